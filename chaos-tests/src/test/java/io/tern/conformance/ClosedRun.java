@@ -63,7 +63,7 @@ public final class ClosedRun {
             CanonicalRequest.path(uri.getRawPath()),
             CanonicalRequest.query(Optional.ofNullable(uri.getRawQuery()).orElse("")),
             names,
-            headers::get,
+            name -> headers.getOrDefault(name, ""),
             Sha256.digest(body.getBytes(StandardCharsets.UTF_8)));
     return request
         .header("X-Amz-Date", moment)

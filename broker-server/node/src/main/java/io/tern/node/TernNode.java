@@ -138,7 +138,8 @@ public final class TernNode {
     this.whereabouts = new Whereabouts(self, this::leader, mirror::cluster, peers);
     this.router = new PartitionRouter(self, whereabouts, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
-    this.access = new NodeAccess(config, folder, mirror, vault, threads.diskReads(), metrics, clock);
+    this.access =
+        new NodeAccess(config, folder, mirror, vault, threads.diskReads(), metrics, clock);
     this.topics =
         new NodeTopics(config, mirror, this::caughtUp, access.deliveries(), metrics, clock);
     this.routes = new MirrorRoutes(mirror, this::catalogueBarrier);

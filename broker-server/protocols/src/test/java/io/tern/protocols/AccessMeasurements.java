@@ -122,7 +122,8 @@ final class AccessMeasurements {
     headers.put("x-amzn-query-mode", "true");
     HeaderNames names = HeaderNames.of(String.join(";", headers.keySet()));
     String canonical =
-        CanonicalRequest.of("POST", "/", "", names, name -> headers.get(name), Sha256.digest(body));
+        CanonicalRequest.of(
+            "POST", "/", "", names, name -> headers.getOrDefault(name, ""), Sha256.digest(body));
     Map<String, String> all = new HashMap<>(headers);
     all.put("user-agent", "Boto3/1.43.11 md/Botocore#1.43.11 ua/2.1 os/linux#6.1 lang/python#3.13");
     all.put("content-length", Integer.toString(body.length));

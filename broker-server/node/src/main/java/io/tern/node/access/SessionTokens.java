@@ -28,8 +28,7 @@ public final class SessionTokens {
    */
   public SessionTokens(Bytes sealingKey) {
     this.seal = new Seal(sealingKey, "sessions");
-    this.secretKey =
-        new SigningKey(new SigningKey(sealingKey.array()).sign("secrets of sessions"));
+    this.secretKey = new SigningKey(new SigningKey(sealingKey.array()).sign("secrets of sessions"));
   }
 
   /** The token of a session. */

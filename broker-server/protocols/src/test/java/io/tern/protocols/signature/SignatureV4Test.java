@@ -299,7 +299,7 @@ class SignatureV4Test {
   @Test
   void aRegionIsOne() {
     SignedRequest request = vectors().findFirst().orElseThrow();
-    String authorization = request.headers().get("authorization").getFirst();
+    String authorization = request.headers().getOrDefault("authorization", List.of()).getFirst();
     SignedRequest other =
         request.with("Authorization", authorization.replace("us-east-1", "us east"));
     assertThatThrownBy(() -> ClaimReader.read(other.wire()))
