@@ -163,8 +163,9 @@ def load(load_row, server, queue, duration, warmup):
     limit = duration + warmup + SLOWEST_RUN_SECONDS
     try:
         done = subprocess.run(
-            command, capture_output=True, text=True, timeout=limit, check=False, preexec_fn=end_with_parent
-        )
+            command, capture_output=True, text=True, timeout=limit, check=False, preexec_fn=end_with_parent,
+            env=server.client_environment(),
+        )  # fmt: skip
     except subprocess.TimeoutExpired as error:
         raise LoadFailed(f"no end after {limit:.0f} s") from error
     if done.stderr:
@@ -280,7 +281,7 @@ def main():
     data_root = Path(tempfile.mkdtemp(prefix="tern-bench-", dir=plan.data))
     try:
         return run_plan(plan, data_root)
-    except ServerFailed as error:
+    except (ServerFailed, subprocess.SubprocessError) as error:
         say(f"bench: {error}")
         return 2
     except KeyboardInterrupt:

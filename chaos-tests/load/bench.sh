@@ -1,6 +1,6 @@
 #!/bin/sh
 # `make bench`: builds the load generators, fetches ElasticMQ, then runs bench.py with the same arguments.
-# Needs a C compiler, Python 3, Maven and JAVA_HOME with a JDK 25. See README.md, or --help.
+# Needs a C compiler, OpenSSL's headers, Python 3, Maven and JAVA_HOME with a JDK 25. See README.md, or --help.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 target=$here/target
@@ -17,7 +17,8 @@ command -v "${CC:-cc}" >/dev/null || fail "a C compiler is needed: install one, 
 
 if [ -z "$(find "$target/sqsload" -newer "$0" 2>/dev/null)" ] ||
   [ -n "$(find "$here/sqsload" -type f -newer "$target/sqsload")" ]; then
-  "${CC:-cc}" -O2 -Wall -Wextra -Werror -o "$target/sqsload" "$here"/sqsload/*.c
+  "${CC:-cc}" -O2 -Wall -Wextra -Werror -o "$target/sqsload" "$here"/sqsload/*.c -lssl -lcrypto ||
+    fail "the load generator cannot be built; it needs the headers of OpenSSL (libssl-dev)"
 fi
 
 # The one that uses the Java client. Its class path is the node's, without the logging: that would go to its output.

@@ -124,6 +124,24 @@ def stream_table(rows, servers, lines):
     return body
 
 
+CLOSED_HEADINGS = ["row", "server", "CPU / open", "lowest", "highest"]
+
+
+def closed_table(rows, servers, lines):
+    """What signatures, policies, encryption and TLS cost beside an open cluster of as many nodes."""
+    body = []
+    for row in rows:
+        of_row = [line for line in lines if line["row"] == row.name]
+        for server in (s for s in servers if s.closing):
+            compared = ratios(
+                [line for line in of_row if line["server"] == server.name],
+                [line for line in of_row if line["server"] == f"tern-{len(server.nodes)}"],
+            )
+            if compared:
+                body.append([row.name, server.name, *(f"{pick(compared):.2f}" for pick in (median, min, max))])
+    return body
+
+
 def markdown_table(headings, body):
     widths = [max(len(str(line[i])) for line in [headings, *body]) for i in range(len(headings))]
 
@@ -220,6 +238,12 @@ def render(plan, servers, lines, warmup_lines, failures, data_root):
         parts.append(
             "The Java client: messages sent, received and deleted for each CPU-second of the server, and how many "
             "times those of the HTTP rows that is.\n\n" + markdown_table(STREAM_HEADINGS, streams)
+        )
+    closed = closed_table(plan.rows, servers, lines)
+    if closed:
+        parts.append(
+            "Closed against open: ratios of the CPU for a message between neighbouring runs.\n\n"
+            + markdown_table(CLOSED_HEADINGS, closed)
         )
     doubts = [d for d in (still_warming(s.name, warmup_lines) for s in servers) if d]
     doubts += problems(lines, failures)

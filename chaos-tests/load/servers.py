@@ -11,6 +11,8 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
+from closing import Closing
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 TARGET = HERE / "target"
@@ -96,19 +98,27 @@ class Node:
 class Server:
     """One side of the comparison: one node or several that form one service."""
 
-    def __init__(self, name, kind, durability, nodes, urls, grpc=()):
+    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None):
         self.name = name
         self.kind = kind
         self.durability = durability
         self.nodes = nodes
         self.urls = urls
         self.grpc = grpc  # where the Java client connects to
+        self.closing = closing
 
     def start(self):
         for node in self.nodes:
             node.launch()
         for node in self.nodes:
             node.await_ready()
+        if self.closing:
+            self.closing.declare_user(self.grpc[0])
+
+    def client_environment(self):
+        """Load generators learn here whom to trust."""
+        authority = self.closing and self.closing.authority
+        return {**os.environ, "SSL_CERT_FILE": str(authority), "TERN_CA": str(authority)} if authority else None
 
     def stop(self):
         for node in self.nodes:
@@ -194,7 +204,7 @@ def tern_command(node, cluster, data, relaxed):
     return command + ["--relaxed"] if relaxed else command
 
 
-def tern(name, first_port, data, node_count, relaxed=False):
+def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=False):
     if not TERN_JAR.exists():
         raise ServerFailed(
             f"{TERN_JAR} is missing. Build it with: make build, "
@@ -208,15 +218,19 @@ def tern(name, first_port, data, node_count, relaxed=False):
             | {"admin": port + 1, "peer": port + 2, "raft": port + 3, "grpc": port + 4}
         )
     require_free(range(first_port, first_port + 5 * node_count))
+    closing = Closing([java(), *jvm_options(), "-jar", str(TERN_JAR)], data, tls) if closed else None
+    closing_options = closing.options() if closing else []
     nodes = []
     for member in cluster:
         health = f"http://127.0.0.1:{member['admin']}/health/ready"
-        command = tern_command(member, cluster, data, relaxed)
+        command = tern_command(member, cluster, data, relaxed) + closing_options
         nodes.append(Node(f"{name}-{member['id']}", command, {}, lambda url=health: answers(url)))
     replicas = "1 replica" if node_count == 1 else f"{node_count} replicas (a majority has it)"
     durability = f"{'page cache, no fsync' if relaxed else 'fsync'} before the acknowledgement, {replicas}"
-    urls = [f"http://127.0.0.1:{member['port']}" for member in cluster]
-    return Server(name, "tern", durability, nodes, urls, [f"127.0.0.1:{member['grpc']}" for member in cluster])
+    durability += ("; closed, encrypted at rest" if closed else "") + (", TLS" if tls else "")
+    urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
+    grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
+    return Server(name, "tern", durability, nodes, urls, grpc, closing)
 
 
 KINDS = {
@@ -226,8 +240,12 @@ KINDS = {
     "tern-3": lambda name, port, data: tern(name, port, data, 3),
     "tern-1-relaxed": lambda name, port, data: tern(name, port, data, 1, relaxed=True),
     "tern-3-relaxed": lambda name, port, data: tern(name, port, data, 3, relaxed=True),
+    "tern-1-closed": lambda name, port, data: tern(name, port, data, 1, closed=True),
+    "tern-3-closed": lambda name, port, data: tern(name, port, data, 3, closed=True),
+    "tern-1-tls": lambda name, port, data: tern(name, port, data, 1, closed=True, tls=True),
+    "tern-3-tls": lambda name, port, data: tern(name, port, data, 3, closed=True, tls=True),
 }
-DEFAULT_SERVERS = ["tern-1", "tern-3", "elasticmq"]
+DEFAULT_SERVERS = ["tern-1", "tern-1-closed", "tern-1-tls", "tern-3", "elasticmq"]
 
 
 def build(kinds, data_root):

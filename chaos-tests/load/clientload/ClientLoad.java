@@ -6,6 +6,7 @@ import io.tern.command.bench.MessageCycle;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.DeleteQueueRequest;
 import io.tern.proto.sqs.SqsGrpc;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -33,8 +34,11 @@ public final class ClientLoad {
         Arrays.stream(options.get("pid").split(",")).map(Integer::valueOf).toList();
     MessageCycle.Shape shape =
         new MessageCycle.Shape(1, 1, Integer.parseInt(options.get("messages")), BODY_BYTES, 0);
+    TernClient.Builder builder =
+        TernClient.builder().endpoints(options.get("url").split(",")).accessKey("test", "test");
+    String authority = System.getenv("TERN_CA");
     try (TernClient client =
-        TernClient.builder().endpoints(options.get("url").split(",")).build()) {
+        (authority == null ? builder : builder.tls(Path.of(authority))).build()) {
       String queueUrl =
           client
               .call(

@@ -2,13 +2,13 @@
 #define _GNU_SOURCE
 #include "http.h"
 
-#include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <time.h>
-#include <unistd.h>
+
+#include "signature.h"
+#include "wire.h"
 
 // The X-Amz-Date of now, formatted at most once a second because every request carries it.
 static const char *amz_date(void) {
@@ -30,29 +30,38 @@ static size_t with_body(char *out, int header_bytes, const char *body, size_t bo
   return (size_t)header_bytes + body_bytes;
 }
 
-// The Authorization header is shaped like an SDK's but not signed: servers parse it, none here checks it.
+// Headers are signed as boto3 signs them.
 size_t http_write_request(char *out, const struct endpoint *endpoint, const char *operation,
                           const char *body, size_t body_bytes) {
   const char *date = amz_date();
+  const char *type = "application/x-amz-json-1.0";
+  const char *names = "content-type;host;x-amz-date;x-amz-target";
+  char signature[SIGNATURE_TEXT_BYTES];
+  snprintf(out, HTTP_MAX_HEADER_BYTES, "content-type:%s\nhost:%s\nx-amz-date:%s\nx-amz-target:AmazonSQS.%s\n",
+           type, endpoint->host, date, operation);
+  signature_write(signature, "sqs", date, out, names, body, body_bytes);
   int header_bytes = snprintf(
       out, HTTP_MAX_HEADER_BYTES,
-      "POST / HTTP/1.1\r\nHost: %s\r\nContent-Type: application/x-amz-json-1.0\r\n"
-      "X-Amz-Target: AmazonSQS.%s\r\nX-Amz-Date: %s\r\n"
+      "POST / HTTP/1.1\r\nHost: %s\r\nContent-Type: %s\r\nX-Amz-Target: AmazonSQS.%s\r\nX-Amz-Date: %s\r\n"
       "Authorization: AWS4-HMAC-SHA256 Credential=test/%.8s/us-east-1/sqs/aws4_request, "
-      "SignedHeaders=host;x-amz-date;x-amz-target, Signature=0\r\nContent-Length: %zu\r\n\r\n",
-      endpoint->host, operation, date, date, body_bytes);
+      "SignedHeaders=%s, Signature=%s\r\nContent-Length: %zu\r\n\r\n",
+      endpoint->host, type, operation, date, date, names, signature, body_bytes);
   return with_body(out, header_bytes, body, body_bytes);
 }
 
 size_t http_write_form(char *out, const struct endpoint *endpoint, const char *form, size_t form_bytes) {
   const char *date = amz_date();
+  const char *type = "application/x-www-form-urlencoded; charset=utf-8";
+  const char *names = "content-type;host;x-amz-date";
+  char signature[SIGNATURE_TEXT_BYTES];
+  snprintf(out, HTTP_MAX_HEADER_BYTES, "content-type:%s\nhost:%s\nx-amz-date:%s\n", type, endpoint->host, date);
+  signature_write(signature, "sns", date, out, names, form, form_bytes);
   int header_bytes = snprintf(
       out, HTTP_MAX_HEADER_BYTES,
-      "POST / HTTP/1.1\r\nHost: %s\r\nContent-Type: application/x-www-form-urlencoded; charset=utf-8\r\n"
-      "X-Amz-Date: %s\r\n"
+      "POST / HTTP/1.1\r\nHost: %s\r\nContent-Type: %s\r\nX-Amz-Date: %s\r\n"
       "Authorization: AWS4-HMAC-SHA256 Credential=test/%.8s/us-east-1/sns/aws4_request, "
-      "SignedHeaders=host;x-amz-date, Signature=0\r\nContent-Length: %zu\r\n\r\n",
-      endpoint->host, date, date, form_bytes);
+      "SignedHeaders=%s, Signature=%s\r\nContent-Length: %zu\r\n\r\n",
+      endpoint->host, type, date, date, names, signature, form_bytes);
   return with_body(out, header_bytes, form, form_bytes);
 }
 
@@ -133,33 +142,23 @@ bool http_parse_reply(char *buffer, size_t *bytes, struct http_reply *reply) {
   }
 }
 
-int http_connect(const struct endpoint *endpoint) {
-  int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  if (fd < 0) return -1;
-  int on = 1;
-  setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  if (connect(fd, (const struct sockaddr *)&endpoint->address, sizeof endpoint->address) == 0) return fd;
-  close(fd);
-  return -1;
-}
-
 static char call_buffer[1 << 16];
 
 // Sends what is in the buffer and puts the reply there.
 static const char *call(const struct endpoint *endpoint, size_t request_bytes, int *status) {
   char *buffer = call_buffer;
-  int fd = http_connect(endpoint);
+  int fd = wire_connect(endpoint);
   if (fd < 0) die("cannot connect");
-  if (write(fd, buffer, request_bytes) != (ssize_t)request_bytes) die("cannot send the request");
+  if (wire_write(fd, buffer, request_bytes) != (ssize_t)request_bytes) die("cannot send the request");
   size_t bytes = 0;
   struct http_reply reply;
   do {
-    ssize_t got = read(fd, buffer + bytes, sizeof call_buffer - 1 - bytes);
+    ssize_t got = wire_read(fd, buffer + bytes, sizeof call_buffer - 1 - bytes);
     if (got <= 0) die("no complete reply");
     bytes += (size_t)got;
     buffer[bytes] = 0;
   } while (!http_parse_reply(buffer, &bytes, &reply));
-  close(fd);
+  wire_close(fd);
   reply.body[reply.body_bytes] = 0;
   *status = reply.status;
   return reply.body;

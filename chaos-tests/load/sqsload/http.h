@@ -27,9 +27,6 @@ size_t http_write_form(char *out, const struct endpoint *endpoint, const char *f
 // False while the reply is not complete. A chunked body is joined in place. `buffer` may change.
 bool http_parse_reply(char *buffer, size_t *bytes, struct http_reply *reply);
 
-// A connected socket with Nagle's delay off, or -1.
-int http_connect(const struct endpoint *endpoint);
-
 // One blocking request for set-up and tidying. The body, ended by a zero, stays valid until the next call.
 const char *http_call(const struct endpoint *endpoint, const char *operation, const char *body,
                       int *status);

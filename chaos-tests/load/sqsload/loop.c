@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "http.h"
+#include "wire.h"
 #include "workload.h"
 
 enum {
@@ -38,7 +39,7 @@ void loop_open(struct run *run, struct connection *connection) {
   connection->fd = -1;
   connection->in_bytes = 0;
   for (int tries = 0; tries < CONNECT_ROUNDS * endpoints; tries++) {
-    connection->fd = http_connect(&run->options.endpoints[connection->endpoint]);
+    connection->fd = wire_connect(&run->options.endpoints[connection->endpoint]);
     if (connection->fd >= 0) break;
     connection->endpoint = (connection->endpoint + 1) % endpoints;
     if ((tries + 1) % endpoints == 0) usleep(CONNECT_PAUSE_MICROS);
@@ -49,8 +50,8 @@ void loop_open(struct run *run, struct connection *connection) {
 }
 
 void loop_write(struct run *run, struct connection *connection) {
-  ssize_t written = write(connection->fd, connection->out + connection->out_written,
-                          connection->out_bytes - connection->out_written);
+  ssize_t written = wire_write(connection->fd, connection->out + connection->out_written,
+                               connection->out_bytes - connection->out_written);
   if (written > 0) {
     connection->out_written += (size_t)written;
     if (run->phase == PHASE_MEASURE) run->tally.request_bytes += (uint64_t)written;
@@ -63,7 +64,7 @@ void loop_write(struct run *run, struct connection *connection) {
 }
 
 static void reopen(struct run *run, struct connection *connection) {
-  close(connection->fd);
+  wire_close(connection->fd);
   run->ledger.reconnects++;
   loop_open(run, connection);
 }
@@ -77,8 +78,8 @@ static void make_room(struct connection *connection) {
 
 static void read_some(struct run *run, struct connection *connection) {
   make_room(connection);
-  ssize_t got = read(connection->fd, connection->in + connection->in_bytes,
-                     connection->in_capacity - connection->in_bytes - 1);
+  ssize_t got = wire_read(connection->fd, connection->in + connection->in_bytes,
+                          connection->in_capacity - connection->in_bytes - 1);
   if (got < 0 && errno == EAGAIN) return;
   if (got <= 0) {
     char reason[100];

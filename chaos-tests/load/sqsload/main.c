@@ -17,6 +17,7 @@
 #include "run.h"
 #include "sqs.h"
 #include "topic.h"
+#include "wire.h"
 #include "workload.h"
 
 enum {
@@ -204,7 +205,7 @@ static void finish(struct run *run, struct outcome *outcome) {
 static void release(struct run *run) {
   for (int i = 0; i < run->options.connections; i++) {
     struct connection *connection = &run->connections[i];
-    if (connection->fd >= 0) close(connection->fd);
+    if (connection->fd >= 0) wire_close(connection->fd);
     free(connection->in);
     free(connection->out);
     for (int j = 0; j < MAX_BATCH; j++) free(connection->handles[j]);

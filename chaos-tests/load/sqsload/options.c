@@ -65,8 +65,9 @@ void die(const char *reason) {
 
 // Fills in host and address from http://host:port.
 static void parse_endpoint(struct endpoint *endpoint, const char *url) {
-  if (strncmp(url, "http://", 7)) die("only http:// endpoints");
-  snprintf(endpoint->host, sizeof endpoint->host, "%s", url + 7);
+  endpoint->tls = !strncmp(url, "https://", 8);
+  if (!endpoint->tls && strncmp(url, "http://", 7)) die("only http:// and https:// endpoints");
+  snprintf(endpoint->host, sizeof endpoint->host, "%s", strstr(url, "//") + 2);
   endpoint->host[strcspn(endpoint->host, "/")] = 0;
   char name[sizeof endpoint->host];
   snprintf(name, sizeof name, "%s", endpoint->host);
@@ -74,7 +75,7 @@ static void parse_endpoint(struct endpoint *endpoint, const char *url) {
   if (colon) *colon = 0;
   struct addrinfo hints = {.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};
   struct addrinfo *found = NULL;
-  if (getaddrinfo(name, colon ? colon + 1 : "80", &hints, &found)) die("unknown host in --url");
+  if (getaddrinfo(name, colon ? colon + 1 : endpoint->tls ? "443" : "80", &hints, &found)) die("unknown host in --url");
   memcpy(&endpoint->address, found->ai_addr, sizeof endpoint->address);
   freeaddrinfo(found);
 }

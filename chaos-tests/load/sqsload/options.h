@@ -22,6 +22,7 @@ enum workload { WORKLOAD_PUBLISH, WORKLOAD_SEND, WORKLOAD_RECEIVE_DELETE, WORKLO
 struct endpoint {
   char host[256];  // host:port, as the Host header wants it
   struct sockaddr_in address;
+  bool tls;
 };
 
 struct options {
