@@ -68,3 +68,15 @@
   labels: {severity: warning}
   annotations:
     summary: Partition {{ $labels.partition }} elects leaders again and again. Its queues pause each time.
+- alert: TernOpen
+  expr: min(tern_access_mode{NODES}) < 2
+  for: 10m
+  labels: {severity: info}
+  annotations:
+    summary: The cluster is not closed. Whoever reaches it may do everything.
+- alert: TernCertificateEnds
+  expr: tern_certificate_expiry_seconds{NODES} < 7 * 86400
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: A certificate of {{ or $labels.pod $labels.instance }} ends within a week. Then nobody connects.

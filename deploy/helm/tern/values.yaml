@@ -57,24 +57,54 @@ access:
   # closed, log or open
   mode: closed
   # A Secret with access-key and secret-key of the account's owner, and with metrics-access-key and metrics-secret-key if
-  # serviceMonitor is enabled. Without one a new release makes NAME-root, which upgrades leave
-  # alone. Tools that apply the chart anew each time, such as Argo CD, need one of your own.
+  # serviceMonitor is enabled. Without one the chart makes NAME-root, once. Tools that only render the chart, such as
+  # Argo CD, need one of your own.
   rootSecret: ""
-  # False where nothing can make one, as with kubectl apply: then the nodes make the key, and write it to /data/root-key.
+  # False leaves NAME-root to you. If it is missing, the nodes make a key.
   makeSecret: true
-  # What Kubernetes calls itself in the tokens of pods, which sign in with them.
-  issuer: https://kubernetes.default.svc.cluster.local
+  # What Kubernetes calls itself in the tokens of pods; https://kubernetes.default.svc.CLUSTERDOMAIN when empty. It is in:
+  #   kubectl get --raw /.well-known/openid-configuration
+  issuer: ""
   # What a Job declares, in the words of "tern access apply":
   #   roles:
   #     worker: {trust: {serviceAccount: shop/worker}, policies: [TernReceive]}
   declared: {}
+  # Names of Secrets for declared keys, which say secretFile: /etc/tern/keys/SECRET/KEY
+  secrets: []
+
+# Messages and secrets are encrypted on disks and in backups, and lost with the master key: keep a copy of it elsewhere.
+encryption:
+  # A Secret with master-key. For a key in AWS KMS or Vault see the option master-key.
+  secret: ""
+  # Without either, "helm install" makes NAME-master-key, once. An upgrade never makes one.
+  makeSecret: true
+
+tls:
+  # Between nodes, mutual: none, accept, prefer or require. A running cluster takes one step with each upgrade.
+  # auto is require for a new release, and leaves a running one as it is.
+  nodes: auto
+  # For clients: none, optional (with or without, on the same ports) or required.
+  clients: none
+  # Health and metrics too, with the certificate for clients.
+  admin: false
+  # Names in that certificate beside those of the Services.
+  names: []
+  # Secrets of your own with tls.crt, tls.key and ca.crt. Without them and without cert-manager Helm makes NAME-nodes-tls
+  # and NAME-clients-tls, once, for ten years.
+  nodesSecret: ""
+  clientsSecret: ""
+  certManager:
+    # cert-manager makes and renews both, under an authority of this release.
+    enabled: false
+    # Another issuer for the certificate for clients, for example: {kind: ClusterIssuer, name: company}
+    clientsIssuer: {}
 
 # What clients use.
 service:
   type: ClusterIP
   annotations: {}
 
-# Only nodes reach the ports for nodes. Without certificates nothing is encrypted there, so keep it on.
+# Only nodes reach the ports for nodes. Without tls.nodes nothing else protects them.
 networkPolicy:
   enabled: true
   # Who may send and receive, as peers of a NetworkPolicy; everybody when empty.

@@ -1,28 +1,27 @@
-{{/* The Secret with the key of the account's owner; nothing when the nodes make it themselves. */}}
+{{/* The Secret with the key of the account's owner. */}}
 {{- define "tern.rootSecret" -}}
-{{- if ne .Values.access.mode "open" -}}
-{{- .Values.access.rootSecret | default (ternary (printf "%s-root" (include "tern.name" .)) "" .Values.access.makeSecret) -}}
-{{- end -}}
+{{ (.Values.access).rootSecret | default (printf "%s-root" (include "tern.name" .)) }}
 {{- end -}}
 
-{{/* The same for nodes. The secret itself is a file: they follow it. Releases from before there were keys have none. */}}
+{{/* Not empty when that Secret is certain to be there. Where it is not, the nodes of a closed cluster make a key. */}}
+{{- define "tern.hasRoot" -}}
+{{- if or (.Values.access).rootSecret (dig "makeSecret" true (.Values.access | default dict)) }}yes{{ end -}}
+{{- end -}}
+
+{{/* A variable from it: the root, the variable's name, the key. */}}
+{{- define "tern.fromRoot" -}}
+{{- $root := index . 0 -}}
+- name: {{ index . 1 }}
+  valueFrom:
+    secretKeyRef: {name: {{ include "tern.rootSecret" $root }}, key: {{ index . 2 }}, optional: {{ not (include "tern.hasRoot" $root) }}}
+{{- end -}}
+
+{{/* Secrets are files to the nodes, which follow them. */}}
 {{- define "tern.accessEnvironment" }}
-- name: TERN_ACCESS
-  value: {{ .Values.access.mode }}
-{{- with include "tern.rootSecret" . }}
-- name: TERN_ROOT_ACCESS_KEY
-  valueFrom: {secretKeyRef: {name: {{ . }}, key: access-key, optional: true}}
-- name: TERN_ROOT_SECRET_KEY_FILE
-  value: /etc/tern/root/secret-key
-{{- end }}
-{{- end -}}
-
-{{/* For the command "tern" in a Job of the release. */}}
-{{- define "tern.rootCredentials" -}}
-{{- with include "tern.rootSecret" . -}}
-- name: AWS_ACCESS_KEY_ID
-  valueFrom: {secretKeyRef: {name: {{ . }}, key: access-key, optional: true}}
-- name: AWS_SECRET_ACCESS_KEY
-  valueFrom: {secretKeyRef: {name: {{ . }}, key: secret-key, optional: true}}
+- {name: TERN_ACCESS, value: {{ (.Values.access).mode | default "closed" }}}
+{{ include "tern.fromRoot" (list . "TERN_ROOT_ACCESS_KEY" "access-key") }}
+- {name: TERN_ROOT_SECRET_KEY_FILE, value: /etc/tern/root/secret-key}
+{{- if include "tern.masterKeySecret" . }}
+- {name: TERN_MASTER_KEY_FILE, value: /etc/tern/master-key/master-key}
 {{- end }}
 {{- end -}}

@@ -14,6 +14,7 @@
   value: {{ .Values.stop.withinSeconds | quote }}
 {{- include "tern.clusterEnvironment" . }}
 {{- include "tern.accessEnvironment" . }}
+{{- include "tern.tlsEnvironment" . }}
 {{- range $option, $value := .Values.options }}
 - name: {{ include "tern.variable" $option }}
   {{- /* Numbers of YAML are floating; large ones would be written as 6.7e+07. */}}

@@ -1,10 +1,9 @@
 {{/* The pod of a node. */}}
 {{- define "tern.pod" -}}
 {{- $readsMachine := eq .Values.zones.source "machine" -}}
-{{- if $readsMachine }}
 serviceAccountName: {{ include "tern.name" . }}
-{{- end }}
-automountServiceAccountToken: {{ $readsMachine }}
+# With it nodes ask Kubernetes for the keys that tokens of pods are signed with.
+automountServiceAccountToken: true
 # Else Kubernetes sets variables such as TERN_PORT for our own Service, and the node takes them for options.
 enableServiceLinks: false
 terminationGracePeriodSeconds: {{ add 10 (int .Values.stop.withinSeconds) }}
@@ -40,12 +39,13 @@ volumes:
   - name: zone
     emptyDir: {}
   {{- end }}
-  {{- with include "tern.rootSecret" . }}
   - name: root
     secret:
-      secretName: {{ . }}
-      optional: true
+      secretName: {{ include "tern.rootSecret" . }}
+      optional: {{ not (include "tern.hasRoot" .) }}
       items: [{key: secret-key, path: secret-key}]
+  {{- range $folder, $secret := include "tern.nodeSecrets" . | fromYaml }}
+  - {name: {{ $folder }}, secret: {secretName: {{ $secret | quote }}}}
   {{- end }}
   {{- with include "tern.secretFiles" . }}
   - name: secrets
@@ -56,6 +56,7 @@ volumes:
 {{- end -}}
 
 {{- define "tern.nodeContainer" -}}
+{{- $scheme := (.Values.tls).admin | empty | ternary "HTTP" "HTTPS" -}}
 - name: tern
   {{- include "tern.image" . | nindent 2 }}
   {{- include "tern.java" .Values.heap | nindent 2 }}
@@ -71,20 +72,20 @@ volumes:
   # An hour: a node may read all its data before it answers, or wait for the others of a new cluster. To be
   # killed meanwhile would only make it begin again.
   startupProbe:
-    httpGet: {path: /health/live, port: admin}
+    httpGet: {path: /health/live, port: admin, scheme: {{ $scheme }}}
     periodSeconds: 2
     timeoutSeconds: 2
     failureThreshold: 1800
   # Only whether the process answers. Without a majority it does, and a restart would not bring one back.
   livenessProbe:
-    httpGet: {path: /health/live, port: admin}
+    httpGet: {path: /health/live, port: admin, scheme: {{ $scheme }}}
     periodSeconds: 10
     timeoutSeconds: 5
     failureThreshold: 6
   # Whether it serves, its replicas have caught up, and each partition has a leader. So a rolling update waits with
   # the next node.
   readinessProbe:
-    httpGet: {path: /health/ready, port: admin}
+    httpGet: {path: /health/ready, port: admin, scheme: {{ $scheme }}}
     periodSeconds: 2
     timeoutSeconds: 2
     failureThreshold: 2
@@ -97,8 +98,9 @@ volumes:
     {{- if eq .Values.zones.source "machine" }}
     - {name: zone, mountPath: /etc/tern/zone, readOnly: true}
     {{- end }}
-    {{- if include "tern.rootSecret" . }}
     - {name: root, mountPath: /etc/tern/root, readOnly: true}
+    {{- range $folder, $_ := include "tern.nodeSecrets" . | fromYaml }}
+    - {name: {{ $folder }}, mountPath: /etc/tern/{{ $folder }}, readOnly: true}
     {{- end }}
     {{- if include "tern.secretFiles" . }}
     - {name: secrets, mountPath: /etc/tern/secrets, readOnly: true}

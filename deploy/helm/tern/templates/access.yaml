@@ -1,34 +1,28 @@
-{{- if and (ne .Values.access.mode "open") .Values.access.makeSecret (not .Values.access.rootSecret) -}}
+{{- if and (include "tern.hasRoot" .) (not (.Values.access).rootSecret) (not (include "tern.hasSecret" (list . "root"))) -}}
 {{- include "tern.object" (list . "rootSecret" "tern.rootSecretObject") }}
 {{ end -}}
-{{- if include "tern.rootSecret" . -}}
+{{- if or (include "tern.hasRoot" .) (.Values.access).declared -}}
 {{- include "tern.object" (list . "accessFile" "tern.accessFile") }}
 {{ include "tern.object" (list . "accessJob" "tern.accessJob") -}}
 {{- end -}}
 
-{{/* A hook, since it is made with the release and never changed by an upgrade. */}}
+{{/* The names of the keys stay, so that a tool which makes this anew only changes their secrets. */}}
 {{- define "tern.rootSecretObject" -}}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ include "tern.name" . }}-root
-  {{- include "tern.metadata" . | nindent 2 }}
-  annotations:
-    helm.sh/hook: pre-install
-type: Opaque
+{{ include "tern.keptSecret" (list . "root") }}
 stringData:
-  access-key: TERN{{ randAlphaNum 16 | upper }}
+  access-key: TERNOWNER00000000001
   secret-key: {{ randAlphaNum 40 | quote }}
-  metrics-access-key: TERN{{ randAlphaNum 16 | upper }}
+  metrics-access-key: TERNMETRICS000000001
   metrics-secret-key: {{ randAlphaNum 40 | quote }}
 {{- end -}}
 
 {{/* What is declared, and what the release needs: whom the pods' tokens are from, and a key for Prometheus. */}}
 {{- define "tern.access" -}}
-{{- $declared := deepCopy .Values.access.declared -}}
+{{- $declared := (.Values.access).declared | default dict | deepCopy -}}
 {{- $providers := $declared.providers | default dict -}}
 {{- if not (hasKey $providers "kubernetes") -}}
-{{- $_ := set $providers "kubernetes" (dict "issuer" .Values.access.issuer "audience" (list "sts.amazonaws.com" "tern")) -}}
+{{- $issuer := (.Values.access).issuer | default (printf "https://kubernetes.default.svc.%s" .Values.clusterDomain) -}}
+{{- $_ := set $providers "kubernetes" (dict "issuer" $issuer "audience" (list "sts.amazonaws.com" "tern")) -}}
 {{- end -}}
 {{- $_ := set $declared "providers" $providers -}}
 {{- if .Values.serviceMonitor.enabled -}}
@@ -53,64 +47,11 @@ data:
     {{- include "tern.access" . | nindent 4 }}
 {{- end -}}
 
-{{/* As with definitions: another content has another name. */}}
 {{- define "tern.accessJob" -}}
-{{- $patch := toYaml .Values.patches.accessJob -}}
-{{- $hash := printf "%s %s %s" (include "tern.accessPod" .) (include "tern.access" .) $patch | sha256sum | trunc 8 -}}
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: {{ include "tern.name" . }}-access-{{ $hash }}
-  {{- include "tern.metadata" . | nindent 2 }}
-spec:
-  # It fails until a node is ready.
-  backoffLimit: 20
-  activeDeadlineSeconds: 1800
-  template:
-    {{- include "tern.accessPod" . | nindent 4 }}
+{{- $job := dict "root" . "name" "access" "text" (include "tern.access" .) "container" "apply" "secrets" (.Values.access).secrets -}}
+{{- $_ := set $job "command" (list "access" "apply" "--name=chart") -}}
+{{- if .Values.serviceMonitor.enabled -}}
+{{- $_ := set $job "variables" (dict "METRICS_KEY" "metrics-access-key" "METRICS_SECRET" "metrics-secret-key") -}}
 {{- end -}}
-
-{{- define "tern.accessPod" -}}
-metadata:
-  labels:
-    {{- include "tern.releaseLabels" . | nindent 4 }}
-    app.kubernetes.io/component: access
-spec:
-  restartPolicy: OnFailure
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  {{- include "tern.podConfinement" . | nindent 2 }}
-  {{- with .Values.nodeSelector }}
-  nodeSelector:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .Values.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  containers:
-    - name: apply
-      {{- include "tern.shortCommand" . | nindent 6 }}
-      args:
-        - access
-        - apply
-        - /etc/tern/access/access.yaml
-        - --endpoint={{ include "tern.name" . }}:9328
-      env:
-        {{- include "tern.rootCredentials" . | nindent 8 }}
-        {{- if .Values.serviceMonitor.enabled }}
-        - name: METRICS_KEY
-          valueFrom: {secretKeyRef: {name: {{ include "tern.rootSecret" . }}, key: metrics-access-key, optional: true}}
-        - name: METRICS_SECRET
-          valueFrom: {secretKeyRef: {name: {{ include "tern.rootSecret" . }}, key: metrics-secret-key, optional: true}}
-        {{- end }}
-      volumeMounts:
-        - {name: tmp, mountPath: /tmp}
-        - {name: access, mountPath: /etc/tern/access}
-  volumes:
-    - name: tmp
-      emptyDir: {}
-    - name: access
-      configMap:
-        name: {{ include "tern.name" . }}-access
+{{- include "tern.job" $job -}}
 {{- end -}}

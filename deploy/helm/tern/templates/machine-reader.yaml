@@ -1,5 +1,5 @@
-{{- if eq .Values.zones.source "machine" -}}
 {{- include "tern.object" (list . "serviceAccount" "tern.serviceAccount") }}
+{{- if eq .Values.zones.source "machine" }}
 {{ include "tern.object" (list . "clusterRole" "tern.clusterRole") }}
 {{ include "tern.object" (list . "clusterRoleBinding" "tern.clusterRoleBinding") -}}
 {{- end -}}

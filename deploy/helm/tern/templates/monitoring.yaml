@@ -22,10 +22,16 @@ spec:
     - port: admin
       path: /metrics
       interval: {{ .Values.serviceMonitor.interval }}
-      {{- with include "tern.rootSecret" . }}
+      {{- if include "tern.hasRoot" . }}
       basicAuth:
-        username: {name: {{ . }}, key: metrics-access-key}
-        password: {name: {{ . }}, key: metrics-secret-key}
+        username: {name: {{ include "tern.rootSecret" . }}, key: metrics-access-key}
+        password: {name: {{ include "tern.rootSecret" . }}, key: metrics-secret-key}
+      {{- end }}
+      {{- if (.Values.tls).admin }}
+      scheme: https
+      tlsConfig:
+        serverName: {{ include "tern.host" . }}
+        ca: {secret: {name: {{ include "tern.clientsTlsSecret" . }}, key: ca.crt}}
       {{- end }}
 {{- end -}}
 

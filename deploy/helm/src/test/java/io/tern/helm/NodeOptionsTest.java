@@ -36,6 +36,15 @@ class NodeOptionsTest {
           "advertise",
           "zone",
           "access",
+          "master-key-file",
+          "tls-certificate",
+          "tls-key",
+          "tls-clients",
+          "tls-admin",
+          "node-certificate",
+          "node-key",
+          "node-ca",
+          "node-tls",
           "root-access-key",
           "root-secret-key",
           "root-secret-key-file",
@@ -63,7 +72,7 @@ class NodeOptionsTest {
         optionsOfServe().stream()
             .map(option -> "TERN_" + option.toUpperCase(Locale.ROOT).replace('-', '_'))
             .collect(Collectors.toSet());
-    variables.add("TERN_CONFIG");
+    variables.addAll(Set.of("TERN_CONFIG", "TERN_ENDPOINT", "TERN_CA"));
     for (Path example : Chart.examples()) {
       Rendered rendered = Rendered.of(example);
       assertThat(rendered.environment().keySet())

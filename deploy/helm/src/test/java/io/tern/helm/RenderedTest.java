@@ -3,6 +3,7 @@ package io.tern.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,24 +63,44 @@ class RenderedTest {
       Map<String, Object> values = new HashMap<>(more);
       values.put("definitions", definitions);
       // Else there is another Job, for users and keys.
-      values.put("access", Map.of("mode", "open"));
+      values.put("access", Map.of("makeSecret", false));
       Path file = Chart.write(values, scratch.resolve("job-" + names.size() + ".yaml"));
       names.add(Rendered.of(file).at("Job", "metadata", "name"));
     }
     assertThat(names).hasSize(3);
   }
 
-  /** A release from before there were keys has no Secret, and its pods must start all the same. */
+  /** A tool that only renders the chart would make another master key and authority each time. */
   @Test
-  void nothingWaitsForTheFirstKey() throws IOException {
+  void withoutALookAtTheClusterNothingIsMadeThatMustStay() {
+    assertThat(pods(3).environment())
+        .containsEntry("TERN_ACCESS", "closed")
+        .containsKey("TERN_ROOT_ACCESS_KEY")
+        .doesNotContainKeys("TERN_MASTER_KEY_FILE", "TERN_NODE_TLS");
+  }
+
+  /** So it is after "helm upgrade --reuse-values" of a release that did not know them. */
+  @Test
+  void newerValuesMayBeMissing() throws IOException {
     Path values =
-        Chart.write(
-            Map.of("serviceMonitor", Map.of("enabled", true)), scratch.resolve("closed.yaml"));
-    String text = Chart.text(values, Chart.KUBERNETES);
-    assertThat(text).contains("helm.sh/hook: pre-install", "TERN_ROOT_ACCESS_KEY", "basicAuth");
-    assertThat(text.split("secretKeyRef:", -1).length)
-        .isEqualTo(text.split("secretKeyRef:[^}]*?optional: true", -1).length)
-        .isGreaterThan(4);
+        Files.writeString(
+            scratch.resolve("old.yaml"), "access: null\ntls: null\nencryption: null\n");
+    assertThat(Rendered.of(values)).isEqualTo(pods(3));
+  }
+
+  @Test
+  void nodesGetWhatCertManagerMakes() {
+    Rendered rendered = Rendered.of(Chart.FOLDER.resolve("examples").resolve("cert-manager.yaml"));
+    assertThat(rendered.objects())
+        .filteredOn(object -> "Certificate".equals(object.get("kind")))
+        .extracting(object -> Chart.map(object.get("spec")).get("secretName"))
+        .containsExactlyInAnyOrder("tern-ca", "tern-nodes-tls", "tern-clients-tls");
+    assertThat(String.valueOf(rendered.at("StatefulSet", "spec", "template", "spec", "volumes")))
+        .contains("tern-nodes-tls", "tern-clients-tls", "queues-master-key", "queues-root")
+        .doesNotContain("tern-ca");
+    assertThat(rendered.environment())
+        .containsEntry("TERN_NODE_TLS", "require")
+        .containsEntry("TERN_TLS_CLIENTS", "required");
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ class ValuesTest {
   private static final Set<String> FREE =
       Set.of(
           "patches.",
+          "declared.",
           "extraObjects",
           "annotations",
           "labels",

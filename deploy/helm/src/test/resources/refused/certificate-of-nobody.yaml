@@ -1,0 +1,2 @@
+# would make another certificate each time
+tls: {clients: required}

@@ -1,0 +1,89 @@
+{{/*
+A Job that gives a file to the command "tern", as the account's owner. It takes a map:
+  root       the chart
+  name       of the ConfigMap and its file
+  text       what the file says
+  container  the container's name
+  command    the words before the file
+  variables  keys of the owner's Secret by the variables that get them; may be missing
+  secrets    names of Secrets that become folders in /etc/tern/keys; may be missing
+
+No hook: kubectl and other tools can apply it as well. A Job cannot be changed, so another content or pod gives it
+another name.
+*/}}
+{{- define "tern.job" -}}
+{{- $patch := get .root.Values.patches (printf "%sJob" .name) | toYaml -}}
+{{- $hash := printf "%s %s %s" (include "tern.jobPod" .) .text $patch | sha256sum | trunc 8 -}}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ include "tern.name" .root }}-{{ .name }}-{{ $hash }}
+  {{- include "tern.metadata" .root | nindent 2 }}
+spec:
+  # It fails until a node is ready.
+  backoffLimit: 20
+  activeDeadlineSeconds: 1800
+  template:
+    {{- include "tern.jobPod" . | nindent 4 }}
+{{- end -}}
+
+{{- define "tern.jobPod" -}}
+{{- $root := .root -}}
+{{- $tls := include "tern.clientsTlsSecret" $root -}}
+metadata:
+  labels:
+    {{- include "tern.releaseLabels" $root | nindent 4 }}
+    app.kubernetes.io/component: {{ .name }}
+spec:
+  restartPolicy: OnFailure
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  {{- include "tern.podConfinement" $root | nindent 2 }}
+  {{- with $root.Values.nodeSelector }}
+  nodeSelector:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+  {{- with $root.Values.tolerations }}
+  tolerations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+  containers:
+    - name: {{ .container }}
+      {{- include "tern.shortCommand" $root | nindent 6 }}
+      args:
+        {{- toYaml .command | nindent 8 }}
+        - /etc/tern/{{ .name }}/{{ .name }}.yaml
+        {{- if $tls }}
+        - --endpoint={{ include "tern.host" $root }}:9328
+        - --ca=/etc/tern/ca/ca.crt
+        {{- else }}
+        - --endpoint={{ include "tern.name" $root }}:9328
+        {{- end }}
+      env:
+        {{- range $name, $key := merge (dict "AWS_ACCESS_KEY_ID" "access-key" "AWS_SECRET_ACCESS_KEY" "secret-key") (.variables | default dict) }}
+        {{- include "tern.fromRoot" (list $root $name $key) | nindent 8 }}
+        {{- end }}
+      volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        - {name: {{ .name }}, mountPath: /etc/tern/{{ .name }}}
+        {{- if $tls }}
+        - {name: ca, mountPath: /etc/tern/ca}
+        {{- end }}
+        {{- range $place, $secret := .secrets }}
+        - {name: keys-{{ $place }}, mountPath: /etc/tern/keys/{{ $secret }}}
+        {{- end }}
+  volumes:
+    - name: tmp
+      emptyDir: {}
+    - name: {{ .name }}
+      configMap:
+        name: {{ include "tern.name" $root }}-{{ .name }}
+    {{- if $tls }}
+    - name: ca
+      secret: {secretName: {{ $tls }}, items: [{key: ca.crt, path: ca.crt}]}
+    {{- end }}
+    {{- range $place, $secret := .secrets }}
+    - name: keys-{{ $place }}
+      secret: {secretName: {{ $secret }}}
+    {{- end }}
+{{- end -}}

@@ -1,0 +1,71 @@
+{{/* How nodes talk to each other: none, accept, prefer or require. Only neighbours in that line understand each other. */}}
+{{- define "tern.nodesTls" -}}
+{{- $tls := .Values.tls | default dict -}}
+{{- $wanted := $tls.nodes | default "auto" -}}
+{{- with include "tern.found" (list . "apps/v1" "StatefulSet" (include "tern.name" .)) | fromYaml -}}
+  {{- $now := "none" -}}
+  {{- range (first .spec.template.spec.containers).env -}}
+    {{- if eq .name "TERN_NODE_TLS" }}{{ $now = .value }}{{ end -}}
+  {{- end -}}
+  {{- if eq $wanted "auto" }}{{ $wanted = $now }}{{ end -}}
+  {{- $places := dict "none" 0 "accept" 1 "prefer" 2 "require" 3 -}}
+  {{- $steps := sub (get $places $wanted) (get $places $now) -}}
+  {{- if and (gt (int .spec.replicas) 1) (or (gt $steps 1) (lt $steps -1)) -}}
+    {{- fail (printf "tls.nodes: nodes with %s cannot talk to the running ones with %s; go through none, accept, prefer, require, one step with each upgrade" $wanted $now) -}}
+  {{- end -}}
+{{- end -}}
+{{- if ne $wanted "auto" -}}
+{{ $wanted }}
+{{- else if or $tls.nodesSecret ($tls.certManager).enabled (and .Release.IsInstall (include "tern.seesCluster" .)) (include "tern.hasSecret" (list . "nodes-tls")) -}}
+require
+{{- else -}}
+none
+{{- end -}}
+{{- end -}}
+
+{{/* Each of these Secrets has tls.crt, tls.key and ca.crt; nothing where there is no TLS. */}}
+{{- define "tern.nodesTlsSecret" -}}
+{{- if ne (include "tern.nodesTls" .) "none" -}}
+{{ (.Values.tls).nodesSecret | default (printf "%s-nodes-tls" (include "tern.name" .)) }}
+{{- end -}}
+{{- end -}}
+
+{{- define "tern.clientsTlsSecret" -}}
+{{- if ne ((.Values.tls).clients | default "none") "none" -}}
+{{ .Values.tls.clientsSecret | default (printf "%s-clients-tls" (include "tern.name" .)) }}
+{{- end -}}
+{{- end -}}
+
+{{/* The name by which the release's own commands reach the Service over TLS. */}}
+{{- define "tern.host" -}}
+{{ include "tern.name" . }}.{{ .Release.Namespace }}.svc
+{{- end -}}
+
+{{/* What clients may call the cluster; localhost is for kubectl port-forward. */}}
+{{- define "tern.clientsNames" -}}
+{{- $name := include "tern.name" . -}}
+{{- $host := include "tern.host" . -}}
+{{- $nodes := printf "*.%s-nodes.%s.svc.%s" $name .Release.Namespace .Values.clusterDomain -}}
+{{- $own := list $name (printf "%s.%s" $name .Release.Namespace) $host (printf "%s.%s" $host .Values.clusterDomain) $nodes "localhost" -}}
+{{ concat $own ((.Values.tls).names | default list) | toJson }}
+{{- end -}}
+
+{{- define "tern.tlsEnvironment" }}
+{{- if include "tern.nodesTlsSecret" . }}
+- {name: TERN_NODE_TLS, value: {{ include "tern.nodesTls" . }}}
+- {name: TERN_NODE_CERTIFICATE, value: /etc/tern/nodes-tls/tls.crt}
+- {name: TERN_NODE_KEY, value: /etc/tern/nodes-tls/tls.key}
+- {name: TERN_NODE_CA, value: /etc/tern/nodes-tls/ca.crt}
+{{- end }}
+{{- if include "tern.clientsTlsSecret" . }}
+- {name: TERN_TLS_CLIENTS, value: {{ .Values.tls.clients }}}
+- {name: TERN_TLS_CERTIFICATE, value: /etc/tern/clients-tls/tls.crt}
+- {name: TERN_TLS_KEY, value: /etc/tern/clients-tls/tls.key}
+- {name: TERN_TLS_ADMIN, value: {{ .Values.tls.admin | default false | quote }}}
+# For the command "tern" in this pod.
+- {name: TERN_ENDPOINT, value: "$(TERN_ADVERTISE):9328"}
+- {name: TERN_CA, value: /etc/tern/clients-tls/ca.crt}
+{{- else if (.Values.tls).admin }}
+{{- fail "tls.admin needs the certificate of tls.clients" }}
+{{- end }}
+{{- end -}}
