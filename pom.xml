@@ -38,6 +38,7 @@
     <awssdk.version>2.54.14</awssdk.version>
     <!-- The newest SNS client that resolves. -->
     <sns-sdk.version>2.47.4</sns-sdk.version>
+    <awssdk1.version>1.12.797</awssdk1.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <commons-logging.version>1.3.5</commons-logging.version>
     <bouncycastle.version>1.84</bouncycastle.version>
@@ -333,6 +334,11 @@
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>openshift-model-monitoring</artifactId>
+        <version>${kubernetes-model.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>certmanager-model</artifactId>
         <version>${kubernetes-model.version}</version>
       </dependency>
       <dependency>

@@ -113,6 +113,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The first SDK for Java, which signs in a way of its own; SQS comes with it. -->
+      <groupId>com.amazonaws</groupId>
+      <artifactId>aws-java-sdk-sns</artifactId>
+      <version>${awssdk1.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.awspring.cloud</groupId>
       <artifactId>spring-cloud-aws-sqs</artifactId>
       <scope>test</scope>

@@ -147,7 +147,7 @@ final class RandomPolicies {
 
   private Map<String, Object> statement(@Nullable Whom whom) {
     Map<String, Object> statement = new LinkedHashMap<>();
-    boolean allows = random.nextInt(5) > 0;
+    boolean allows = random.nextInt(4) > 0;
     statement.put("Effect", allows ? "Allow" : "Deny");
     if (whom != null) {
       boolean isNot = !allows && random.nextInt(3) == 0;

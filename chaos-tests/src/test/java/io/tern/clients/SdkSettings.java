@@ -23,28 +23,40 @@ final class SdkSettings {
   private SdkSettings() {}
 
   static SqsClient sqs(URI endpoint) {
+    return sqs(endpoint, "test");
+  }
+
+  static SqsClient sqs(URI endpoint, String secret) {
     return SqsClient.builder()
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
-        .credentialsProvider(credentials())
+        .credentialsProvider(credentials(secret))
         .httpClient(http())
         .build();
   }
 
   static SnsClient sns(URI endpoint) {
+    return sns(endpoint, "test");
+  }
+
+  static SnsClient sns(URI endpoint, String secret) {
     return SnsClient.builder()
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
-        .credentialsProvider(credentials())
+        .credentialsProvider(credentials(secret))
         .httpClient(http())
         .build();
   }
 
   static SqsAsyncClient sqsAsync(URI endpoint) {
+    return sqsAsync(endpoint, "test");
+  }
+
+  static SqsAsyncClient sqsAsync(URI endpoint, String secret) {
     return SqsAsyncClient.builder()
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
-        .credentialsProvider(credentials())
+        .credentialsProvider(credentials(secret))
         .build();
   }
 
@@ -62,8 +74,8 @@ final class SdkSettings {
         .build();
   }
 
-  private static AwsCredentialsProvider credentials() {
-    return StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test"));
+  private static AwsCredentialsProvider credentials(String secret) {
+    return StaticCredentialsProvider.create(AwsBasicCredentials.create("test", secret));
   }
 
   private static SdkHttpClient http() {

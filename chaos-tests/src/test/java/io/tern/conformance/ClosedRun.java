@@ -2,7 +2,15 @@ package io.tern.conformance;
 
 import io.grpc.ClientInterceptor;
 import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.TernCluster;
 import io.tern.client.CallSigner;
+import io.tern.client.TernClient;
+import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.access.AccessKey;
+import io.tern.proto.access.ApplyAccessRequest;
+import io.tern.proto.access.Declaration;
+import io.tern.proto.access.Role;
+import io.tern.proto.access.User;
 import io.tern.protocols.signature.CanonicalRequest;
 import io.tern.protocols.signature.HeaderNames;
 import io.tern.protocols.signature.Sha256;
@@ -17,11 +25,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * With -Dtern.access=closed every conformance case is asked of a closed cluster, by the key that
- * all clients of these tests have: nothing may be different from an open one.
+ * With -Dtern.access=closed every conformance case is asked of a closed cluster, by a declared key
+ * that all clients of these tests have: nothing may be different from an open one.
  */
 public final class ClosedRun {
   private static final String KEY = "test";
+  private static final String OWNER = "owner";
+  private static final String TRUST =
+      """
+      {"Statement": {"Effect": "Allow", "Action": "sts:AssumeRole",
+                     "Principal": {"AWS": "arn:aws:iam::000000000000:user/tests"}}}
+      """;
 
   private ClosedRun() {}
 
@@ -30,13 +44,45 @@ public final class ClosedRun {
     return System.getProperty("tern.access", "").equals("closed");
   }
 
-  static ClusterSpec spec(ClusterSpec usual) {
-    return isOn()
-        ? usual.withFlags("--access", "closed", "--root-access-key", KEY, "--root-secret-key", KEY)
-        : usual;
+  /** Starts a cluster for conformance cases: open or closed, as this run is. */
+  public static TernCluster start(ClusterSpec spec) {
+    return isOn() ? startClosed(spec) : TernCluster.start(spec);
   }
 
-  static List<ClientInterceptor> signers() {
+  /** Starts a closed one with a master key, and declares the keys that tests have. */
+  public static TernCluster startClosed(ClusterSpec spec) {
+    TernCluster cluster =
+        TernCluster.start(
+            spec.withFlags(
+                "--access=closed", "--root-access-key=" + OWNER, "--root-secret-key=" + OWNER));
+    declareKeys(cluster);
+    return cluster;
+  }
+
+  /** Through every node, so that each knows them afterwards. */
+  public static void declareKeys(TernCluster cluster) {
+    Declaration.Builder declared =
+        Declaration.newBuilder()
+            .addUsers(User.newBuilder().setName("tests").addPolicies("TernFullAccess"))
+            .addRoles(
+                Role.newBuilder()
+                    .setName("worker")
+                    .setPath("/service/")
+                    .setTrust(TRUST)
+                    .addPolicies("TernFullAccess"));
+    for (String key : List.of(KEY, "dummy")) {
+      declared.addKeys(AccessKey.newBuilder().setId(key).setUser("tests").setSecret(key));
+    }
+    ApplyAccessRequest request = ApplyAccessRequest.newBuilder().setDeclaration(declared).build();
+    for (String node : cluster.grpcTargets()) {
+      try (TernClient owner =
+          TernClient.builder().endpoints(node).accessKey(OWNER, OWNER).build()) {
+        owner.call(AccessGrpc.getApplyAccessMethod(), request);
+      }
+    }
+  }
+
+  public static List<ClientInterceptor> signers() {
     return isOn() ? List.of(new CallSigner(KEY, KEY, "")) : List.of();
   }
 

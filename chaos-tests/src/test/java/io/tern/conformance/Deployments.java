@@ -57,10 +57,9 @@ public final class Deployments implements ArgumentsProvider, AnnotationConsumer<
 
   private static Running start(int nodeCount) {
     String name = nodeCount == 1 ? "one node" : "three nodes";
-    ClusterSpec spec =
-        ClosedRun.spec(
+    TernCluster cluster =
+        ClosedRun.start(
             ClusterSpec.ofNodes("conformance-" + nodeCount, nodeCount).deliversToLoopback());
-    TernCluster cluster = TernCluster.start(spec);
     return new Running(
         new Deployment(name, cluster.endpoints(), cluster.grpcTargets()), Optional.of(cluster));
   }

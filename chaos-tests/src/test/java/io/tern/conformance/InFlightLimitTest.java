@@ -35,7 +35,7 @@ class InFlightLimitTest {
 
   @Test
   void overTheLimitShortPollsAreRefusedAndLongPollsAreEmpty() throws Exception {
-    try (TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("in-flight", 1));
+    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("in-flight", 1));
         SqsClient sqs = SdkClient.of(cluster.endpoints().getFirst())) {
       String url = sqs.createQueue(r -> r.queueName("full")).queueUrl();
       String handle = fill(cluster.endpoints().getFirst(), url);

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Commands that a page of the documentation prints, and how a reader would run them. The caller
  * replaces addresses and names that may be taken on this machine.
  */
-final class PrintedCommands {
+public final class PrintedCommands {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final long MAX_SECONDS = 300;
 
@@ -26,17 +26,17 @@ final class PrintedCommands {
   }
 
   /** Of a file of the repository. */
-  static PrintedCommands of(String page) throws IOException {
+  public static PrintedCommands of(String page) throws IOException {
     return new PrintedCommands(page, Files.readString(ROOT.resolve(page)));
   }
 
   /** The first block of code under this heading. */
-  String block(String heading) {
+  public String block(String heading) {
     return block(heading, "", 1);
   }
 
   /** One of the blocks in that language under this heading; the first one is 1. */
-  String block(String heading, String language, int number) {
+  public String block(String heading, String language, int number) {
     String opening = "\n```" + language + "\n";
     int start = text.indexOf("\n" + heading);
     assertThat(start).as("%s in %s", heading, page).isNotNegative();

@@ -19,7 +19,7 @@ class ReadmeTest {
 
   @Test
   void firstSessionAndFanOutWorkAsPrinted() throws Exception {
-    try (TernCluster node = TernCluster.start(ClusterSpec.ofNodes("readme", 1))) {
+    try (TernCluster node = ClosedRun.start(ClusterSpec.ofNodes("readme", 1))) {
       PrintedCommands readme = PrintedCommands.of("README.md");
       String session =
           readme.block("## A first session")

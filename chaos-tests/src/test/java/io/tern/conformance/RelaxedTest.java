@@ -17,7 +17,7 @@ class RelaxedTest {
   @Test
   void namesAreReusedAndQueuesPurgedAtOnceAndTheServerStopsWhenAsked() {
     try (TernCluster cluster =
-            TernCluster.start(ClusterSpec.ofNodes("conformance-relaxed", 1).relaxed());
+            ClosedRun.start(ClusterSpec.ofNodes("conformance-relaxed", 1).relaxed());
         SqsClient sqs = SdkClient.of(cluster.node(0).address().endpoint())) {
       String first = sqs.createQueue(r -> r.queueName("reused")).queueUrl();
       sqs.purgeQueue(r -> r.queueUrl(first));

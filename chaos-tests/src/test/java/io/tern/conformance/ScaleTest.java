@@ -38,7 +38,7 @@ class ScaleTest {
   private static final int QUEUES = 10_000;
   private static final long HEAP_BYTES = 400L * 1_048_576;
 
-  private final TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("scale", 1).relaxed());
+  private final TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("scale", 1).relaxed());
   private final Deployment service = new Deployment("one node", cluster.endpoints());
 
   @AfterAll

@@ -26,6 +26,7 @@ class MonitoringTest {
   private static final Set<String> BY_FIGURES =
       Set.of(
           "TernFault",
+          "TernCertificateEnds",
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
           "TernDiskSlow",

@@ -131,3 +131,16 @@ tests:
       - alertname: TernNoLeader
         eval_time: 200m
         exp_alerts: *noLeader
+  - interval: 1m
+    input_series:
+      - series: tern_certificate_expiry_seconds{job="tern",instance="n1"}
+        values: 605100-60x30
+    alert_rule_test:
+      - alertname: TernCertificateEnds
+        eval_time: 10m
+      - alertname: TernCertificateEnds
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: A certificate of n1 ends within a week. Then nobody connects.

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.opentest4j.TestAbortedException;
@@ -27,13 +28,16 @@ final class TernRelease implements AutoCloseable {
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(10);
   private static final Path CHART = Path.of("..", "deploy", "helm", "tern");
   private static final Path VALUES = Path.of("src", "test", "resources", "kubernetes.yaml");
+  private static final Path ACCESS = VALUES.resolveSibling("kubernetes-access.yaml");
+  private static final String FIRST_RELEASE = "90938bb5";
   private static final String NODES = "--selector=app.kubernetes.io/component=node";
 
   private final Path kubeConfig;
-  private final String image;
   private final Kubectl kubectl;
   private final String release;
   private final Map<String, Object> values = new HashMap<>();
+  private String image;
+  private Path chart = CHART;
 
   private TernRelease(Path kubeConfig, String image, Kubectl kubectl, String release) {
     this.kubeConfig = kubeConfig;
@@ -44,6 +48,35 @@ final class TernRelease implements AutoCloseable {
 
   /** Three ready nodes in a namespace of their own; skips the test where there is no cluster. */
   static TernRelease install() {
+    return planned().installed(3);
+  }
+
+  /**
+   * The same with the chart of the first release, and its image that TERN_FIRST_IMAGE names.
+   *
+   * @param folder where that chart may lie
+   */
+  static TernRelease installFirstRelease(Path folder) {
+    String image = System.getenv("TERN_FIRST_IMAGE");
+    if (image == null) {
+      throw new TestAbortedException("TERN_FIRST_IMAGE is not set");
+    }
+    String unpack = "git -C .. archive $0:deploy/helm tern | tar -x -C \"$1\"";
+    Shell.run(
+        SETTLED_WITHIN, Map.of(), List.of("sh", "-c", unpack, FIRST_RELEASE, folder.toString()));
+    TernRelease first = planned();
+    first.chart = folder.resolve(NAME);
+    first.image = image;
+    return first.installed(3);
+  }
+
+  void upgradeToThisVersion() {
+    chart = CHART;
+    image = Objects.requireNonNull(System.getenv("TERN_IMAGE"));
+    upgrade();
+  }
+
+  private static TernRelease planned() {
     String kubeConfig = System.getenv("KUBECONFIG");
     String image = System.getenv("TERN_IMAGE");
     if (kubeConfig == null || image == null) {
@@ -51,7 +84,9 @@ final class TernRelease implements AutoCloseable {
       throw new TestAbortedException("KUBECONFIG or TERN_IMAGE is not set");
     }
     Kubectl kubectl = new Kubectl("tern-test-" + UUID.randomUUID().toString().substring(0, 8));
-    return new TernRelease(Path.of(kubeConfig), image, kubectl, NAME).installed(3);
+    kubectl.run("create", "namespace", kubectl.namespace());
+    kubectl.run("create", "secret", "generic", "tests", "--from-literal=secret-key=test");
+    return new TernRelease(Path.of(kubeConfig), image, kubectl, NAME);
   }
 
   /** Another cluster in the same namespace, of one node. */
@@ -63,6 +98,7 @@ final class TernRelease implements AutoCloseable {
   private TernRelease installed(int replicas) {
     try {
       set("replicas", replicas);
+      awaitJobs();
       return this;
     } catch (RuntimeException | AssertionError failed) {
       close();
@@ -105,16 +141,18 @@ final class TernRelease implements AutoCloseable {
   private void upgrade() {
     int tag = image.lastIndexOf(':');
     UpgradeCommand upgrade =
-        new Helm(CHART)
+        new Helm(chart)
             .upgrade()
             .install()
-            .createNamespace()
             .withName(release)
             .withNamespace(kubectl.namespace())
             .withKubeConfig(kubeConfig)
             .withValuesFile(VALUES)
             .set("image.repository", image.substring(0, tag))
             .set("image.tag", image.substring(tag + 1));
+    if (chart.equals(CHART)) {
+      upgrade.withValuesFile(ACCESS);
+    }
     values.forEach(upgrade::set);
     var _ = upgrade.call();
     awaitReady();
@@ -122,6 +160,25 @@ final class TernRelease implements AutoCloseable {
 
   void awaitReady() {
     kubectl.run("rollout", "status", "statefulset/" + name(), "--timeout=14m");
+  }
+
+  /** Waits until what the values declare is there. */
+  void awaitJobs() {
+    if (!kubectl.objects("jobs", ofRelease()).isEmpty()) {
+      kubectl.run("wait", "jobs", ofRelease(), "--for=condition=complete", "--timeout=14m");
+    }
+  }
+
+  /** The Secrets that the chart made, each with its content. */
+  Map<String, String> secrets() {
+    return kubectl.objects("secrets", ofRelease()).stream()
+        .collect(
+            Collectors.toMap(
+                each -> each.at("/metadata/name").asText(), each -> each.at("/data").toString()));
+  }
+
+  private String ofRelease() {
+    return "--selector=app.kubernetes.io/instance=" + release;
   }
 
   /** Waits until no partition gets or loses a replica. */
@@ -195,14 +252,19 @@ final class TernRelease implements AutoCloseable {
     return kubectl.run(line.toArray(String[]::new));
   }
 
-  @Override
-  public void close() {
+  /** Disks stay; to set a value installs it again. */
+  void uninstall() {
     var _ =
         Helm.uninstall(release)
             .ignoreNotFound()
             .withNamespace(kubectl.namespace())
             .withKubeConfig(kubeConfig)
             .call();
+  }
+
+  @Override
+  public void close() {
+    uninstall();
     if (release.equals(NAME)) {
       Shell.attempt("kubectl", "delete", "namespace", kubectl.namespace(), "--wait=false");
     }

@@ -10,6 +10,7 @@ import io.tern.chaos.TernCluster;
 import io.tern.client.OutgoingMessage;
 import io.tern.client.Producer;
 import io.tern.client.TernClient;
+import io.tern.conformance.ClosedRun;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.SqsGrpc;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class ManyStreamsTest {
   private static final int CONNECTIONS = 4;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final TernCluster node = TernCluster.start(ClusterSpec.ofNodes("many-streams", 1));
+  private final TernCluster node = ClosedRun.start(ClusterSpec.ofNodes("many-streams", 1));
   private final List<ManagedChannel> channels =
       IntStream.range(0, CONNECTIONS).mapToObj(number -> connect()).toList();
 

@@ -9,6 +9,7 @@ import io.grpc.ManagedChannel;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.conformance.ClosedRun;
 import io.tern.proto.messaging.LocateRequest;
 import io.tern.proto.messaging.LocateResult;
 import io.tern.proto.messaging.MessagingGrpc;
@@ -32,7 +33,7 @@ class StreamFailoverTest {
 
   @Test
   void bothStreamsOutliveALeader() throws Exception {
-    try (TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("stream-failover", 3))) {
+    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("stream-failover", 3))) {
       ManagedChannel first = channel(cluster.grpcTargets().getFirst());
       String url =
           SqsGrpc.newBlockingStub(first)

@@ -9,6 +9,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.conformance.ClosedRun;
 import jakarta.mail.internet.MimeMessage;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,7 +48,7 @@ class GatewayTest {
   GatewayTest() {
     mail.start();
     cluster =
-        TernCluster.start(
+        ClosedRun.start(
             ClusterSpec.ofNodes("gateways", 3)
                 .withFlags(
                     "--smtp-host=127.0.0.1",

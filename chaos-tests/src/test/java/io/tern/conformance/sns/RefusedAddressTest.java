@@ -7,6 +7,7 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.conformance.ClosedRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ class RefusedAddressTest {
     Files.writeString(flags, "--delivery-allow=127.0.0.1\n");
     try (WebReceiver web = WebReceiver.start();
         TernCluster cluster =
-            TernCluster.start(ClusterSpec.ofNodes("refused", 1).withFlags("@" + flags))) {
+            ClosedRun.start(ClusterSpec.ofNodes("refused", 1).withFlags("@" + flags))) {
       URI endpoint = cluster.endpoints().getFirst();
       try (SnsClient sns = SnsSdkClient.of(endpoint);
           SqsClient sqs = SdkClient.of(endpoint)) {

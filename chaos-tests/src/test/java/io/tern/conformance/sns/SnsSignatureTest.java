@@ -7,6 +7,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.conformance.ClosedRun;
 import io.tern.conformance.sns.WebReceiver.Request;
 import java.net.URI;
 import java.util.List;
@@ -40,7 +41,7 @@ class SnsSignatureTest {
   private static final String NAME = "https://sns.us-east-1.amazonaws.com";
 
   private final TernCluster cluster =
-      TernCluster.start(
+      ClosedRun.start(
           ClusterSpec.ofNodes("signature", 1).deliversToLoopback().withFlags("--base-url", NAME));
   private final URI node = cluster.endpoints().getFirst();
   private final SnsClient sns = SnsSdkClient.of(node);

@@ -188,7 +188,8 @@ final class RandomTopics {
   }
 
   private static Command resource(Random random) {
-    ResourceKind kind = KINDS.get(random.nextInt(KINDS.size()));
+    // Half are of one kind, so that some of what is removed is there.
+    ResourceKind kind = KINDS.get(random.nextBoolean() ? 0 : random.nextInt(KINDS.size()));
     ResourceKey key = new ResourceKey(kind, "eu-west-1", "1", "GCM/n" + random.nextInt(2));
     return random.nextInt(3) == 0
         ? new TopicDefinitionCommand.RemoveResource(key)

@@ -108,6 +108,7 @@ public final class QueueMeters {
           Gauge.builder(name.text(), this, value)
               .description(name.description())
               .tags(tags)
+              .strongReference(true)
               .register(registry));
     }
 
