@@ -50,7 +50,9 @@ record ApiServer(URI url, Path account) {
   }
 
   private String metadata(String machine) throws IOException {
-    return page("/api/v1/nodes/" + URLEncoder.encode(machine, StandardCharsets.UTF_8));
+    return page(
+        "/api/v1/nodes/" + URLEncoder.encode(machine, StandardCharsets.UTF_8),
+        "the machine \"" + machine + "\"");
   }
 
   /**
@@ -59,6 +61,10 @@ record ApiServer(URI url, Path account) {
    * @throws CommandFailure when Kubernetes refuses
    */
   String page(String path) throws IOException {
+    return page(path, path);
+  }
+
+  private String page(String path, String what) throws IOException {
     URI page = url.resolve(path);
     HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
     connection.setConnectTimeout(TIMEOUT_MILLIS);
@@ -72,7 +78,7 @@ record ApiServer(URI url, Path account) {
     }
     int status = status(connection);
     if (status != HttpURLConnection.HTTP_OK) {
-      throw CommandFailure.refused("Kubernetes answers " + status + " when asked for " + path);
+      throw CommandFailure.refused("Kubernetes answers " + status + " when asked for " + what);
     }
     try (InputStream body = connection.getInputStream()) {
       return new String(body.readNBytes(ANSWER_BYTES), StandardCharsets.UTF_8);

@@ -139,7 +139,10 @@ public final class ClaimReader {
                   .formatted(
                       scope.day(), moment.substring(0, SignedMoment.DAY_CHARACTERS), moment));
     }
-    if (scope.region().isEmpty() || !CredentialScope.isRegion(scope.region())) {
+    // Tern's own clients name none, and so work in the cluster's.
+    if (scope.region().isEmpty()
+        ? !scope.service().equals("tern")
+        : !CredentialScope.isRegion(scope.region())) {
       throw Refusals.mismatch(
           "Credential should be scoped to a valid region, not '" + scope.region() + "'. ");
     }
