@@ -21,6 +21,7 @@ final class LayerRules {
           "backup",
           "grpc",
           "edge",
+          "encryption",
           "users",
           "sts",
           "sns",

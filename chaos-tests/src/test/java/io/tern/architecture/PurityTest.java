@@ -71,7 +71,7 @@ class PurityTest {
                 "io.tern.node.delivery.Senders",
                 "io.tern.node.SigningKeys",
                 "io.tern.topics.envelope.SigningIdentities",
-                "io.tern.node.PartitionDuties",
+                "io.tern.node.secrets.Aes",
                 "io.tern.client.Chance",
                 "io.tern.command.bench.BenchCommand"))
         .check(shipped);

@@ -20,7 +20,9 @@ import io.tern.command.cluster.ClusterNodes;
 import io.tern.command.cluster.ClusterPartitions;
 import io.tern.command.cluster.ClusterStatus;
 import io.tern.command.cluster.DrainNode;
+import io.tern.command.cluster.EncryptionStatus;
 import io.tern.command.cluster.RemoveNode;
+import io.tern.command.cluster.RotateDataKey;
 import io.tern.command.imports.ImportCommand;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
@@ -81,6 +83,7 @@ public final class TernCommands {
     all.add(access());
     all.add(user());
     all.add(key());
+    all.add(encryption());
     all.add(Branch.Leaf.of("bench", () -> new BenchCommand(console)));
     all.add(Branch.Leaf.of("import", () -> new ImportCommand(console)));
     all.add(Branch.Leaf.of("completion", () -> new CompletionCommand(console, this::everything)));
@@ -195,6 +198,15 @@ public final class TernCommands {
             Branch.Leaf.of("disable", () -> new DisableKey(console)),
             Branch.Leaf.of("enable", () -> new EnableKey(console)),
             Branch.Leaf.of("delete", () -> new DeleteKey(console))));
+  }
+
+  private Branch encryption() {
+    return new Branch.Group(
+        "encryption",
+        "Shows and changes the keys that seal the data at rest.",
+        List.of(
+            Branch.Leaf.of("status", () -> new EncryptionStatus(console)),
+            Branch.Leaf.of("rotate", () -> new RotateDataKey(console))));
   }
 
   /** What arguments that name no command need: those of one group, or the words to begin with. */

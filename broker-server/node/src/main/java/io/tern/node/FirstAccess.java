@@ -8,7 +8,7 @@ import io.tern.node.config.NodeFolder;
 import io.tern.node.config.TernConfig;
 import io.tern.node.leader.CommandSender;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.node.users.SecretKeys;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
@@ -16,10 +16,6 @@ import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -32,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FirstAccess {
   private static final Logger LOG = LoggerFactory.getLogger(FirstAccess.class);
-  private static final String FILE = "root-key";
 
   /** Who made the key: a person is told it in a file. */
   private static final String START = "start";
@@ -42,9 +37,10 @@ final class FirstAccess {
   private final CatalogueMirror mirror;
   private final AccessDirectory directory;
   private final RootKeys roots;
-  private final Vault vault;
+  private final Keyring keyring;
   private final CommandSender sender;
   private final BooleanSupplier isLeader;
+  private final RootKeyFile file;
   private boolean isWritten;
 
   FirstAccess(
@@ -52,7 +48,7 @@ final class FirstAccess {
       NodeFolder folder,
       CatalogueMirror mirror,
       NodeAccess access,
-      Vault vault,
+      Keyring keyring,
       CommandSender sender,
       BooleanSupplier isLeader) {
     this.config = config;
@@ -60,17 +56,20 @@ final class FirstAccess {
     this.mirror = mirror;
     this.directory = access.directory();
     this.roots = access.roots();
-    this.vault = vault;
+    this.keyring = keyring;
+    this.file = new RootKeyFile(config.dataDirectory(), keyring);
     this.sender = sender;
     this.isLeader = isLeader;
   }
 
   void round() {
     roots.refresh();
-    if (!Logic.ACCESS.in(mirror.cluster().logic())) {
+    // Before the sealing key is known, nobody knows whether secrets are to be sealed.
+    if (!Logic.ACCESS.in(mirror.cluster().logic()) || !mirror.sealingKey().isDone()) {
       return;
     }
     rememberMode();
+    sealFile();
     Optional<ResourceDefinition> made = firstKey();
     if (isLeader.getAsBoolean()) {
       boolean needsKey = directory.mode() != AccessMode.OPEN && !roots.isGiven() && made.isEmpty();
@@ -115,7 +114,7 @@ final class FirstAccess {
     TreeMap<String, String> key = new TreeMap<>();
     key.put(AccessNames.ACCOUNT, config.identity().account());
     key.put(AccessNames.OWNER, START);
-    key.put(AccessNames.SECRET, vault.seal(id, SecretKeys.secret()));
+    key.put(AccessNames.SECRET, keyring.seal(id, SecretKeys.secret()));
     propose(new PutResource(AccessNames.global(ResourceKind.ACCESS_KEY, id), 0, key));
   }
 
@@ -124,23 +123,25 @@ final class FirstAccess {
     var _ = sender.send(PartitionId.CATALOGUE, command);
   }
 
-  /** For whoever may read the folder of the data, which has the key anyway. */
+  /** For whoever has the folder of the data, and its master key: he has the key anyway. */
   private void write(ResourceDefinition key) {
-    Path file = config.dataDirectory().resolve(FILE);
     String id = key.key().name();
     try {
-      String secret = vault.open(id, key.attributes().getOrDefault(AccessNames.SECRET, ""));
-      Files.deleteIfExists(file);
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.writeString(
-          file,
-          "AWS_ACCESS_KEY_ID=" + id + "\nAWS_SECRET_ACCESS_KEY=" + secret + "\n",
-          StandardOpenOption.WRITE);
-      LOG.info("the cluster is closed; its first key, that of the owner, is in {}", file);
+      String secret = keyring.open(id, key.attributes().getOrDefault(AccessNames.SECRET, ""));
+      String where =
+          file.write("AWS_ACCESS_KEY_ID=" + id + "\nAWS_SECRET_ACCESS_KEY=" + secret + "\n");
+      LOG.info("the cluster is closed; its first key, that of the owner, is {}", where);
     } catch (IOException | IllegalArgumentException failure) {
-      LOG.error("the first key cannot be written file={} reason={}", file, failure.toString());
+      LOG.error("the first key cannot be written reason={}", failure.toString());
     }
     isWritten = true;
+  }
+
+  private void sealFile() {
+    try {
+      file.sealWhatLiesOpen();
+    } catch (IOException failure) {
+      LOG.warn("the file of the first key cannot be sealed reason={}", failure.toString());
+    }
   }
 }

@@ -31,6 +31,7 @@ public final class Main {
         List.of(
             new Branch.Leaf("backup", () -> new CommandLine(new BackupCommand(console))),
             new Branch.Leaf("restore", () -> new CommandLine(new RestoreCommand(console))),
+            new Branch.Leaf("root-key", () -> RootKeyCommand.line(console)),
             new Branch.Leaf("zone", () -> new CommandLine(new ZoneCommand(console)))));
   }
 

@@ -23,7 +23,7 @@ import io.tern.node.leader.CommandSender;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.node.users.AccessApi;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +43,7 @@ final class NodeAccess {
   private final TernConfig config;
   private final NodeFolder folder;
   private final CatalogueMirror mirror;
-  private final Vault vault;
+  private final Keyring keyring;
   private final WallClock clock;
 
   /**
@@ -54,7 +54,6 @@ final class NodeAccess {
       TernConfig config,
       NodeFolder folder,
       CatalogueMirror mirror,
-      Vault vault,
       Executor work,
       NodeMetrics metrics,
       WallClock clock)
@@ -63,13 +62,13 @@ final class NodeAccess {
     this.config = config;
     this.folder = folder;
     this.mirror = mirror;
-    this.vault = vault;
+    this.keyring = mirror.keyring();
     this.clock = clock;
     this.account = config.identity().account();
     this.roots = new RootKeys(access, account, clock);
     this.directory =
         new AccessDirectory(
-            mirror, vault, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
+            mirror, keyring, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
     metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().ordinal());
     AccessNotes notes = new AccessNotes(clock);
     this.gate = new Gate(directory, notes, clock, access.organization());
@@ -79,7 +78,7 @@ final class NodeAccess {
         new Verifier(
             config.identity(),
             directory,
-            mirror.sealingKey().thenApply(SessionTokens::new),
+            mirror.sealingKey().thenApply(key -> new SessionTokens(key, mirror.keyring())),
             notes,
             pace,
             clock);
@@ -123,12 +122,12 @@ final class NodeAccess {
    * @param barrier ends when the mirror has all that was acknowledged before
    */
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
-    return new AccessApi(mirror, barrier, sender, directory, vault, clock, account);
+    return new AccessApi(mirror, barrier, sender, directory, keyring, clock, account);
   }
 
   /** What sees to the first key and the mode. */
   FirstAccess first(CommandSender sender, BooleanSupplier isLeader) {
-    return new FirstAccess(config, folder, mirror, this, vault, sender, isLeader);
+    return new FirstAccess(config, folder, mirror, this, keyring, sender, isLeader);
   }
 
   RequestGate gate(QueueDirectory queues) {

@@ -75,7 +75,13 @@ final class NodeTopics implements AutoCloseable {
 
   TopicPorts ports(Supplier<MessageReader> reader) {
     return new TopicPorts(
-        new ReaderBodies(reader), matcher, matching, notifications, matcher, metrics::dropped);
+        new ReaderBodies(reader),
+        matcher,
+        matching,
+        notifications,
+        matcher,
+        metrics::dropped,
+        mirror.keyring());
   }
 
   ApiTable operations(PartitionRouter router, QuestionSender questions, Bytes sealingKey) {

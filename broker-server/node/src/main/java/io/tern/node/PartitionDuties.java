@@ -7,16 +7,15 @@ import io.tern.node.raft.TermListener;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.PartitionRouter;
 import io.tern.state.AppliedEntry;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PartitionDuties implements TermListener {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionDuties.class);
-  private static final int SEALING_KEY_BYTES = 32;
 
   /** Makes the duties of one term. */
   @FunctionalInterface
@@ -39,7 +37,7 @@ final class PartitionDuties implements TermListener {
   private final CatalogueMirror mirror;
   private final PartitionRouter router;
   private final TermFactory terms;
-  private final int dataPartitions;
+  private final Supplier<Command.InitializeCluster> founding;
   private final SigningKeys signingKeys;
   private final Map<PartitionId, Running> running = new ConcurrentHashMap<>();
 
@@ -47,12 +45,12 @@ final class PartitionDuties implements TermListener {
       CatalogueMirror mirror,
       PartitionRouter router,
       TermFactory terms,
-      int dataPartitions,
+      Supplier<Command.InitializeCluster> founding,
       SigningKeys signingKeys) {
     this.mirror = mirror;
     this.router = router;
     this.terms = terms;
-    this.dataPartitions = dataPartitions;
+    this.founding = founding;
     this.signingKeys = signingKeys;
   }
 
@@ -84,9 +82,7 @@ final class PartitionDuties implements TermListener {
 
   private void initialize(CatalogueMachine catalogue, LeaderTerm duties) {
     if (catalogue.dataPartitions() == 0) {
-      byte[] key = new byte[SEALING_KEY_BYTES];
-      new SecureRandom().nextBytes(key);
-      var _ = duties.execute(List.of(new Command.InitializeCluster(Bytes.of(key), dataPartitions)));
+      var _ = duties.execute(List.of(founding.get()));
     }
   }
 

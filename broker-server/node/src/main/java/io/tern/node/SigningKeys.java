@@ -2,6 +2,7 @@ package io.tern.node;
 
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.LeaderTerm;
+import io.tern.node.routing.CatalogueMirror;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.SigningKey;
@@ -28,6 +29,7 @@ final class SigningKeys {
   private static final long REST_MILLIS = 500;
 
   private final @Nullable SigningKey own;
+  private final CatalogueMirror mirror;
   private final Executor work;
   private final WallClock clock;
   private final CompletableFuture<Void> serving = new CompletableFuture<>();
@@ -36,7 +38,8 @@ final class SigningKeys {
    * @param own the operator's key, or null
    * @param work where a key is made, which takes a third of a second
    */
-  SigningKeys(@Nullable SigningKey own, Executor work, WallClock clock) {
+  SigningKeys(@Nullable SigningKey own, CatalogueMirror mirror, Executor work, WallClock clock) {
+    this.mirror = mirror;
     this.own = own;
     this.work = work;
     this.clock = clock;
@@ -67,9 +70,15 @@ final class SigningKeys {
         work);
   }
 
-  private static void propose(LeaderTerm duties, CompletableFuture<AddSigningKey> command) {
+  private AddSigningKey sealed(AddSigningKey add) {
+    return new AddSigningKey(mirror.keyring().definitions().seal(add.key()), add.onlyIfNone());
+  }
+
+  /** Not before the cluster's keys are known: a new one with a master key stores nothing plain. */
+  private void propose(LeaderTerm duties, CompletableFuture<AddSigningKey> command) {
     var _ =
         command
+            .thenCombine(mirror.sealingKey(), (key, _) -> sealed(key))
             .thenCompose(key -> duties.execute(List.of(key)))
             .whenComplete((_, failure) -> {
               if (failure != null) {

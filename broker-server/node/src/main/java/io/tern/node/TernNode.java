@@ -16,6 +16,8 @@ import io.tern.node.config.WallClock;
 import io.tern.node.connections.Connections;
 import io.tern.node.delivery.Deliveries;
 import io.tern.node.edge.HealthPages;
+import io.tern.node.encryption.KeyKeeper;
+import io.tern.node.encryption.NodeKeys;
 import io.tern.node.figures.NodeFigures;
 import io.tern.node.grpc.BackupCalls;
 import io.tern.node.grpc.ClusterView;
@@ -49,7 +51,6 @@ import io.tern.node.routing.PeerServers;
 import io.tern.node.routing.PeerService;
 import io.tern.node.routing.QueueRouter;
 import io.tern.node.routing.Whereabouts;
-import io.tern.node.secrets.Vault;
 import io.tern.node.sts.StsApi;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
@@ -88,7 +89,7 @@ public final class TernNode {
   private final QueueTraffic traffic = new QueueTraffic();
   private final NodeFigures figures;
   private final CatalogueMirror mirror = new CatalogueMirror(NodeTopics::subscriptionIds);
-  private final Vault vault = new Vault();
+  private final KeyKeeper keeper;
   private final NodeAccess access;
   private final NodeTopics topics;
   private final MirrorRoutes routes;
@@ -129,17 +130,17 @@ public final class TernNode {
     Limits.check();
     this.metrics = metrics;
     this.clock = clock;
+    NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
     this.config = Discovery.complete(options, folder, clock);
-    this.belonging = Admission.of(config, folder, clock);
+    this.belonging = Admission.of(config, folder, keys::adopt, clock);
     String self = belonging.peer();
     this.vertx = NodePorts.vertx(config.listen(), connections, NodeThreads.eventLoops());
     this.peers = PeerClient.of(config, clock);
     this.whereabouts = new Whereabouts(self, this::leader, mirror::cluster, peers);
     this.router = new PartitionRouter(self, whereabouts, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
-    this.access =
-        new NodeAccess(config, folder, mirror, vault, threads.diskReads(), metrics, clock);
+    this.access = new NodeAccess(config, folder, mirror, threads.diskReads(), metrics, clock);
     this.topics =
         new NodeTopics(config, mirror, this::caughtUp, access.deliveries(), metrics, clock);
     this.routes = new MirrorRoutes(mirror, this::catalogueBarrier);
@@ -159,13 +160,16 @@ public final class TernNode {
             mirror,
             router,
             this::beginTerm,
-            belonging.dataPartitions(),
-            new SigningKeys(signingKey, threads.diskReads(), clock));
+            () -> keys.founding(belonging.dataPartitions()),
+            new SigningKeys(signingKey, mirror, threads.diskReads(), clock));
     this.raft =
         new RaftNode(
             RaftSettings.of(config), self, Peer.members(config, self), List.of(), raftPorts());
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
+    this.keeper =
+        new KeyKeeper(
+            keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
     this.figures = new NodeFigures(config.dataDirectory(), metrics, clock);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
@@ -219,6 +223,7 @@ public final class TernNode {
     PeriodicTask.start(timer, "ending overdue calls", 1_000, peers::endOverdue);
     HeapWatch.start(memory, timer, metrics, clock);
     members.start(timer, metrics);
+    keeper.start(metrics);
     PeriodicTask.start(
         timer,
         "looking after the first key",
@@ -264,6 +269,7 @@ public final class TernNode {
       ports.closeClients(stop.patienceMillis());
       LOG.info("closed the ports of clients node={}", config.nodeId());
       figures.close();
+      keeper.close();
       raft.close();
       deliveries.close();
       peerServer.shutdownNow();
@@ -344,6 +350,7 @@ public final class TernNode {
         sqs,
         new ClusterView(config, belonging.peer(), sources),
         members.operations(),
+        keeper,
         new Departures(config.nodeId(), departure, departures),
         new BackupCalls(
             router::term, raft::prepareCheckpoint, preparer(), raft::pinCheckpoint, clock),

@@ -179,7 +179,7 @@ final class ChangeWriter implements AutoCloseable {
       // The image alone holds nodes and placements, the key, the number of partitions and the
       // deleted names.
       case MembershipChange _ -> {}
-      case Change.ClusterInitialized _ -> {}
+      case Change.ClusterInitialized _, Change.KeyringReplaced _ -> {}
       case Change.DeletionForgotten _ -> {}
     }
   }

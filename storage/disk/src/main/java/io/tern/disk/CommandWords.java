@@ -49,8 +49,7 @@ final class CommandWords {
   }
 
   static Command command(LoggedCommand words) {
-    Known.all(words);
-    return switch (words.getCommandCase()) {
+    return switch (Known.all(words).getCommandCase()) {
       case SEND_MESSAGE -> PartitionCommandWords.send(Known.all(words.getSendMessage()));
       case RECEIVE_MESSAGES -> PartitionCommandWords.receive(Known.all(words.getReceiveMessages()));
       case DELETE_MESSAGE -> PartitionCommandWords.delete(Known.all(words.getDeleteMessage()));
@@ -86,6 +85,7 @@ final class CommandWords {
       case PUT_RESOURCE -> TopicDefinitionWords.put(Known.all(words.getPutResource()));
       case REMOVE_RESOURCE -> TopicDefinitionWords.remove(Known.all(words.getRemoveResource()));
       case ADD_SIGNING_KEY -> TopicDefinitionWords.addKey(Known.all(words.getAddSigningKey()));
+      case SEAL_SECRET -> TopicDefinitionWords.seal(Known.all(words.getSealSecret()));
       case REGISTER_NODE -> MembershipWords.register(Known.all(words.getRegisterNode()));
       case SET_NODE_STATE -> MembershipWords.set(Known.all(words.getSetNodeState()));
       case ADD_PARTITIONS -> MembershipWords.add(Known.all(words.getAddPartitions()));

@@ -1,14 +1,17 @@
 package io.tern.disk;
 
+import io.tern.state.catalogue.Secret;
 import io.tern.proto.rows.CatalogueHead;
 import io.tern.proto.rows.ImageHead;
 import io.tern.proto.rows.MembershipHead;
 import io.tern.proto.rows.QueueImageRow;
+import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * backup can never stand for a message that the new one takes in.
  */
 public final class RestoredCheckpoint {
+  /**
+   * What was restored.
+   *
+   * @param keyring of a catalogue under a master key; no bytes otherwise
+   */
+  public record Made(AppliedIndex applied, Bytes keyring) {}
 
   /**
    * Writes it to its place among the partition's checkpoints; the same for each node.
@@ -29,29 +38,35 @@ public final class RestoredCheckpoint {
    * @throws DamagedCheckpoint when the checkpoint of the backup is not whole
    * @throws IllegalStateException when a newer version must restore it
    */
-  public static AppliedIndex make(
-      Path backup, Path scratch, Checkpoints place, RocksSettings settings) throws IOException {
+  public static Made make(Path backup, Path scratch, Checkpoints place, RocksSettings settings)
+      throws IOException {
     CheckpointManifest manifest = LiveDirectory.prepare(scratch, backup, Long.MAX_VALUE);
     if (manifest == null) {
       throw new IllegalArgumentException("No checkpoint in " + backup);
     }
+    Bytes keyring;
     try (Database database = Database.open(scratch, settings)) {
-      renew(database, settings);
+      keyring = renew(database, settings);
       new CheckpointWriter(scratch, database, manifest)
           .write(place.place(manifest.applied()), manifest.applied(), manifest.crossing());
     }
     Folders.delete(scratch);
-    return manifest.applied();
+    return new Made(manifest.applied(), keyring);
   }
 
-  private static void renew(Database database, RocksSettings settings) {
+  /** Returns the keyring, if it comes by one. */
+  private static Bytes renew(Database database, RocksSettings settings) {
+    AtomicReference<Bytes> sealingKey = new AtomicReference<>(Bytes.EMPTY);
     database.scan(
         Table.IMAGE,
         (key, value) -> {
           byte[] row =
               switch (Keys.imageKey(key)) {
-                case Keys.ImageKey.Head _ ->
-                    head(RowCodec.parse(ImageHead.parser(), value, "image head")).toByteArray();
+                case Keys.ImageKey.Head _ -> {
+                  ImageHead head = RowCodec.parse(ImageHead.parser(), value, "image head");
+                  sealingKey.set(Words.bytes(head.getCatalogue().getSealingKey()));
+                  yield head(head).toByteArray();
+                }
                 case Keys.ImageKey.Queue _ ->
                     queue(RowCodec.parse(QueueImageRow.parser(), value, "queue image"))
                         .toByteArray();
@@ -62,6 +77,7 @@ public final class RestoredCheckpoint {
             put(database, settings, bytes(key), row);
           }
         });
+    return Secret.keyringIn(sealingKey.get());
   }
 
   private static ImageHead head(ImageHead head) {

@@ -1,5 +1,6 @@
 package io.tern.disk;
 
+import io.tern.state.catalogue.Secret;
 import io.tern.proto.log.AddSigningKey;
 import io.tern.proto.log.ConfirmSubscription;
 import io.tern.proto.log.CreateTopic;
@@ -9,6 +10,7 @@ import io.tern.proto.log.PutResource;
 import io.tern.proto.log.RemoveResource;
 import io.tern.proto.log.ReplaceSubscription;
 import io.tern.proto.log.ReplaceTopic;
+import io.tern.proto.log.SealSecret;
 import io.tern.proto.log.Subscribe;
 import io.tern.proto.log.Unsubscribe;
 import io.tern.state.Command;
@@ -63,7 +65,17 @@ final class TopicDefinitionWords {
               AddSigningKey.newBuilder()
                   .setKey(TopicWords.signingKey(add.key()))
                   .setOnlyIfNone(add.onlyIfNone()));
+      case TopicDefinitionCommand.SealSecret seal -> words.setSealSecret(words(seal));
     }
+  }
+
+  private static SealSecret.Builder words(TopicDefinitionCommand.SealSecret seal) {
+    SealSecret.Builder words = SealSecret.newBuilder().setSealed(Words.bytes(seal.sealed()));
+    return switch (seal.secret()) {
+      case Secret.OfCluster cluster -> words.setKeyringBefore(Words.bytes(cluster.before()));
+      case Secret.OfSigningKey key -> words.setSigningKey(key.id());
+      case Secret.OfSubscription of -> words.setSubscription(of.subscription().number());
+    };
   }
 
   private static Subscribe words(TopicDefinitionCommand.Subscribe subscribe) {
@@ -147,6 +159,18 @@ final class TopicDefinitionWords {
   static Command addKey(AddSigningKey words) {
     return new TopicDefinitionCommand.AddSigningKey(
         TopicWords.signingKey(words.getKey()), words.getOnlyIfNone());
+  }
+
+  static Command seal(SealSecret words) {
+    Secret secret =
+        switch (words.getSecretCase()) {
+          case KEYRING_BEFORE -> new Secret.OfCluster(Words.bytes(words.getKeyringBefore()));
+          case SIGNING_KEY -> new Secret.OfSigningKey(words.getSigningKey());
+          case SUBSCRIPTION ->
+              new Secret.OfSubscription(new SubscriptionId(words.getSubscription()));
+          case SECRET_NOT_SET -> throw new UnreadableBytes("A secret of nothing.");
+        };
+    return new TopicDefinitionCommand.SealSecret(secret, Words.bytes(words.getSealed()));
   }
 
   private TopicDefinitionWords() {}

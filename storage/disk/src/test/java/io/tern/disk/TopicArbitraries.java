@@ -1,5 +1,6 @@
 package io.tern.disk;
 
+import io.tern.state.catalogue.Secret;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -111,6 +112,13 @@ final class TopicArbitraries {
             .as(TopicDefinitionCommand.ReplaceSubscription::new),
         Combinators.combine(RESOURCES, LONGS, CodecArbitraries.PAIRS)
             .as(TopicDefinitionCommand.PutResource::new),
+        Combinators.combine(
+                Arbitraries.<Secret>oneOf(
+                    CodecArbitraries.BYTES.map(Secret.OfCluster::new),
+                    TEXTS.map(Secret.OfSigningKey::new),
+                    SUBSCRIPTIONS.map(Secret.OfSubscription::new)),
+                CodecArbitraries.BYTES)
+            .as(TopicDefinitionCommand.SealSecret::new),
         RESOURCES.map(TopicDefinitionCommand.RemoveResource::new),
         Combinators.combine(SIGNING_KEYS, CHOICES).as(TopicDefinitionCommand.AddSigningKey::new));
   }

@@ -30,6 +30,7 @@ public sealed interface Change {
   /** Of the catalogue. */
   sealed interface CatalogueChange extends Change
       permits ClusterInitialized,
+          KeyringReplaced,
           QueueDefined,
           QueueUndefined,
           DeletionForgotten,
@@ -162,6 +163,9 @@ public sealed interface Change {
 
   /** The sealing key and the number of data partitions are fixed for the cluster's life. */
   record ClusterInitialized(Bytes sealingKey, int dataPartitions) implements CatalogueChange {}
+
+  /** The cluster's keys, wrapped by a master key, stand in the place of the sealing key. */
+  record KeyringReplaced(Bytes keyring) implements CatalogueChange {}
 
   /** A queue's definition is as given here. */
   record QueueDefined(QueueDefinition definition) implements CatalogueChange {}

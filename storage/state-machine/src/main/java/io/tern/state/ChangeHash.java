@@ -138,6 +138,10 @@ public final class ChangeHash {
         mix(8, c.dataPartitions());
         bytes(c.sealingKey());
       }
+      case Change.KeyringReplaced c -> {
+        mix(23);
+        bytes(c.keyring());
+      }
       case Change.QueueDefined c -> {
         mix(9);
         definition(c.definition());

@@ -84,6 +84,7 @@ public enum Room {
     return switch (command) {
       case TopicDefinitionCommand.DeleteTopic _, TopicDefinitionCommand.Unsubscribe _ -> true;
       case TopicDefinitionCommand.RemoveResource _, TopicDefinitionCommand.AddSigningKey _ -> true;
+      case TopicDefinitionCommand.SealSecret _ -> true;
       case TopicDefinitionCommand.CreateTopic _, TopicDefinitionCommand.ReplaceTopic _ -> false;
       case TopicDefinitionCommand.Subscribe _, TopicDefinitionCommand.ConfirmSubscription _ ->
           false;

@@ -1,5 +1,6 @@
 package io.tern.state;
 
+import io.tern.state.catalogue.Secret;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.SigningKey;
 import java.util.SortedMap;
@@ -69,4 +70,7 @@ public sealed interface TopicDefinitionCommand extends Command.CatalogueCommand 
 
   /** Adds the key that notifications are signed with from now on. */
   record AddSigningKey(SigningKey key, boolean onlyIfNone) implements TopicDefinitionCommand {}
+
+  /** Replaces a secret by its sealed form; Outdated if it is gone, or another by now. */
+  record SealSecret(Secret secret, Bytes sealed) implements TopicDefinitionCommand {}
 }

@@ -44,6 +44,8 @@ class ChangeHashTest {
             new Change.MessageRemoved(QUEUE, 1),
             new Change.MessagesExpired(QUEUE, 1),
             new Change.ClusterInitialized(Bytes.EMPTY, 1),
+            new Change.KeyringReplaced(Bytes.EMPTY),
+            new Change.KeyringReplaced(Bytes.of(new byte[1])),
             new Change.ClusterInitialized(Bytes.of(new byte[1]), 1),
             defined("1"),
             defined("2"),

@@ -40,7 +40,7 @@ final class Emptying {
           return;
         }
         requireMoves(cluster, left);
-        pause();
+        pause("removal");
       }
     } finally {
       progress.end();
@@ -74,12 +74,13 @@ final class Emptying {
     }
   }
 
-  private static void pause() {
+  /** Between two questions about that work of the cluster. */
+  static void pause(String work) {
     try {
       Thread.sleep(CommandLimits.PROGRESS_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(Exit.FAILED, "interrupted; the removal goes on", e);
+      throw new CommandFailure(Exit.FAILED, "interrupted; the " + work + " goes on", e);
     }
   }
 }

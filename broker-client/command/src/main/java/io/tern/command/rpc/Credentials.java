@@ -28,7 +28,8 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
    *
    * @throws CommandFailure when the file has none
    */
-  static Credentials of(@Nullable Path file, Map<String, String> environment) throws IOException {
+  public static Credentials of(@Nullable Path file, Map<String, String> environment)
+      throws IOException {
     Map<String, String> said = file == null ? environment : read(file);
     Credentials found =
         new Credentials(
@@ -60,7 +61,7 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
     return said;
   }
 
-  private boolean isThere() {
+  public boolean isThere() {
     return !accessKey.isEmpty() && !secretKey.isEmpty();
   }
 

@@ -81,5 +81,8 @@ public final class CommandLimits {
   /** How long a connection may take to close; the JVM waits as long for one that is open. */
   public static final long CLOSE_MILLIS = 300;
 
+  /** How often a change of keys is asked about before the command gives up: for three minutes. */
+  public static final long KEY_QUESTIONS = 180_000 / PROGRESS_MILLIS;
+
   private CommandLimits() {}
 }

@@ -5,7 +5,7 @@ import static io.tern.node.access.AccessNames.list;
 
 import io.tern.node.access.Holder.Rate;
 import io.tern.node.routing.ResourceMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
@@ -34,7 +34,7 @@ final class AccessBook {
       "{\"Statement\":{\"Effect\":\"Deny\",\"Action\":\"*\",\"Resource\":\"*\"}}";
 
   private final ResourceMirror resources;
-  private final Vault vault;
+  private final Keyring keyring;
   private final long changes;
   private final Map<String, KnownKey> keys = new ConcurrentHashMap<>();
   private final Map<ResourceKey, Holder> holders = new ConcurrentHashMap<>();
@@ -43,9 +43,9 @@ final class AccessBook {
   /**
    * @param changes counted before anything is read
    */
-  AccessBook(ResourceMirror resources, Vault vault, long changes) {
+  AccessBook(ResourceMirror resources, Keyring keyring, long changes) {
     this.resources = resources;
-    this.vault = vault;
+    this.keyring = keyring;
     this.changes = changes;
   }
 
@@ -84,7 +84,7 @@ final class AccessBook {
     Optional<Holder> owner =
         user.isEmpty() ? Optional.of(Holder.root(account)) : user(account, user);
     try {
-      String secret = vault.open(id, said.getOrDefault(AccessNames.SECRET, ""));
+      String secret = keyring.open(id, said.getOrDefault(AccessNames.SECRET, ""));
       return owner.map(holder -> new KnownKey(id, secret, holder));
     } catch (IllegalArgumentException closed) {
       LOG.error("an access key cannot be used key={} reason={}", id, closed.getMessage());

@@ -1,7 +1,7 @@
 package io.tern.node.access;
 
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.AccessRules;
 import io.tern.protocols.policy.Policies;
 import io.tern.protocols.policy.Question;
@@ -27,7 +27,7 @@ public final class AccessDirectory {
       Pattern.compile("arn:aws[a-z-]{0,32}:iam::([0-9]{12}):(root|user|role)(?:/.{1,1024})?");
 
   private final CatalogueMirror mirror;
-  private final Vault vault;
+  private final Keyring keyring;
   private final RootKeys roots;
   private final AccessMode start;
   private volatile AccessBook book;
@@ -41,12 +41,13 @@ public final class AccessDirectory {
   /**
    * @param start the mode that this node knew last; open for a folder of before
    */
-  public AccessDirectory(CatalogueMirror mirror, Vault vault, RootKeys roots, AccessMode start) {
+  public AccessDirectory(
+      CatalogueMirror mirror, Keyring keyring, RootKeys roots, AccessMode start) {
     this.mirror = mirror;
-    this.vault = vault;
+    this.keyring = keyring;
     this.roots = roots;
     this.start = start;
-    this.book = new AccessBook(mirror.resources(), vault, -1);
+    this.book = new AccessBook(mirror.resources(), keyring, -1);
   }
 
   /**
@@ -123,6 +124,10 @@ public final class AccessDirectory {
     return now().roleAttributes(account, name);
   }
 
+  public Keyring keyring() {
+    return keyring;
+  }
+
   /** The identity provider that gives such tokens. */
   Optional<ResourceDefinition> provider(String issuer) {
     return mirror
@@ -182,7 +187,7 @@ public final class AccessDirectory {
     long changes = mirror.resources().accessChanges();
     AccessBook known = book;
     if (known.changes() != changes) {
-      known = new AccessBook(mirror.resources(), vault, changes);
+      known = new AccessBook(mirror.resources(), keyring, changes);
       book = known;
     }
     return known;

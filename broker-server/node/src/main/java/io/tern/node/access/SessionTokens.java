@@ -2,11 +2,16 @@ package io.tern.node.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.signature.SigningKey;
 import io.tern.state.Bytes;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What callers in a role carry for us, sealed with the cluster's key: nobody keeps sessions. The
@@ -20,15 +25,31 @@ public final class SessionTokens {
   private static final String BETWEEN = "\n";
   private static final int PARTS = 9;
 
-  private final Seal seal;
-  private final SigningKey secretKey;
+  /** With a master key: then follows the generation of the data key. */
+  private static final String OF_GENERATION = "v3.";
+
+  private static final Pattern HEAD = Pattern.compile("v[12]\\.|v3\\.([1-9]\\d{0,8})\\.");
+
+  private record Keys(Seal seal, SigningKey secrets) {
+    static Keys of(Bytes key) {
+      return new Keys(
+          new Seal(key, "sessions"),
+          new SigningKey(new SigningKey(key.array()).sign("secrets of sessions")));
+    }
+  }
+
+  private final Keyring keyring;
+
+  /** By generation; 0 is that of the sealing key. */
+  private final Map<Integer, Keys> keys = new ConcurrentHashMap<>();
 
   /**
    * @param sealingKey the cluster's: what one node gave out, every other knows
+   * @param keyring takes its place once it seals, for the sealing key may have lain open
    */
-  public SessionTokens(Bytes sealingKey) {
-    this.seal = new Seal(sealingKey, "sessions");
-    this.secretKey = new SigningKey(new SigningKey(sealingKey.array()).sign("secrets of sessions"));
+  public SessionTokens(Bytes sealingKey, Keyring keyring) {
+    this.keyring = keyring;
+    keys.put(0, Keys.of(sealingKey));
   }
 
   /** The token of a session. */
@@ -47,31 +68,54 @@ public final class SessionTokens {
                 Long.toString(claims.endsSeconds()),
                 claims.sourceIdentity(),
                 Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8))));
-    return VERSION
+    int generation = keyring.generation();
+    return head(generation)
         + Base64.getUrlEncoder()
             .withoutPadding()
-            .encodeToString(seal.seal(content.getBytes(UTF_8)));
+            .encodeToString(keys(generation).seal().seal(content.getBytes(UTF_8)));
   }
 
   /** What the owner of a temporary key signs with. */
-  public String secret(String accessKey) {
-    return Base64.getEncoder().withoutPadding().encodeToString(secretKey.sign(accessKey));
+  public String secret(String accessKey, String token) {
+    return Base64.getEncoder()
+        .withoutPadding()
+        .encodeToString(keys(generation(token)).secrets().sign(accessKey));
   }
 
   /** What a token says; empty for one that this cluster did not make. */
   public Optional<SessionClaims> open(String token) {
-    boolean isOld = token.startsWith(NAMES_ONLY);
-    if (!isOld && !token.startsWith(VERSION)) {
+    int generation = generation(token);
+    if (generation != 0 && !keyring.has(generation)) {
       return Optional.empty();
     }
     try {
-      return seal.open(Base64.getUrlDecoder().decode(token.substring(VERSION.length())))
+      return keys(generation)
+          .seal()
+          .open(Base64.getUrlDecoder().decode(token.substring(head(generation).length())))
           .map(content -> new String(content, UTF_8).split(BETWEEN, -1))
-          .filter(parts -> parts.length == (isOld ? 4 : PARTS))
-          .map(SessionTokens::claims);
+          .filter(parts -> parts.length == (token.startsWith(NAMES_ONLY) ? 4 : PARTS))
+          .map(SessionTokens::claims)
+          .filter(claims -> claims.endsSeconds() <= keyring.sessionsEndSeconds(generation));
     } catch (IllegalArgumentException noBase64) {
       return Optional.empty();
     }
+  }
+
+  private Keys keys(int generation) {
+    return keys.computeIfAbsent(generation, _ -> Keys.of(keyring.sessionKey(generation)));
+  }
+
+  private static String head(int generation) {
+    return generation == 0 ? VERSION : OF_GENERATION + generation + ".";
+  }
+
+  /** Below 0 for what is no token of ours. */
+  private static int generation(String token) {
+    Matcher head = HEAD.matcher(token);
+    if (!head.lookingAt()) {
+      return -1;
+    }
+    return head.group(1) == null ? 0 : Integer.parseInt(head.group(1));
   }
 
   private static SessionClaims claims(String[] parts) {

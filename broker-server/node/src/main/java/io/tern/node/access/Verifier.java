@@ -239,7 +239,10 @@ public final class Verifier {
 
   private Holder holder(
       WireRequest request, Origin origin, SignatureClaim claim, @Nullable SessionClaims claims) {
-    List<KnownKey> keys = claims == null ? directory.keys(claim.accessKey()) : temporary(claims);
+    List<KnownKey> keys =
+        claims == null
+            ? directory.keys(claim.accessKey())
+            : temporary(claims, claim.sessionToken());
     TernException refusal = new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID);
     for (KnownKey key : keys) {
       try {
@@ -253,7 +256,7 @@ public final class Verifier {
   }
 
   /** The key of a session whose role is still there, and has not called its sessions back. */
-  private List<KnownKey> temporary(SessionClaims claims) {
+  private List<KnownKey> temporary(SessionClaims claims, String token) {
     RoleSession session = claims.session();
     long revokedBefore =
         directory
@@ -267,7 +270,9 @@ public final class Verifier {
             .map(holder ->
                 List.of(
                     new KnownKey(
-                        claims.accessKey(), tokens.join().secret(claims.accessKey()), holder)))
+                        claims.accessKey(),
+                        tokens.join().secret(claims.accessKey(), token),
+                        holder)))
             .orElse(List.of());
   }
 

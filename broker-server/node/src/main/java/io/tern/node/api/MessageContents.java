@@ -1,9 +1,10 @@
 package io.tern.node.api;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.disk.StoredMessage;
 import io.tern.node.leader.ReceivedMessages;
 import io.tern.node.routing.QueueArn;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
@@ -17,14 +18,15 @@ import io.tern.topics.envelope.TraceHeader;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 
 /** A stored message's content to the message that a receiver sees, as far as he asked for it. */
 final class MessageContents {
   private final MessageDigests digests;
   private final ReceiptHandles receipts;
+  private final SealedMessages messages;
 
-  MessageContents(MessageDigests digests, ReceiptHandles receipts) {
+  MessageContents(MessageDigests digests, ReceiptHandles receipts, Keyring keyring) {
+    this.messages = keyring.messages();
     this.digests = digests;
     this.receipts = receipts;
   }
@@ -57,13 +59,9 @@ final class MessageContents {
       ReceivedMessages.Message received,
       AttributeSelection selection,
       RequestTrace trace) {
-    try {
-      MessageContent content = MessageContent.parseFrom(received.stored().plainContent().array());
-      trace.received(queue.name().name(), content);
-      return received(queue, part, received, content, selection);
-    } catch (InvalidProtocolBufferException damaged) {
-      throw new CompletionException(damaged);
-    }
+    MessageContent content = messages.ofQueue(received.stored().plainContent());
+    trace.received(queue.name().name(), content);
+    return received(queue, part, received, content, selection);
   }
 
   Message received(

@@ -4,10 +4,11 @@ import static io.tern.node.api.Replies.unexpected;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.routing.Deduplications;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.protocols.MessageDigests;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
 import io.tern.state.Reply;
@@ -73,9 +74,12 @@ public final class Outgoing {
   private static final String ZEROS = "0".repeat(20);
 
   private final MessageDigests digests;
-  private final Deduplications deduplications = new Deduplications();
+  private final Deduplications deduplications;
+  private final SealedMessages messages;
 
-  public Outgoing(MessageDigests digests) {
+  public Outgoing(MessageDigests digests, Keyring keyring) {
+    this.messages = keyring.messages();
+    this.deduplications = new Deduplications(keyring);
     this.digests = digests;
   }
 
@@ -127,7 +131,7 @@ public final class Outgoing {
             delayMillis(fifo, parts.delaySeconds()),
             parts.group(),
             fifo ? deduplication(queue, parts.group(), deduplicationId, id) : null,
-            Bytes.of(content.build().toByteArray())));
+            messages.seal(content.build())));
   }
 
   private String deduplicationId(Parts parts, byte[] body) {

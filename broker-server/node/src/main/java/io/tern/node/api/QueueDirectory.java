@@ -4,6 +4,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.QueueArn;
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
@@ -32,6 +33,10 @@ public final class QueueDirectory {
     this.mirror = mirror;
     this.barrier = barrier;
     this.identity = identity;
+  }
+
+  Keyring keyring() {
+    return mirror.keyring();
   }
 
   /** The region of callers that name none. */

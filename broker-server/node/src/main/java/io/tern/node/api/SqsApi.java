@@ -26,10 +26,10 @@ public record SqsApi(ApiTable table, Producing producing, Consuming consuming, P
       boolean relaxed) {
     MessageDigests digests = new MessageDigests();
     ReceiptHandles receipts = new ReceiptHandles(sealingKey);
-    Outgoing outgoing = new Outgoing(digests);
+    Outgoing outgoing = new Outgoing(digests, directory.keyring());
     Settling settling = new Settling(receipts);
     CatalogueCalls catalogue = new CatalogueCalls(router, directory);
-    MessageContents contents = new MessageContents(digests, receipts);
+    MessageContents contents = new MessageContents(digests, receipts, directory.keyring());
     ApiTable table = new ApiTable(OperationTable.SQS);
     new QueueApi(queues, directory, catalogue, relaxed).addTo(table);
     new QueueListApi(directory).addTo(table);

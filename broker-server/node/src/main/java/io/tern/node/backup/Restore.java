@@ -11,6 +11,7 @@ import io.tern.node.raft.RestoredReplica;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import java.io.IOException;
@@ -50,8 +51,9 @@ final class Restore {
     return manifest;
   }
 
-  private void fill(Path data, String nodeId, BackupManifest manifest) throws IOException {
+  private Bytes fill(Path data, String nodeId, BackupManifest manifest) throws IOException {
     Path incoming = data.resolve("restoring");
+    Bytes keyring = Bytes.EMPTY;
     try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL)) {
       for (BackupCheckpoint partition : manifest.getPartitionsList()) {
         Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
@@ -61,10 +63,12 @@ final class Restore {
           doneBytes += file.getBytes();
         }
         PartitionId id = new PartitionId(partition.getPartition());
-        RestoredReplica.make(data, nodeId, id, checkpoint, rocks);
+        Bytes found = RestoredReplica.make(data, nodeId, id, checkpoint, rocks);
+        keyring = id.isCatalogue() ? found : keyring;
         delete(incoming);
       }
       progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
+      return keyring;
     } catch (IOException | RuntimeException failure) {
       for (String made : List.of("restoring", "partitions", "raft")) {
         delete(data.resolve(made));

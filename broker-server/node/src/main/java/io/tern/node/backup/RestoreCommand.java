@@ -5,6 +5,8 @@ import io.tern.command.output.Console;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
+import io.tern.node.config.NodeFolder;
+import io.tern.node.encryption.OpenKeyring;
 import io.tern.proto.cluster.BackupManifest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,13 +62,19 @@ public final class RestoreCommand implements Callable<Integer> {
     Restore restore = new Restore(BackupPlace.of(place, System.getenv()), ProgressBar.on(console));
     BackupManifest manifest = restore.into(data.toAbsolutePath(), nodeId);
     String mark = Instant.ofEpochMilli(manifest.getMarkMillis()).toString();
+    String masterKey = OpenKeyring.parse(NodeFolder.keyringOf(data)).getMasterKey();
+    String needs =
+        masterKey.isEmpty()
+            ? ""
+            : "; it is sealed, and starts only with the master key " + masterKey;
     Answer.of(
-            "%s is ready for node %s: %d partitions as of %s"
-                .formatted(data, nodeId, manifest.getPartitionsCount(), mark),
+            "%s is ready for node %s: %d partitions as of %s%s"
+                .formatted(data, nodeId, manifest.getPartitionsCount(), mark, needs),
             Value.fields()
                 .with("data", data.toString())
                 .with("nodeId", nodeId)
                 .with("mark", mark)
+                .withIf(!masterKey.isEmpty(), "masterKey", masterKey)
                 .with("markMillis", manifest.getMarkMillis())
                 .with("partitions", manifest.getPartitionsCount()))
         .print(output, console.out());

@@ -4,7 +4,7 @@ package io.tern.node.cluster;
 public final class NodeRefused extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  NodeRefused(String node, String why) {
+  public NodeRefused(String node, String why) {
     super("the cluster refuses the node " + node + ": " + why);
   }
 }

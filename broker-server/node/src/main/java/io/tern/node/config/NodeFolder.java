@@ -1,5 +1,6 @@
 package io.tern.node.config;
 
+import io.tern.state.Bytes;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class NodeFolder implements AutoCloseable {
   private static final String FOUNDERS = "founders";
   private static final String MEMBERS = "members";
   private static final String ACCESS = "access";
+  private static final String KEYRING = "keyring";
   private static final int DISK_NAME_BYTES = 4;
 
   /** Instead of a format, while a restore fills the folder. */
@@ -106,7 +109,10 @@ public final class NodeFolder implements AutoCloseable {
       Properties marks = fresh(UNFINISHED, nodeId);
       write(folder, marks);
       try {
-        filling.fill();
+        Bytes keyring = filling.fill();
+        if (keyring.size() > 0) {
+          marks.setProperty(KEYRING, Base64.getEncoder().encodeToString(keyring.array()));
+        }
       } catch (IOException | RuntimeException failure) {
         Files.deleteIfExists(folder.resolve(MARKS));
         throw failure;
@@ -120,7 +126,8 @@ public final class NodeFolder implements AutoCloseable {
   /** Puts the data into its place, durably, or removes what it made. */
   @FunctionalInterface
   public interface Filling {
-    void fill() throws IOException;
+    /** Returns the keyring that the data is sealed with; no bytes for none. */
+    Bytes fill() throws IOException;
   }
 
   private static FileChannel channel(Path folder) throws IOException {
@@ -152,8 +159,33 @@ public final class NodeFolder implements AutoCloseable {
   }
 
   /** Remembers how the cluster treats callers, durably. */
-  public void rememberAccess(String mode) throws IOException {
+  public synchronized void rememberAccess(String mode) throws IOException {
     marks.setProperty(ACCESS, mode);
+    write(folder, marks);
+  }
+
+  /** The cluster's keyring as the node last opened it, wrapped; no bytes for none. */
+  public Bytes keyring() {
+    return keyringIn(marks);
+  }
+
+  /** The same of a folder that is not opened, and need not be there. */
+  public static Bytes keyringOf(Path folder) throws IOException {
+    Path file = folder.resolve(MARKS);
+    try {
+      return Files.exists(file) ? keyringIn(read(file)) : Bytes.EMPTY;
+    } catch (IllegalArgumentException damaged) {
+      throw new IOException("node.properties of the data folder is damaged", damaged);
+    }
+  }
+
+  private static Bytes keyringIn(Properties marks) {
+    return Bytes.of(Base64.getDecoder().decode(marks.getProperty(KEYRING, "")));
+  }
+
+  /** Remembers it for all further starts, durably. */
+  public synchronized void rememberKeyring(Bytes keyring) throws IOException {
+    marks.setProperty(KEYRING, Base64.getEncoder().encodeToString(keyring.array()));
     write(folder, marks);
   }
 
@@ -277,7 +309,10 @@ public final class NodeFolder implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
-      var _ = file.write(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.ISO_8859_1)));
+      ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.ISO_8859_1));
+      while (bytes.hasRemaining()) {
+        var _ = file.write(bytes);
+      }
       file.force(true);
     }
     Files.move(fresh, folder.resolve(MARKS), StandardCopyOption.ATOMIC_MOVE);

@@ -6,6 +6,7 @@ import io.tern.protocols.signature.HeaderNames;
 import io.tern.protocols.signature.Sha256;
 import io.tern.protocols.signature.SignatureScope;
 import io.tern.protocols.signature.SignedMoment;
+import io.tern.state.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,13 +14,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Signs a request as AWS's Signature Version 4 says, with the digest of the whole body. */
-final class AwsSignature {
+public final class AwsSignature {
   private static final int DAY_CHARACTERS = 8;
 
   /** Not signed: whoever passes a request on may write his own part into it. */
   private static final String TRACE = "x-amzn-trace-id";
 
   private AwsSignature() {}
+
+  /** The headers of a POST that the caller sends by itself: those given, and the proof. */
+  public static Map<String, String> ofPost(
+      String url,
+      Map<String, String> headers,
+      Bytes body,
+      Credentials credentials,
+      String service,
+      long nowMillis) {
+    WebAddress address =
+        WebAddress.parse(url).orElseThrow(() -> new IllegalArgumentException("no URL: " + url));
+    return sign(
+            new WebExchange.Request("POST", address, headers, body, true),
+            credentials,
+            service,
+            nowMillis)
+        .headers();
+  }
 
   /**
    * The request with the headers that prove who sends it.

@@ -32,7 +32,7 @@ final class NotificationWriter {
   Written write(DeliveryTarget target, ReceivedNotification received) {
     Notice notice = notifications.notice(received.content(), received.content().getMessage());
     String direct = received.content().getMessage().getDirectEndpoint();
-    String endpoint = direct.isEmpty() ? target.subscription().endpoint() : direct;
+    String endpoint = direct.isEmpty() ? notifications.endpoint(target.subscription()) : direct;
     return switch (target.protocol()) {
       case HTTP, HTTPS -> new Written.Ready(post(target, notice, endpoint));
       case LAMBDA ->

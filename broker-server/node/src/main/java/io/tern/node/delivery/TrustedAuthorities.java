@@ -21,7 +21,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Whose certificates count: those of the machine, and those of the operator's file. */
-final class TrustedAuthorities {
+public final class TrustedAuthorities {
   private TrustedAuthorities() {}
 
   /**
@@ -30,7 +30,7 @@ final class TrustedAuthorities {
    * @param file certificates to trust besides
    * @throws IOException naming the file when it cannot be used
    */
-  static TrustManagerFactory with(Path file) throws IOException {
+  public static TrustManagerFactory with(Path file) throws IOException {
     try {
       TrustManagerFactory machine = factory(null);
       KeyStore all = KeyStore.getInstance(KeyStore.getDefaultType());

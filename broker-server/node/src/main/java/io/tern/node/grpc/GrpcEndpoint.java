@@ -20,6 +20,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.edge.BodyBudget;
 import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.users.AccessApi;
 import io.tern.proto.access.AccessGrpc;
@@ -67,6 +68,7 @@ public final class GrpcEndpoint {
       SqsApi sqs,
       ClusterView cluster,
       ClusterOperations changes,
+      KeyKeeper keys,
       Departures departures,
       BackupCalls backups,
       Verifier verifier,
@@ -240,6 +242,9 @@ public final class GrpcEndpoint {
         ClusterGrpc.getDescribeClusterMethod(),
         unary,
         (_, host, _) -> apis.cluster().describe(host));
+    KeyKeeper keys = apis.keys();
+    add(service, ClusterGrpc.getDescribeEncryptionMethod(), unary, (_, _, _) -> keys.describe());
+    add(service, ClusterGrpc.getRotateDataKeyMethod(), unary, (_, _, r) -> keys.rotate(r));
     ClusterOperations changes = apis.changes();
     add(service, ClusterGrpc.getRemoveNodeMethod(), unary, (_, _, r) -> changes.removeNode(r));
     add(service, ClusterGrpc.getAddNodeMethod(), unary, (_, _, r) -> changes.addNode(r));

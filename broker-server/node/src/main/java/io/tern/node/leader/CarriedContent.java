@@ -1,8 +1,9 @@
 package io.tern.node.leader;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.MessageContent;
 import io.tern.state.Bytes;
 import io.tern.state.crossing.Crossing.ParkedMessage;
@@ -13,66 +14,63 @@ import java.util.UUID;
  * courier asks for each message it loads.
  */
 final class CarriedContent {
-  private CarriedContent() {}
+  private final NotificationRendering rendering;
+  private final Keyring keyring;
+  private final SealedMessages messages;
+
+  CarriedContent(NotificationRendering rendering, Keyring keyring) {
+    this.rendering = rendering;
+    this.keyring = keyring;
+    this.messages = keyring.messages();
+  }
 
   /**
    * A redriven message is a new one and gets an id of its own. A dead letter of a FIFO queue is
    * known there by its message id, so that the target takes it whatever it remembers.
    */
-  static Bytes of(ParkedMessage parked, StoredMessage stored, NotificationRendering rendering) {
+  Bytes of(ParkedMessage parked, StoredMessage stored) {
     return switch (stored.content()) {
       case StoredContent.Plain plain -> of(parked, stored.group(), plain.content());
-      case StoredContent.Inline inline -> ofNotification(parked, inline.content(), rendering);
+      case StoredContent.Inline inline -> ofNotification(parked, inline.content());
       case StoredContent.Reference reference ->
           throw new IllegalStateException(
               "a parked notification without its message: " + reference);
     };
   }
 
-  private static Bytes of(ParkedMessage parked, String group, Bytes content) {
+  private Bytes of(ParkedMessage parked, String group, Bytes content) {
     return switch (parked.reason()) {
       case REDRIVE -> withNewId(content);
-      case DEAD_LETTER -> group.isEmpty() ? content : knownByItsId(content);
-      case UNDELIVERED, RETURN -> content;
+      case DEAD_LETTER -> group.isEmpty() ? messages.again(content) : knownByItsId(content);
+      case UNDELIVERED, RETURN -> messages.again(content);
     };
   }
 
   /** A redriven notification is a message like any other from then on. */
-  private static Bytes ofNotification(
-      ParkedMessage parked, Bytes inline, NotificationRendering rendering) {
+  private Bytes ofNotification(ParkedMessage parked, Bytes inline) {
     return switch (parked.reason()) {
-      case REDRIVE -> withNewId(rendering.plain(StoredNotifications.content(inline)));
-      case DEAD_LETTER, UNDELIVERED, RETURN -> inline;
+      case REDRIVE ->
+          withNewId(rendering.plain(messages.open(StoredNotifications.content(inline))));
+      case DEAD_LETTER, UNDELIVERED, RETURN ->
+          keyring.seals() ? messages.seal(StoredNotifications.content(inline)) : inline;
     };
   }
 
-  private static Bytes withNewId(Bytes content) {
+  private Bytes withNewId(Bytes content) {
     UUID id = UUID.randomUUID();
-    return bytes(
-        parse(content).toBuilder()
+    return messages.seal(
+        messages.ofQueue(content).toBuilder()
             .setIdHigh(id.getMostSignificantBits())
             .setIdLow(id.getLeastSignificantBits())
             .build());
   }
 
-  private static Bytes knownByItsId(Bytes content) {
-    MessageContent message = parse(content);
+  private Bytes knownByItsId(Bytes content) {
+    MessageContent message = messages.ofQueue(content);
     if (message.getDeduplicationId().isEmpty()) {
-      return content;
+      return messages.again(content);
     }
     UUID id = new UUID(message.getIdHigh(), message.getIdLow());
-    return bytes(message.toBuilder().setDeduplicationId(id.toString()).build());
-  }
-
-  private static MessageContent parse(Bytes content) {
-    try {
-      return MessageContent.parseFrom(content.array());
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a stored message's content is damaged", e);
-    }
-  }
-
-  private static Bytes bytes(MessageContent message) {
-    return Bytes.of(message.toByteArray());
+    return messages.seal(message.toBuilder().setDeduplicationId(id.toString()).build());
   }
 }

@@ -5,6 +5,7 @@ import io.tern.disk.PeekedRows;
 import io.tern.disk.StoredBody;
 import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.NotificationContent;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
@@ -131,10 +132,11 @@ final class MessageBodies {
   }
 
   private Optional<NotificationContent> whole(QueueId queue, StoredMessage stored) {
+    SealedMessages messages = ports.topics().keyring().messages();
     return switch (stored.content()) {
       case StoredContent.Plain _ -> Optional.empty();
       case StoredContent.Inline inline ->
-          Optional.of(StoredNotifications.content(inline.content()));
+          Optional.of(messages.open(StoredNotifications.content(inline.content())));
       case StoredContent.Reference reference -> {
         Notification notification = reference.notification();
         Optional<Bytes> body = body(notification);
@@ -146,7 +148,7 @@ final class MessageBodies {
               notification.topic().number(),
               notification.body());
         }
-        yield body.map(found -> StoredNotifications.content(notification, found));
+        yield body.map(found -> StoredNotifications.content(notification, messages.ofTopic(found)));
       }
     };
   }

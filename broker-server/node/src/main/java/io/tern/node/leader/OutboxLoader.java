@@ -79,7 +79,7 @@ final class OutboxLoader {
         parked,
         stored.sentMillis(),
         stored.group(),
-        CarriedContent.of(parked, stored, topics.rendering()));
+        new CarriedContent(topics.rendering(), topics.keyring()).of(parked, stored));
   }
 
   private static long bytes(Crossing crossing) {

@@ -1,9 +1,9 @@
 package io.tern.node.leader;
 
 import io.tern.disk.StoredBody;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.Reply;
@@ -208,14 +208,15 @@ final class ReplayDriver {
 
   private Optional<ReplayedMessage> message(ReplayRun run, StoredBody body) {
     SubscriptionId subscription = run.replay().subscription();
-    TopicMessage message = StoredNotifications.message(body.content());
+    SealedMessages messages = ports.keyring().messages();
+    TopicMessage message = messages.ofTopic(body.content());
     Optional<FanOutTarget> target = ports.replays().target(run.topic(), subscription, message);
     return target.map(found ->
         new ReplayedMessage(
             body.number(),
             found,
             message.getGroup(),
-            Bytes.of(
+            messages.seal(
                 NotificationContent.newBuilder()
                     .setTopic(run.topic().number())
                     .setBody(body.number())
@@ -225,8 +226,7 @@ final class ReplayDriver {
                     .setReplayed(true)
                     .setSequence(body.number())
                     .setMessage(message)
-                    .build()
-                    .toByteArray())));
+                    .build())));
   }
 
   /** No reply: the step may have been taken; the change that it made says so. */

@@ -10,15 +10,6 @@ import io.tern.state.topic.Notification;
 public final class StoredNotifications {
   private StoredNotifications() {}
 
-  /** A published message from its stored form. */
-  public static TopicMessage message(Bytes body) {
-    try {
-      return TopicMessage.parseFrom(body.array());
-    } catch (InvalidProtocolBufferException damaged) {
-      throw new IllegalStateException("a stored body is damaged", damaged);
-    }
-  }
-
   /** A notification that carries its message. */
   public static NotificationContent content(Bytes inline) {
     try {
@@ -29,7 +20,7 @@ public final class StoredNotifications {
   }
 
   /** A notification with the message that it refers to. */
-  public static NotificationContent content(Notification notification, Bytes body) {
+  public static NotificationContent content(Notification notification, TopicMessage message) {
     return NotificationContent.newBuilder()
         .setTopic(notification.topic().number())
         .setBody(notification.body())
@@ -37,7 +28,7 @@ public final class StoredNotifications {
         .setSubscription(notification.subscription().number())
         .setProtocol(notification.protocol())
         .setRaw(notification.raw())
-        .setMessage(message(body))
+        .setMessage(message)
         .build();
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.node.leader;
 
 import io.tern.disk.StoredBody;
+import io.tern.node.secrets.Keyring;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicId;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executor;
  *
  * @param matching the pool for matching
  * @param dropped told of each notification that no queue took
+ * @param keyring opens what is read, and seals what is stored again
  */
 public record TopicPorts(
     BodyRows bodies,
@@ -22,7 +24,8 @@ public record TopicPorts(
     Executor matching,
     NotificationRendering rendering,
     ReplayTargets replays,
-    Runnable dropped) {
+    Runnable dropped,
+    Keyring keyring) {
 
   /** Reads bodies; blocks, so it runs on the pool for disk reads. */
   public interface BodyRows {

@@ -15,6 +15,9 @@ public enum MeterName {
   ACCESS_MODE(
       "tern_access_mode", "What is done with callers: 0 all may do everything, 1 logged, 2 closed"),
   GRPC_STREAMS("tern_grpc_streams", "Streams of messages open on this node"),
+  DATA_KEY_GENERATION(
+      "tern_data_key_generation",
+      "The data key that this node seals with; 0 while it seals nothing"),
   QUEUES("tern_queues", "Queues the catalogue defines"),
   PARTITIONS_DEFINED("tern_partitions_defined", "Partitions there are, the catalogue too"),
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),

@@ -1,9 +1,9 @@
 package io.tern.node.raft;
 
-import io.tern.disk.AppliedIndex;
 import io.tern.disk.Checkpoints;
 import io.tern.disk.RestoredCheckpoint;
 import io.tern.disk.RocksSettings;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,22 +22,24 @@ public final class RestoredReplica {
    *
    * @param data the new node's data folder
    * @param backup the checkpoint as the backup has it, on the same disk
+   * @return the keyring of a catalogue under a master key; no bytes otherwise
    */
-  public static void make(
+  public static Bytes make(
       Path data, String nodeId, PartitionId partition, Path backup, RocksSettings rocks)
       throws IOException {
     RaftSettings settings = RaftSettings.clustered(data);
     Path folder = settings.partitionFolder(partition.number());
-    AppliedIndex applied =
+    RestoredCheckpoint.Made restored =
         RestoredCheckpoint.make(
             backup, folder.resolve("live"), new Checkpoints(folder.resolve("checkpoints")), rocks);
     Path current = settings.logFolder(partition);
     Files.createDirectories(current);
     // As if it had led in the checkpoint's term: the first election is about the next one.
-    new VoteFile(current).write(applied.term(), nodeId);
+    new VoteFile(current).write(restored.applied().term(), nodeId);
     for (Path made = current; !made.equals(data.getParent()); made = parent(made)) {
       FileTrees.force(made);
     }
+    return restored.keyring();
   }
 
   private static Path parent(Path folder) throws IOException {

@@ -5,8 +5,11 @@ import io.tern.node.config.NodeFolder;
 import io.tern.node.config.NodeFolder.Belonging;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.proto.peer.GreetAnswer;
+import io.tern.state.Bytes;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +25,19 @@ import org.slf4j.LoggerFactory;
 public final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
+  /** Tries the node's master key on what the cluster has, so that it does not join in vain. */
+  @FunctionalInterface
+  public interface Keys {
+    void adopt(List<Bytes> keyrings, NodeFolder folder) throws IOException;
+  }
+
+  private final Keys keys;
   private final TernConfig config;
   private final NodeFolder folder;
   private final WallClock clock;
 
-  private Admission(TernConfig config, NodeFolder folder, WallClock clock) {
+  private Admission(TernConfig config, NodeFolder folder, Keys keys, WallClock clock) {
+    this.keys = keys;
     this.config = config;
     this.folder = folder;
     this.clock = clock;
@@ -36,13 +47,13 @@ public final class Admission {
    * Returns at once for a disk that was used before, and for a node that has no others. Otherwise
    * it waits until one of a cluster answers, or all others that are new as well.
    */
-  public static Belonging of(TernConfig config, NodeFolder folder, WallClock clock)
+  public static Belonging of(TernConfig config, NodeFolder folder, Keys keys, WallClock clock)
       throws IOException {
     Belonging known = folder.belonging().orElse(null);
     if (known != null) {
       return known;
     }
-    Belonging found = new Admission(config, folder, clock).find();
+    Belonging found = new Admission(config, folder, keys, clock).find();
     folder.belong(found);
     return found;
   }
@@ -62,8 +73,13 @@ public final class Admission {
     Set<String> others = new TreeSet<>(config.members().stream().map(Member::id).toList());
     others.remove(config.nodeId());
     while (true) {
-      switch (AdmissionVerdict.of(
-          config.nodeId(), folder.disk(), others, greetings.exchange(others))) {
+      Map<String, GreetAnswer> answers = greetings.exchange(others);
+      keys.adopt(
+          answers.values().stream().map(each -> Bytes.of(each.getKeyring().toByteArray())).toList(),
+          folder);
+      switch (AdmissionVerdict.of(config.nodeId(), folder.disk(), others, answers)) {
+        case AdmissionVerdict.Founder _ when differInKeys(answers.values()) ->
+            greetings.pause("only some of the nodes of this new cluster have a master key");
         case AdmissionVerdict.Founder founder -> {
           LOG.info("this node founds the cluster with {}", others);
           return founder(founder.disks());
@@ -76,6 +92,13 @@ public final class Admission {
         case AdmissionVerdict.Unknown unknown -> greetings.pause(unknown.reason());
       }
     }
+  }
+
+  /** A founder without a master key could lead first, and would store the cluster's key plain. */
+  private boolean differInKeys(Collection<GreetAnswer> answers) {
+    boolean own = config.security().masterKey().isGiven();
+    return answers.stream().noneMatch(GreetAnswer::getBelongs)
+        && answers.stream().anyMatch(each -> each.getWithMasterKey() != own);
   }
 
   private Belonging founder(Map<String, String> disks) throws IOException {

@@ -1,5 +1,6 @@
 package io.tern.node.routing;
 
+import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
@@ -26,6 +27,7 @@ public final class AdmissionService extends AdmissionGrpc.AdmissionImplBase {
                 .setMember(config.self().text())
                 .addAllFirstMembers(config.members().stream().map(Member::text).toList())
                 .addAllPeers(peers.get())
+                .setWithMasterKey(config.security().masterKey().isGiven())
                 .build());
   }
 
@@ -45,6 +47,7 @@ public final class AdmissionService extends AdmissionGrpc.AdmissionImplBase {
     GreetAnswer.Builder told = introduction.get().toBuilder().setDisk(folder.disk());
     if (belonging != null) {
       told.setBelongs(true)
+          .setKeyring(ByteString.copyFrom(folder.keyring().array()))
           .setFoundedWithAsker(
               request.getDisk().equals(belonging.founders().get(request.getNode())));
       if (belonging.dataPartitions() == 0) {

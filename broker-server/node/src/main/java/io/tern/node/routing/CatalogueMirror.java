@@ -1,5 +1,8 @@
 package io.tern.node.routing;
 
+import io.tern.state.catalogue.Secret;
+import io.tern.node.secrets.Keyring;
+import io.tern.proto.keys.KeyringContent;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.CatalogueImage;
@@ -53,6 +56,8 @@ public final class CatalogueMirror {
   private final AtomicLong queueChanges = new AtomicLong();
 
   private final CompletableFuture<Bytes> sealingKey = new CompletableFuture<>();
+  private final Keyring keyring = new Keyring();
+  private volatile Bytes storedKey = Bytes.EMPTY;
   private final TopicMirror topics = new TopicMirror();
   private final SubscriptionMirror subscriptions = new SubscriptionMirror();
   private final ResourceMirror resources = new ResourceMirror();
@@ -62,10 +67,6 @@ public final class CatalogueMirror {
   private long wallMillis;
 
   private final Function<Bytes, LongFunction<UUID>> subscriptionIds;
-  private LongFunction<UUID> subscriptionId =
-      number -> {
-        throw new IllegalStateException("Subscription " + number + " before the sealing key");
-      };
 
   /**
    * @param subscriptionIds makes, of the sealing key, what gives a subscription's number the id in
@@ -90,7 +91,23 @@ public final class CatalogueMirror {
     topics.entryEnded();
   }
 
-  /** Completed once the cluster is initialized. */
+  /** What seals and opens; it gets its keys from whoever has the master key. */
+  public Keyring keyring() {
+    return keyring;
+  }
+
+  /** The keyring as the catalogue has it, wrapped; empty for a cluster without a master key. */
+  public Bytes storedKeyring() {
+    return Secret.keyringIn(storedKey);
+  }
+
+  /** The master key has opened the cluster's keys. */
+  public void unwrapped(KeyringContent keys) {
+    keyring.take(keys);
+    offerSealingKey();
+  }
+
+  /** Completed once the cluster is initialized, and its keyring is open if it has one. */
   public CompletableFuture<Bytes> sealingKey() {
     return sealingKey;
   }
@@ -213,6 +230,7 @@ public final class CatalogueMirror {
         cluster.initialized(initialized.dataPartitions());
         initialized(initialized.sealingKey());
       }
+      case Change.KeyringReplaced replaced -> initialized(replaced.keyring());
       case Change.OutboxSettled done -> settle(done.destination(), done.upTo());
       case TopicDefinitionChange topic -> note(topic);
       case MembershipChange membership -> cluster.changed(membership);
@@ -243,15 +261,20 @@ public final class CatalogueMirror {
   }
 
   private void define(SubscriptionDefinition subscription) {
-    topics
-        .find(subscription.topic())
-        .ifPresent(topic -> subscriptions.define(topic, subscription, subscriptionId));
+    topics.find(subscription.topic()).ifPresent(topic -> subscriptions.define(topic, subscription));
     topics.touched(subscription.topic());
   }
 
   private void initialized(Bytes key) {
-    if (!sealingKey.isDone()) {
-      subscriptionId = subscriptionIds.apply(key);
+    storedKey = key;
+    offerSealingKey();
+  }
+
+  private void offerSealingKey() {
+    Bytes stored = storedKey;
+    Bytes key = Secret.keyringIn(stored).size() > 0 ? keyring.sealingKey() : stored;
+    if (key.size() > 0 && !sealingKey.isDone()) {
+      subscriptions.identify(subscriptionIds.apply(key));
       sealingKey.complete(key);
     }
   }
@@ -306,7 +329,7 @@ public final class CatalogueMirror {
       TopicDefinition topic = known.get(subscription.topic());
       if (topic != null) {
         left.add(subscription.subscription());
-        subscriptions.define(topic, subscription, subscriptionId);
+        subscriptions.define(topic, subscription);
       }
     }
     subscriptions.retain(left);

@@ -2,6 +2,8 @@ package io.tern.node.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
+import io.tern.node.secrets.Keyring;
 import io.tern.state.MessageId;
 import io.tern.state.queue.Deduplication;
 import java.nio.ByteBuffer;
@@ -20,7 +22,10 @@ public final class Deduplications {
   /** Never fed, only cloned: cheaper than looking the algorithm up, and safe between threads. */
   private final MessageDigest fresh;
 
-  public Deduplications() {
+  private final Keyring keyring;
+
+  public Deduplications(Keyring keyring) {
+    this.keyring = keyring;
     try {
       this.fresh = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {
@@ -41,6 +46,11 @@ public final class Deduplications {
   public Deduplication of(
       boolean perGroup, String group, String deduplicationId, MessageId message) {
     MessageDigest digest = fresh();
+    ByteString secret = keyring.deduplicationKey();
+    if (!secret.isEmpty()) {
+      // Half of the digest is dropped, so a key in front of the text is as good as a MAC.
+      digest.update(secret.toByteArray());
+    }
     if (perGroup) {
       byte[] name = group.getBytes(UTF_8);
       digest.update(GROUP_SCOPE);

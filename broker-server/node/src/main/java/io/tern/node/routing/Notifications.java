@@ -6,6 +6,7 @@ import io.tern.proto.content.TopicMessage;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SigningKey;
+import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.topics.envelope.Envelope;
 import io.tern.topics.envelope.LambdaEvent;
 import io.tern.topics.envelope.Links;
@@ -68,6 +69,11 @@ public final class Notifications implements NotificationRendering {
     return known.of(topicArn, subscription);
   }
 
+  /** Where its deliveries go, with the password if there is one. */
+  public String endpoint(SubscriptionDefinition subscription) {
+    return mirror.keyring().definitions().openEndpoint(subscription.endpoint());
+  }
+
   /** A notification whole, as its documents are made of it. */
   public Notice notice(NotificationContent content, TopicMessage message) {
     SubscriptionId subscription = new SubscriptionId(content.getSubscription());
@@ -112,7 +118,9 @@ public final class Notifications implements NotificationRendering {
     SigningKey key = resources.signingKey().orElseGet(() -> resources.firstSigningKey().join());
     Pen known = pen;
     if (known == null || !known.keyId().equals(key.id())) {
-      Signer signer = new SignatureMemory(new RsaSigner(SigningIdentity.of(key)));
+      Signer signer =
+          new SignatureMemory(
+              new RsaSigner(SigningIdentity.of(mirror.keyring().definitions().open(key))));
       Envelope envelope = new Envelope(signer, links);
       known =
           new Pen(key.id(), envelope, new LambdaEvent(signer, links), new QueueRendering(envelope));

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * The catalogue's resources and its signing keys, as this node's replica knows them; a part of
@@ -68,6 +69,16 @@ public final class ResourceMirror {
     return signingKeys.stream().filter(key -> key.id().equals(id)).findFirst();
   }
 
+  public List<SigningKey> signingKeys() {
+    return List.copyOf(signingKeys);
+  }
+
+  /** Of all regions and accounts. */
+  public Stream<ResourceDefinition> all(ResourceKind kind) {
+    return resources.tailMap(new ResourceKey(kind, "", "", ""), true).values().stream()
+        .takeWhile(each -> each.key().kind() == kind);
+  }
+
   /** Completed once the cluster has a signing key, with the first that this node knows of. */
   public CompletableFuture<SigningKey> firstSigningKey() {
     return first.copy();
@@ -109,6 +120,8 @@ public final class ResourceMirror {
   void add(SigningKey key) {
     if (signingKey(key.id()).isEmpty()) {
       signingKeys.add(key);
+    } else {
+      signingKeys.replaceAll(known -> known.id().equals(key.id()) ? key : known);
     }
     first.complete(key);
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ public final class SubscriptionMirror {
 
   /** A subscription, and what its topic said of it when it was written. */
   private record Known(
-      SubscriptionDefinition definition, Listed listed, PartitionId home, UUID id) {}
+      SubscriptionDefinition definition, Listed listed, PartitionId home, @Nullable UUID id) {}
 
   private final Map<SubscriptionId, Known> byNumber = new ConcurrentHashMap<>();
   private final Map<UUID, SubscriptionId> byId = new ConcurrentHashMap<>();
@@ -73,6 +74,9 @@ public final class SubscriptionMirror {
       new ConcurrentHashMap<>();
 
   private final OrphanedSubscriptions orphans = new OrphanedSubscriptions();
+
+  /** Null until the sealing key is known, which may have to wait for a key service. */
+  private @Nullable LongFunction<UUID> ids;
 
   SubscriptionMirror() {}
 
@@ -148,7 +152,33 @@ public final class SubscriptionMirror {
     return byNumber.size();
   }
 
-  void define(TopicDefinition topic, SubscriptionDefinition subscription, LongFunction<UUID> ids) {
+  /** Of every topic and state. */
+  public Stream<SubscriptionDefinition> all() {
+    return byNumber.values().stream().map(Known::definition);
+  }
+
+  /** Of every state. */
+  public Stream<SubscriptionDefinition> all(TopicId topic) {
+    return of(topic).values().stream();
+  }
+
+  /** Gives all their ids, those that came before too; on any thread. */
+  synchronized void identify(LongFunction<UUID> given) {
+    ids = given;
+    byNumber.replaceAll((subscription, known) ->
+        new Known(known.definition(), known.listed(), known.home(), identified(subscription)));
+  }
+
+  private @Nullable UUID identified(SubscriptionId subscription) {
+    if (ids == null) {
+      return null;
+    }
+    UUID id = ids.apply(subscription.number());
+    byId.put(id, subscription);
+    return id;
+  }
+
+  synchronized void define(TopicDefinition topic, SubscriptionDefinition subscription) {
     long number = subscription.subscription().number();
     Known before = byNumber.get(subscription.subscription());
     Known after =
@@ -156,9 +186,8 @@ public final class SubscriptionMirror {
             subscription,
             new Listed(topic.name().region(), subscription.owner(), number),
             topic.partition(),
-            before == null ? ids.apply(number) : before.id());
+            before == null ? identified(subscription.subscription()) : before.id());
     byNumber.put(subscription.subscription(), after);
-    byId.put(after.id(), subscription.subscription());
     ofTopic
         .computeIfAbsent(subscription.topic(), _ -> new ConcurrentSkipListMap<>())
         .put(number, subscription);
@@ -172,12 +201,14 @@ public final class SubscriptionMirror {
     count(after, 1);
   }
 
-  void undefine(SubscriptionId subscription) {
+  synchronized void undefine(SubscriptionId subscription) {
     Known known = byNumber.remove(subscription);
     if (known == null) {
       return;
     }
-    byId.remove(known.id());
+    if (known.id() != null) {
+      byId.remove(known.id());
+    }
     ofOwner.remove(known.listed());
     ofTopic.computeIfPresent(
         known.definition().topic(),
@@ -197,7 +228,7 @@ public final class SubscriptionMirror {
   void undefine(TopicDefinition topic, long wallMillis) {
     for (SubscriptionDefinition subscription : of(topic.topic()).values()) {
       Known known = byNumber.get(subscription.subscription());
-      if (known != null) {
+      if (known != null && known.id() != null) {
         orphans.add(known.id(), new OrphanedSubscriptions.Orphan(topic, subscription, wallMillis));
       }
       undefine(subscription.subscription());

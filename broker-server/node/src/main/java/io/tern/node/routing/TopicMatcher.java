@@ -3,7 +3,6 @@ package io.tern.node.routing;
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.PublishMatcher;
 import io.tern.node.leader.ReplayTargets;
-import io.tern.node.leader.StoredNotifications;
 import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
@@ -43,7 +42,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
   private final TopicMetrics metrics;
   private final Tracing tracing;
   private final WallClock clock;
-  private final Deduplications deduplications = new Deduplications();
+  private final Deduplications deduplications;
   private final AtomicLong nextDoubtNanos;
 
   /** The topics asked for last. */
@@ -58,6 +57,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
       Tracing tracing,
       WallClock clock) {
     this.mirror = mirror;
+    this.deduplications = new Deduplications(mirror.keyring());
     this.barrier = barrier;
     this.notifications = notifications;
     this.rights = rights;
@@ -79,7 +79,8 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
       return new Matched(publish, true);
     }
     MatchedTopic topic = known.get();
-    Matching matching = new Matching(publish, StoredNotifications.message(publish.content()));
+    Matching matching =
+        new Matching(publish, mirror.keyring().messages().ofTopic(publish.content()));
     TargetRoutes routes = topic.routes(mirror, rights);
     String direct = matching.message.getDirectProtocol();
     MatchedTopic.Chosen chosen =

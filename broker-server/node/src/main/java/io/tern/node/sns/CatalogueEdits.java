@@ -86,7 +86,9 @@ final class CatalogueEdits {
 
   private CompletableFuture<Reply> ask(Caller caller, CatalogueCommand command) {
     TextChecks.checkTogether(attributesOf(command));
-    return caller.bringHome(router.send(PartitionId.CATALOGUE, command));
+    CatalogueCommand stored =
+        command instanceof PutResource put ? mirror.keyring().definitions().seal(put) : command;
+    return caller.bringHome(router.send(PartitionId.CATALOGUE, stored));
   }
 
   /** Of what replaces a definition: with what is new comes all that was stored before. */

@@ -4,9 +4,10 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
 import io.tern.node.config.WallClock;
 import io.tern.node.routing.Deduplications;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
-import io.tern.state.Bytes;
 import io.tern.state.MessageId;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
@@ -45,9 +46,12 @@ final class OutgoingPublish {
   record Published(String messageId, Optional<String> sequenceNumber) {}
 
   private final WallClock clock;
-  private final Deduplications deduplications = new Deduplications();
+  private final Deduplications deduplications;
+  private final SealedMessages messages;
 
-  OutgoingPublish(WallClock clock) {
+  OutgoingPublish(WallClock clock, Keyring keyring) {
+    this.messages = keyring.messages();
+    this.deduplications = new Deduplications(keyring);
     this.clock = clock;
   }
 
@@ -66,7 +70,7 @@ final class OutgoingPublish {
         fifo
             ? deduplications.of(isPerGroup(topic), parts.group(), deduplicationId, messageId)
             : null,
-        Bytes.of(message.setDeduplicationId(deduplicationId).build().toByteArray()),
+        messages.seal(message.setDeduplicationId(deduplicationId).build()),
         TopicCommand.NOT_MATCHED,
         List.of());
   }
@@ -84,7 +88,7 @@ final class OutgoingPublish {
         new MessageId(message.getIdHigh(), message.getIdLow()),
         "",
         null,
-        Bytes.of(message.toByteArray()),
+        messages.seal(message),
         TopicCommand.NOT_MATCHED,
         List.of());
   }

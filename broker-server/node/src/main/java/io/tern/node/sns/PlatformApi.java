@@ -112,7 +112,7 @@ final class PlatformApi {
                   if (known.isEmpty()) {
                     return new Edit<>(new PutResource(key, 0, attributes), result);
                   }
-                  if (!known.get().attributes().equals(attributes)) {
+                  if (!directory.secrets().open(known.get()).attributes().equals(attributes)) {
                     throw invalid(
                         "Attributes Reason: Platform application already exists with different"
                             + " attributes");
@@ -153,7 +153,7 @@ final class PlatformApi {
                   result.addPlatformApplications(
                       PlatformApplication.newBuilder()
                           .setPlatformApplicationArn(Platforms.arn(found.key()))
-                          .putAllAttributes(Platforms.shown(found))),
+                          .putAllAttributes(Platforms.shown(directory.secrets().open(found)))),
               result::setNextToken);
           return result.build();
         });
@@ -166,7 +166,7 @@ final class PlatformApi {
     return application(caller, key)
         .thenApply(found ->
             GetPlatformApplicationAttributesResult.newBuilder()
-                .putAllAttributes(Platforms.shown(found))
+                .putAllAttributes(Platforms.shown(directory.secrets().open(found)))
                 .build());
   }
 
@@ -182,7 +182,7 @@ final class PlatformApi {
                 .thenApply(found -> {
                   Platforms.checkApplicationAttributes(request.getAttributesMap());
                   return new Edit<>(
-                      merged(found, request.getAttributesMap()),
+                      merged(directory.secrets().open(found), request.getAttributesMap()),
                       SetPlatformApplicationAttributesResult.getDefaultInstance());
                 }));
   }

@@ -3,6 +3,7 @@ package io.tern.node.sns;
 import static io.tern.node.sns.Refusals.invalid;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.secrets.SealedDefinitions;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -45,8 +46,6 @@ final class Platforms {
 
   /** Those that one secret is enough for. */
   private static final Set<String> WITHOUT_PRINCIPAL = Set.of("GCM", "MPNS");
-
-  private static final Set<String> SECRETS = Set.of(CREDENTIAL, PRINCIPAL);
 
   static final Set<String> APPLICATION_ATTRIBUTES =
       Set.of(
@@ -138,7 +137,7 @@ final class Platforms {
     String platform = application.key().name().replaceFirst("/.*", "");
     PlatformKeys.describe(
         platform, shown.getOrDefault(CREDENTIAL, ""), shown.getOrDefault(PRINCIPAL, ""), shown);
-    shown.keySet().removeAll(SECRETS);
+    shown.keySet().removeAll(SealedDefinitions.PLATFORM_SECRETS);
     shown.putIfAbsent(ENABLED, "true");
     return shown;
   }

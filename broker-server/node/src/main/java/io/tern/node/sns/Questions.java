@@ -55,6 +55,8 @@ final class Questions {
             topic.attributes().getOrDefault(TopicAttributes.DISPLAY_NAME, ""));
     Protocol.of(subscription.protocol())
         .filter(protocol -> !protocol.confirmedAtOnce())
-        .ifPresent(protocol -> sender.send(protocol, subscription.endpoint(), question));
+        .ifPresent(protocol ->
+            sender.send(
+                protocol, directory.secrets().openEndpoint(subscription.endpoint()), question));
   }
 }

@@ -43,7 +43,7 @@ public final class SnsApi {
     Pages pages = new Pages(sealingKey);
     ConfirmationTokens tokens = new ConfirmationTokens(sealingKey);
     Questions questions = new Questions(directory, tokens, ports.questions(), ports.clock());
-    OutgoingPublish outgoing = new OutgoingPublish(ports.clock());
+    OutgoingPublish outgoing = new OutgoingPublish(ports.clock(), ports.mirror().keyring());
     DirectPublishing direct =
         new DirectPublishing(
             ports.router(), directory, outgoing, new DirectTopics(directory, catalogue));

@@ -129,9 +129,12 @@ final class SubscriptionApi {
 
   /**
    * A queue has one subscription to a topic, in whatever region somebody's ARN has it: the one that
-   * is there keeps its spelling.
+   * is there keeps its spelling. So does a URL whose password is sealed.
    */
   private String known(TopicDefinition topic, Protocol protocol, String endpoint) {
+    if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) {
+      return directory.stored(topic, endpoint);
+    }
     Optional<QueueArn> queue =
         protocol == Protocol.SQS ? QueueArn.parse(endpoint) : Optional.empty();
     if (queue.isEmpty() || directory.subscription(topic, protocol.text(), endpoint).isPresent()) {

@@ -4,6 +4,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.OrphanedSubscriptions;
 import io.tern.node.routing.QueueArn;
+import io.tern.node.secrets.SealedDefinitions;
 import io.tern.protocols.TernException;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
@@ -110,6 +111,27 @@ final class TopicDirectory {
         .filter(each -> topicIfAny(each).filter(t -> DirectTopics.isOne(t.name())).isEmpty())
         .limit(most)
         .toList();
+  }
+
+  SealedDefinitions secrets() {
+    return mirror.keyring().definitions();
+  }
+
+  /** An endpoint as the catalogue has it already, under whatever data key, or is to have it. */
+  String stored(TopicDefinition topic, String endpoint) {
+    if (!mirror.keyring().has(1) || endpoint.indexOf('@') < 0) {
+      return endpoint;
+    }
+    SealedDefinitions secrets = secrets();
+    String behindPassword = endpoint.substring(endpoint.lastIndexOf('@'));
+    return mirror
+        .subscriptions()
+        .all(topic.topic())
+        .map(SubscriptionDefinition::endpoint)
+        .filter(
+            each -> each.endsWith(behindPassword) && secrets.openEndpoint(each).equals(endpoint))
+        .findFirst()
+        .orElseGet(() -> secrets.sealNewEndpoint(endpoint));
   }
 
   /** The topic's subscription of that endpoint, if there is one. */

@@ -65,7 +65,12 @@ public final class StsApi {
   public static ApiTable table(
       Bytes sealingKey, AccessDirectory directory, WebIdentities identities, WallClock clock) {
     StsApi api =
-        new StsApi(new SessionTokens(sealingKey), directory, identities, clock, new SecureRandom());
+        new StsApi(
+            new SessionTokens(sealingKey, directory.keyring()),
+            directory,
+            identities,
+            clock,
+            new SecureRandom());
     ApiTable table = new ApiTable(OperationTable.STS);
     table.add("AssumeRole", AssumeRoleRequest.class, api::assumeRole);
     table.add(
@@ -230,7 +235,7 @@ public final class StsApi {
             new SessionClaims(session, key.toString(), now, now + seconds, sourceIdentity, policy));
     return Credentials.newBuilder()
         .setAccessKeyId(key.toString())
-        .setSecretAccessKey(tokens.secret(key.toString()))
+        .setSecretAccessKey(tokens.secret(key.toString(), token))
         .setSessionToken(token)
         .setExpiration(Instant.ofEpochSecond(now + seconds).toString())
         .build();

@@ -8,7 +8,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.CommandSender;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.access.AccessChange;
 import io.tern.proto.access.AccessChange.Change;
 import io.tern.proto.access.AccessKey;
@@ -57,7 +57,7 @@ public final class AccessApi {
   private final Supplier<CompletableFuture<Void>> barrier;
   private final CommandSender sender;
   private final AccessDirectory directory;
-  private final Vault vault;
+  private final Keyring keyring;
   private final WallClock clock;
   private final String ownAccount;
   private final AccessQuestions questions;
@@ -71,14 +71,14 @@ public final class AccessApi {
       Supplier<CompletableFuture<Void>> barrier,
       CommandSender sender,
       AccessDirectory directory,
-      Vault vault,
+      Keyring keyring,
       WallClock clock,
       String ownAccount) {
     this.mirror = mirror;
     this.barrier = barrier;
     this.sender = sender;
     this.directory = directory;
-    this.vault = vault;
+    this.keyring = keyring;
     this.clock = clock;
     this.ownAccount = ownAccount;
     this.questions = new AccessQuestions(directory, mirror, ownAccount);
@@ -201,7 +201,7 @@ public final class AccessApi {
     String made = isNew && each.secret().isEmpty() ? SecretKeys.secret() : "";
     String secret = made.isEmpty() ? each.secret() : made;
     if (!secret.isEmpty() && !isSame(id, attributes.get(AccessNames.SECRET), secret)) {
-      attributes.put(AccessNames.SECRET, vault.seal(id, secret));
+      attributes.put(AccessNames.SECRET, keyring.seal(id, secret));
     }
     if (isNew) {
       attributes.put(AccessNames.MADE, Long.toString(clock.wallMillis() / 1_000));
@@ -211,7 +211,7 @@ public final class AccessApi {
 
   private boolean isSame(String id, @Nullable String stored, String secret) {
     try {
-      return stored != null && vault.open(id, stored).equals(secret);
+      return stored != null && keyring.open(id, stored).equals(secret);
     } catch (IllegalArgumentException closed) {
       return false;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.policy.Principal;
@@ -90,20 +91,21 @@ class ClosedClusterTest {
     access.put(
         AccessNames.of(ResourceKind.ROLE, TestAccess.ACCOUNT, "worker"),
         Map.of(AccessNames.ID, "AROA1", AccessNames.POLICIES, "of-shop"));
-    SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY);
+    SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY, new Keyring());
     long now = System.currentTimeMillis() / 1_000;
     RoleSession role = new RoleSession(TestAccess.ACCOUNT, "/", "worker", "tea");
     String token = tokens.make(new SessionClaims(role, "TERS1", now, now + 900, "", ""));
-    Identity worker = verifier.identify(signed("TERS1", tokens.secret("TERS1"), token), ORIGIN);
+    Identity worker =
+        verifier.identify(signed("TERS1", tokens.secret("TERS1", token), token), ORIGIN);
     assertThat(worker.principal()).isInstanceOf(Principal.Session.class);
     gate.check(worker, wish("sqs:SendMessage", null));
     // Without its token, with that of another key, and when it is over, the key is nobody's.
-    assertThat(refusal(signed("TERS1", tokens.secret("TERS1"), "")))
+    assertThat(refusal(signed("TERS1", tokens.secret("TERS1", token), "")))
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
-    assertThat(refusal(signed("TERS2", tokens.secret("TERS2"), token)))
+    assertThat(refusal(signed("TERS2", tokens.secret("TERS2", token), token)))
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
     String over = tokens.make(new SessionClaims(role, "TERS1", now - 900, now - 1, "", ""));
-    assertThat(refusal(signed("TERS1", tokens.secret("TERS1"), over)))
+    assertThat(refusal(signed("TERS1", tokens.secret("TERS1", token), over)))
         .isEqualTo(ErrorCode.EXPIRED_TOKEN);
   }
 

@@ -7,7 +7,7 @@ import io.tern.node.config.AccessConfig;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
+import io.tern.node.secrets.Keyring;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
@@ -31,7 +31,7 @@ public final class TestAccess {
 
   private final CatalogueMirror mirror;
   private final TernConfig.Identity node;
-  private final Vault vault = new Vault();
+  private final Keyring keyring = new Keyring();
   private final AccessDirectory directory;
   private final AccessNotes notes = new AccessNotes(WallClock.system());
 
@@ -42,7 +42,7 @@ public final class TestAccess {
       this.directory =
           new AccessDirectory(
               mirror,
-              vault,
+              keyring,
               new RootKeys(AccessConfig.OPEN, node.account(), WallClock.system()),
               start);
     } catch (IOException impossible) {
@@ -70,15 +70,15 @@ public final class TestAccess {
     return directory;
   }
 
-  public Vault vault() {
-    return vault;
+  public Keyring keyring() {
+    return keyring;
   }
 
   public Verifier verifier() {
     return new Verifier(
         node,
         directory,
-        CompletableFuture.completedFuture(new SessionTokens(SEALING_KEY)),
+        CompletableFuture.completedFuture(new SessionTokens(SEALING_KEY, new Keyring())),
         notes,
         new Pace(WallClock.system(), () -> 1),
         WallClock.system());
@@ -121,7 +121,7 @@ public final class TestAccess {
         Map.of(
             AccessNames.ACCOUNT, ACCOUNT,
             AccessNames.USER, user,
-            AccessNames.SECRET, vault.seal(id, "secret-" + id)));
+            AccessNames.SECRET, keyring.seal(id, "secret-" + id)));
   }
 
   private void apply(Change change) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.disk.StoredMessage;
 import io.tern.node.leader.ReceivedMessages;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.ReceiveMessageRequest;
@@ -30,7 +31,8 @@ class MessageContentsTest {
           .build();
 
   private final MessageContents contents =
-      new MessageContents(new MessageDigests(), new ReceiptHandles(Bytes.of(new byte[32])));
+      new MessageContents(
+          new MessageDigests(), new ReceiptHandles(Bytes.of(new byte[32])), new Keyring());
 
   @Test
   void aMessageOfAFifoQueue() {

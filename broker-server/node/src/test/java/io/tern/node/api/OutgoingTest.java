@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.node.routing.Deduplications;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
 import io.tern.protocols.MessageDigests;
 import io.tern.protocols.TernException;
@@ -31,7 +32,7 @@ class OutgoingTest {
   private static final QueueDefinition BY_CONTENT =
       Queues.fifo(Map.of("ContentBasedDeduplication", "true"));
 
-  private final Outgoing outgoing = new Outgoing(new MessageDigests());
+  private final Outgoing outgoing = new Outgoing(new MessageDigests(), new Keyring());
 
   @Test
   void aFifoMessageHasItsGroupAndIsRememberedByItsId() {
@@ -41,7 +42,7 @@ class OutgoingTest {
     assertThat(command.group()).isEqualTo("g");
     assertThat(command.deduplication())
         .isEqualTo(
-            new Deduplications()
+            new Deduplications(new Keyring())
                 .of(
                     false,
                     "g",

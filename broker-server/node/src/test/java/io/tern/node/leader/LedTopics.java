@@ -2,6 +2,7 @@ package io.tern.node.leader;
 
 import io.tern.disk.MessageReader;
 import io.tern.disk.StoredBody;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
@@ -43,7 +44,13 @@ final class LedTopics {
 
   TopicPorts ports(Executor pool) {
     return new TopicPorts(
-        new Rows(rows), new Matcher(), pool, LedTopics::plain, this::target, () -> {});
+        new Rows(rows),
+        new Matcher(),
+        pool,
+        LedTopics::plain,
+        this::target,
+        () -> {},
+        new Keyring());
   }
 
   private Optional<FanOutTarget> target(

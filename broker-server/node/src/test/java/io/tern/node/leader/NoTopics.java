@@ -1,6 +1,7 @@
 package io.tern.node.leader;
 
 import io.tern.disk.StoredBody;
+import io.tern.node.secrets.Keyring;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicCommand.Publish;
@@ -19,7 +20,8 @@ public final class NoTopics {
           Runnable::run,
           notification -> Bytes.of(new byte[0]),
           (topic, subscription, message) -> Optional.empty(),
-          () -> {});
+          () -> {},
+          new Keyring());
 
   private NoTopics() {}
 

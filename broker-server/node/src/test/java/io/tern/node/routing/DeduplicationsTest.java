@@ -3,6 +3,7 @@ package io.tern.node.routing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.secrets.Keyring;
 import io.tern.state.MessageId;
 import io.tern.state.queue.Deduplication;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DeduplicationsTest {
   private static final MessageId MESSAGE = new MessageId(1, 2);
 
-  private final Deduplications deduplications = new Deduplications();
+  private final Deduplications deduplications = new Deduplications(new Keyring());
 
   @Test
   void theIdOfABodyIsItsSha256() {

@@ -14,6 +14,7 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.TestCaller;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.sts.AssumeRoleRequest;
 import io.tern.proto.sts.AssumeRoleResult;
 import io.tern.proto.sts.AssumeRoleWithWebIdentityRequest;
@@ -63,8 +64,8 @@ class StsApiTest {
 
   @Test
   void aTokenOfAnotherClusterSaysNothing() {
-    SessionTokens other = new SessionTokens(Bytes.of(new byte[] {1}));
-    SessionTokens tokens = new SessionTokens(Bytes.of(new byte[32]));
+    SessionTokens other = new SessionTokens(Bytes.of(new byte[] {1}), new Keyring());
+    SessionTokens tokens = new SessionTokens(Bytes.of(new byte[32]), new Keyring());
     SessionClaims session =
         new SessionClaims(
             RoleSession.of(ROLE, "tea").orElseThrow(), "TERS1", 5, 6, "", "{\"a\":\n1}");

@@ -80,6 +80,7 @@ public final class CatalogueMachine implements ReplicatedMachine {
       case TopicDefinitionCommand.PutResource c -> ResourceRules.put(state, c);
       case TopicDefinitionCommand.RemoveResource c -> ResourceRules.remove(state, c);
       case TopicDefinitionCommand.AddSigningKey c -> ResourceRules.add(state, c);
+      case TopicDefinitionCommand.SealSecret c -> SecretRules.seal(state, state.sealingKey(), c);
     };
   }
 
@@ -119,7 +120,10 @@ public final class CatalogueMachine implements ReplicatedMachine {
     return Math.min(deletion, SubscriptionRules.nextToForgetMillis(state.topics()));
   }
 
-  /** The secret that seals receipt handles; empty until the cluster is initialized. */
+  /**
+   * The secret that seals receipt handles, or the keyring with it; empty until the cluster is
+   * initialized.
+   */
   public Bytes sealingKey() {
     return state.sealingKey();
   }

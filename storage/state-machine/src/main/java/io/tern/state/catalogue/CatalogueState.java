@@ -125,6 +125,7 @@ final class CatalogueState implements CatalogueView {
         dataPartitions = c.dataPartitions();
         load.spreadOver(dataPartitions);
       }
+      case Change.KeyringReplaced c -> sealingKey = c.keyring();
       case QueueDefined c -> define(c.definition());
       case QueueUndefined c -> {
         forget(c.queue());

@@ -70,6 +70,23 @@ public record SubscriptionDefinition(
         nowMillis);
   }
 
+  /** With another spelling of its endpoint. */
+  SubscriptionDefinition at(String newEndpoint) {
+    return new SubscriptionDefinition(
+        subscription,
+        topic,
+        protocol,
+        newEndpoint,
+        owner,
+        state,
+        authenticated,
+        protectedUnsubscribe,
+        revision,
+        attributes,
+        deliveryQueue,
+        changedMillis);
+  }
+
   SubscriptionDefinition with(SortedMap<String, String> newAttributes) {
     return new SubscriptionDefinition(
         subscription,

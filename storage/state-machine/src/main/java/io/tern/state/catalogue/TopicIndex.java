@@ -121,7 +121,8 @@ final class TopicIndex implements TopicsView {
   }
 
   void add(SigningKey key) {
-    signingKeys.putLast(key.id(), key);
+    // One that is known was sealed, and keeps its place.
+    signingKeys.put(key.id(), key);
   }
 
   List<TopicDefinition> topicsByNumber() {

@@ -71,6 +71,24 @@ public final class AccessLimits {
 
   public static final long WOULD_REFUSE_PAUSE_MILLIS = 600_000;
 
+  /** Generations of data keys of a cluster: one a day for eleven years. */
+  public static final int DATA_KEYS = 4_096;
+
+  /** Keys of hours that a node keeps derived. */
+  public static final int HOUR_KEYS = 512;
+
+  /** Bytes of a file with master keys or a token, and of an answer of a key service. */
+  public static final int MASTER_KEY_TEXT_BYTES = 65_536;
+
+  /** How long a key service may take for an answer. */
+  public static final int KEY_SERVICE_MILLIS = 10_000;
+
+  /** Calls about the keys that may wait on a node. */
+  public static final int KEY_CALLS = 64;
+
+  /** Secrets of the time before the master key that are sealed in one step. */
+  public static final int SECRETS_AT_ONCE = 64;
+
   /** Characters of the policies of queues and topics that are kept ready to be asked. */
   public static final int READY_POLICY_CHARACTERS = 4_194_304;
 

@@ -105,6 +105,7 @@ final class Telling {
 
   private String ofCatalogue(Change.CatalogueChange change) {
     return switch (change) {
+      case Change.KeyringReplaced _ -> "keyring replaced";
       case Change.ClusterInitialized c -> "initialized partitions=" + c.dataPartitions();
       case MembershipChange c -> MembershipScript.change(c);
       case TopicDefinitionChange c -> new TopicDefinitionTelling(names).change(c);

@@ -1,0 +1,74 @@
+package io.tern.node;
+
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Console;
+import io.tern.node.config.NodeFolder;
+import io.tern.node.config.OptionSources;
+import io.tern.node.config.WallClock;
+import io.tern.node.encryption.MasterKeys;
+import io.tern.node.encryption.OpenKeyring;
+import io.tern.node.secrets.Keyring;
+import io.tern.protocols.TernException;
+import io.tern.state.Bytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern cluster root-key}. */
+@CommandLine.Command(
+    name = "root-key",
+    description = {
+      "Shows the first key that a closed cluster has made, from a node's data folder.",
+      "Give it the master key as the node has it; the node's variables count too."
+    },
+    footer = "  tern cluster root-key --data ./data --master-key-file master.key")
+final class RootKeyCommand implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Option(names = "--data", required = true, description = "Data folder of a node.")
+  private Path data = Path.of("");
+
+  @CommandLine.Mixin private MasterKeyOptions masterKey = new MasterKeyOptions();
+
+  private RootKeyCommand(Console console) {
+    this.console = console;
+  }
+
+  static CommandLine line(Console console) {
+    Map<String, String> variables = new TreeMap<>(System.getenv());
+    // That file has options which only a node knows.
+    variables.remove("TERN_CONFIG");
+    return new CommandLine(new RootKeyCommand(console))
+        .setDefaultValueProvider(new OptionSources(variables));
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Keyring keyring = new Keyring();
+    Bytes stored = NodeFolder.keyringOf(data);
+    if (stored.size() > 0) {
+      MasterKeys masters = new MasterKeys(masterKey.config(), System.getenv(), WallClock.system());
+      keyring.take(OpenKeyring.of(stored, masters).content());
+    }
+    try {
+      console
+          .out()
+          .print(
+              new RootKeyFile(data, keyring)
+                  .read()
+                  .orElseThrow(() ->
+                      CommandFailure.refused(
+                          data
+                              + " has no first key: a cluster makes one in its first seconds, if it"
+                              + " is closed and was given none")));
+    } catch (IllegalArgumentException | TernException foreign) {
+      throw new IOException(
+          "the first key in " + data + " is damaged, or another cluster's", foreign);
+    }
+    console.out().flush();
+    return 0;
+  }
+}
