@@ -1,6 +1,6 @@
 """boto3's client of STS against a Tern server, and what one gets from it against SQS.
 
-Usage: python3 conformance_sts.py <endpoint> [<endpoint> ...]
+Usage: python3 conformance_sts.py open|closed <endpoint> [<endpoint> ...]
 Ends with an error when a case fails.
 """
 
@@ -44,12 +44,12 @@ def refused(code, call, **parameters):
     raise AssertionError(f"not refused with {code}")
 
 
-def main(endpoints):
+def main(is_closed, endpoints):
     first, last = endpoints[0], endpoints[-1]
     sts = client("sts", first)
     identity = sts.get_caller_identity()
     assert identity["Account"] == "000000000000", identity
-    assert identity["Arn"] == "arn:aws:iam::000000000000:root", identity
+    assert identity["Arn"] == "arn:aws:iam::000000000000:" + ("user/tests" if is_closed else "root"), identity
 
     # What one node gave out, another knows.
     taken = sts.assume_role(RoleArn=ROLE, RoleSessionName="tea", DurationSeconds=900)
@@ -62,9 +62,12 @@ def main(endpoints):
     # As a pod does with the token of its service account.
     token = ".".join([part({"alg": "RS256"}), part({"sub": "pod", "aud": ["tern"], "iss": "https://k8s"}), "x"])
     nobody = client("sts", first, config=Config(signature_version=UNSIGNED))
-    web = nobody.assume_role_with_web_identity(RoleArn=ROLE, RoleSessionName="tea", WebIdentityToken=token)
-    assert (web["SubjectFromWebIdentityToken"], web["Audience"], web["Provider"]) == ("pod", "tern", "https://k8s"), web
-    assert client("sts", first, web["Credentials"]).get_caller_identity()["Arn"] == IN_ROLE
+    if is_closed:
+        refused("InvalidIdentityToken", nobody.assume_role_with_web_identity, RoleArn=ROLE, RoleSessionName="tea", WebIdentityToken=token)
+    else:
+        web = nobody.assume_role_with_web_identity(RoleArn=ROLE, RoleSessionName="tea", WebIdentityToken=token)
+        assert (web["SubjectFromWebIdentityToken"], web["Audience"], web["Provider"]) == ("pod", "tern", "https://k8s"), web
+        assert client("sts", first, web["Credentials"]).get_caller_identity()["Arn"] == IN_ROLE
 
     # As tools prove to others who they are.
     with urllib.request.urlopen(sts.generate_presigned_url("get_caller_identity")) as answer:
@@ -77,6 +80,6 @@ def main(endpoints):
     assert "'green tea' at 'roleSessionName' failed to satisfy constraint" in text, text
 
 
-if len(sys.argv) < 2:
+if len(sys.argv) < 3:
     sys.exit(__doc__)
-main(sys.argv[1:])
+main(sys.argv[1] == "closed", sys.argv[2:])

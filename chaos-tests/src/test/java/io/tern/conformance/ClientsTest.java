@@ -64,7 +64,11 @@ class ClientsTest {
   @Test
   void boto3OfDebianInARole() throws Exception {
     needs(Path.of("/usr/lib/python3/dist-packages/boto3"));
-    run("boto3-sts-debian", "/usr/bin/python3", "python/conformance_sts.py");
+    run(
+        "boto3-sts-debian",
+        "/usr/bin/python3",
+        "python/conformance_sts.py",
+        ClosedRun.isOn() ? "closed" : "open");
   }
 
   /** SNS has one protocol, so a newer release is only tried where there is one. */

@@ -30,6 +30,7 @@ import java.util.TreeMap;
  */
 public final class ClosedRun {
   private static final String KEY = "test";
+  private static final String PRESIGNED = "&X-Amz-Signature=";
   private static final String OWNER = "owner";
   private static final String TRUST =
       """
@@ -96,33 +97,45 @@ public final class ClosedRun {
     String moment = SignedMoment.text(System.currentTimeMillis() / 1_000);
     SignatureScope scope = new SignatureScope(moment.substring(0, 8), "us-east-1", service);
     Map<String, String> headers = new TreeMap<>();
-    headers.put("host", uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
+    headers.put("host", plain.headers().firstValue("Host").orElse(uri.getRawAuthority()));
+    if (uri.toString().contains(PRESIGNED)) {
+      String stale = uri.toString().substring(0, uri.toString().indexOf(PRESIGNED));
+      String fresh =
+          stale
+              .replaceFirst("%2F\\d{8}%2F", "%2F" + scope.day() + "%2F")
+              .replaceFirst("\\d{8}T\\d{6}Z", moment);
+      String canonical = canonical(request.uri(URI.create(fresh)).build(), headers, body);
+      return request
+          .uri(URI.create(fresh + PRESIGNED + scope.sign(scope.key(KEY), moment, canonical)))
+          .build();
+    }
     headers.put("x-amz-date", moment);
     plain
         .headers()
         .firstValue("X-Amz-Target")
         .ifPresent(target -> headers.put("x-amz-target", target));
-    HeaderNames names = HeaderNames.of(String.join(";", headers.keySet()));
-    String canonical =
-        CanonicalRequest.of(
-            plain.method(),
-            CanonicalRequest.path(uri.getRawPath()),
-            CanonicalRequest.query(Optional.ofNullable(uri.getRawQuery()).orElse("")),
-            names,
-            name -> headers.getOrDefault(name, ""),
-            Sha256.digest(body.getBytes(StandardCharsets.UTF_8)));
+    String signature = scope.sign(scope.key(KEY), moment, canonical(plain, headers, body));
     return request
         .header("X-Amz-Date", moment)
         .header(
             "Authorization",
-            "AWS4-HMAC-SHA256 Credential="
-                + KEY
-                + "/"
-                + scope.text()
-                + ", SignedHeaders="
-                + names.text()
-                + ", Signature="
-                + scope.sign(scope.key(KEY), moment, canonical))
+            "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
+                .formatted(KEY, scope.text(), String.join(";", headers.keySet()), signature))
         .build();
+  }
+
+  private static String canonical(HttpRequest request, Map<String, String> headers, String body) {
+    return CanonicalRequest.of(
+        request.method(),
+        CanonicalRequest.path(request.uri().getRawPath()),
+        CanonicalRequest.query(Optional.ofNullable(request.uri().getRawQuery()).orElse("")),
+        HeaderNames.of(String.join(";", headers.keySet())),
+        name -> headers.getOrDefault(name, ""),
+        Sha256.digest(body.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** A pattern for SenderId: the key that was claimed, or in a closed cluster the user's id. */
+  public static String sender(String claimed) {
+    return isOn() ? "AIDA[A-Z2-7]+" : claimed;
   }
 }

@@ -63,7 +63,7 @@ class GuidesTest {
   @Test
   void queuesAreCopiedFromAws() throws Exception {
     try (TernCluster aws = TernCluster.start(ClusterSpec.ofNodes("guide-old", 1));
-        TernCluster tern = TernCluster.start(ClusterSpec.ofNodes("guide-new", 1));
+        TernCluster tern = ClosedRun.start(ClusterSpec.ofNodes("guide-new", 1));
         SqsClient old = SdkClient.of(aws.endpoints().getFirst());
         SqsClient copy = SdkClient.of(tern.endpoints().getFirst())) {
       Map<QueueAttributeName, String> key =

@@ -53,7 +53,7 @@ class QueryFormsTest {
                 path
                     + "?Action=ReceiveMessage&WaitTimeSeconds=5&AttributeName.1=SenderId"
                     + PRESIGNED);
-    assertThat(received.xmlText("Value")).isEqualTo("test");
+    assertThat(received.xmlText("Value")).matches(ClosedRun.sender("test"));
   }
 
   @Test

@@ -38,6 +38,7 @@ class ManyStreamsTest {
   private ManagedChannel connect() {
     return NettyChannelBuilder.forTarget(node.grpcTargets().getFirst())
         .usePlaintext()
+        .intercept(ClosedRun.signers())
         .directExecutor()
         .build();
   }

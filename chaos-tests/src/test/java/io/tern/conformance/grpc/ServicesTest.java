@@ -16,6 +16,7 @@ import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.StreamObserver;
+import io.tern.conformance.ClosedRun;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import io.tern.proto.cluster.ClusterGrpc;
@@ -117,7 +118,9 @@ class ServicesTest {
     assertThat(found.getPartition()).isPositive();
 
     ManagedChannel leader =
-        Grpc.newChannelBuilder(found.getAddress(), InsecureChannelCredentials.create()).build();
+        Grpc.newChannelBuilder(found.getAddress(), InsecureChannelCredentials.create())
+            .intercept(ClosedRun.signers())
+            .build();
     try {
       assertThat(describe(leader).getNodeId()).isEqualTo(found.getNodeId());
     } finally {

@@ -121,6 +121,8 @@ class StreamFailoverTest {
   }
 
   private static ManagedChannel channel(String target) {
-    return Grpc.newChannelBuilder(target, InsecureChannelCredentials.create()).build();
+    return Grpc.newChannelBuilder(target, InsecureChannelCredentials.create())
+        .intercept(ClosedRun.signers())
+        .build();
   }
 }

@@ -8,6 +8,7 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
+import io.tern.conformance.ClosedRun;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import io.tern.proto.sns.CreateTopicRequest;
@@ -109,8 +110,8 @@ class UnaryTest {
                 .messages())
         .singleElement()
         .satisfies(message ->
-            assertThat(message.attributes())
-                .containsEntry(MessageSystemAttributeName.SENDER_ID, "AKIDGRPC"));
+            assertThat(message.attributes().get(MessageSystemAttributeName.SENDER_ID))
+                .matches(ClosedRun.sender("AKIDGRPC")));
   }
 
   @Test

@@ -44,6 +44,11 @@ final class SnsHttp {
             form));
   }
 
+  /** One call whose parameters are in its URL. */
+  static SnsAnswer call(URI url) {
+    return send(ClosedRun.signed(HttpRequest.newBuilder(url).timeout(PATIENCE), "sns", ""));
+  }
+
   /** What somebody gets who follows a link. */
   static SnsAnswer get(URI link, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(link).timeout(PATIENCE);

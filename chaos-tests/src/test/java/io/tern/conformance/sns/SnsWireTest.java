@@ -107,7 +107,7 @@ class SnsWireTest {
   void parametersMayStandInTheUrl() {
     String name = sns.newName("url");
     URI url = service.endpoint().resolve("/?Action=CreateTopic&Version=2010-03-31&Name=" + name);
-    SnsAnswer created = SnsHttp.get(url);
+    SnsAnswer created = SnsHttp.call(url);
     assertThat(created.text("TopicArn")).isEqualTo(Sns.topicArn(name));
   }
 
