@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,11 @@ public final class NodeProcess {
 
   /** With more options of Java, as the launcher reads them from the environment. */
   void startWith(String javaOptions) {
+    startIn(javaOptions.isEmpty() ? Map.of() : Map.of("JDK_JAVA_OPTIONS", javaOptions));
+  }
+
+  /** With these variables too, for this start only. */
+  public void startIn(Map<String, String> environment) {
     if (isAlive()) {
       throw new IllegalStateException(address.nodeId() + " runs already");
     }
@@ -56,9 +62,7 @@ public final class NodeProcess {
           new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-      if (!javaOptions.isEmpty()) {
-        builder.environment().put("JDK_JAVA_OPTIONS", javaOptions);
-      }
+      builder.environment().putAll(environment);
       process = builder.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

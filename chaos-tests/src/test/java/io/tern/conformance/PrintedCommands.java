@@ -49,7 +49,7 @@ public final class PrintedCommands {
   }
 
   /** Runs them in the root of the repository; what they print, errors too. All must succeed. */
-  static String run(String name, String commands, Map<String, String> environment)
+  public static String run(String name, String commands, Map<String, String> environment)
       throws IOException, InterruptedException {
     Path folder = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
     Path script = folder.resolve(name + ".sh");

@@ -10,11 +10,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Calls to KMS or Vault, which are few and wait for their answers; for the master keys there. */
 final class KeyService {
   private static final int TOLD_CHARACTERS = 300;
+  private static final Pattern URL =
+      Pattern.compile("https?://([\\w.-]+|\\[[\\p{XDigit}:]+])(?::([1-9]\\d{0,4}))?(/[\\w./~-]*)?");
 
   /** The service may answer later. */
   static final class Away extends IOException {
@@ -41,7 +46,8 @@ final class KeyService {
    * @param usualAuthorities the one that the service's variable names, or an empty text
    */
   KeyService(String url, @Nullable Path authorities, String usualAuthorities) throws IOException {
-    if (!url.matches("https?://([\\w.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
+    Matcher parts = URL.matcher(url);
+    if (!parts.matches() || (parts.group(2) != null && Integer.parseInt(parts.group(2)) > 65_535)) {
       throw new IOException(
           "--master-key-endpoint, or the variable that stands for it, must be the URL of the key"
               + " service, as https://vault.example:8200");
