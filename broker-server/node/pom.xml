@@ -75,6 +75,10 @@
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
+      <artifactId>grpc-util</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
       <exclusions>
         <!-- Of other versions than gRPC's own; health and reflection need neither. -->

@@ -35,7 +35,7 @@ final class LayerRules {
 
   /** Packages of a node that all others may use and that use none of them. */
   static final List<String> FOR_ALL =
-      List.of("config", "connections", "metrics", "secrets", "tracing");
+      List.of("config", "connections", "metrics", "secrets", "tls", "tracing");
 
   private LayerRules() {}
 

@@ -151,6 +151,9 @@ final class ClientLimits {
   /** Names of attributes that a consumer may ask for. */
   static final int ATTRIBUTE_NAMES = 100;
 
+  /** Bytes that are read of a file of certificate authorities. */
+  static final int AUTHORITIES_BYTES = 4 * 1_048_576;
+
   private ClientLimits() {}
 
   /**

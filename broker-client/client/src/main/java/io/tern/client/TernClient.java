@@ -5,11 +5,13 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.MethodDescriptor;
-import io.grpc.TlsChannelCredentials;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /**
  * A client of one Tern cluster. It is made once, used by any number of threads, and closed at the
@@ -105,7 +107,8 @@ public final class TernClient implements AutoCloseable {
   /** What a client is made from. */
   public static final class Builder {
     private List<String> endpoints = List.of();
-    private ChannelCredentials credentials = InsecureChannelCredentials.create();
+    private Function<List<String>, ChannelCredentials> credentials =
+        nodes -> InsecureChannelCredentials.create();
     private List<ClientInterceptor> signers = List.of();
     private long deadlineMillis = ClientLimits.DEADLINE_MILLIS;
 
@@ -130,12 +133,26 @@ public final class TernClient implements AutoCloseable {
 
     /** TLS with the certificate authorities that the JDK trusts; without it, plain text. */
     public Builder tls() {
-      return credentials(TlsChannelCredentials.create());
+      return trusting(List.of());
+    }
+
+    /**
+     * TLS with the certificate authorities in this file of PEM, and no others.
+     *
+     * @throws IllegalArgumentException when the file cannot be read or has none
+     */
+    public Builder tls(Path authorities) {
+      return trusting(ClusterTrust.read(authorities));
+    }
+
+    private Builder trusting(List<X509Certificate> authorities) {
+      this.credentials = nodes -> ClusterTrust.credentials(authorities, nodes);
+      return this;
     }
 
     /** TLS with authorities or a certificate of one's own, or whatever else gRPC offers. */
     public Builder credentials(ChannelCredentials channelCredentials) {
-      this.credentials = channelCredentials;
+      this.credentials = nodes -> channelCredentials;
       return this;
     }
 
@@ -165,7 +182,8 @@ public final class TernClient implements AutoCloseable {
       if (endpoints.isEmpty()) {
         throw new IllegalArgumentException("a client needs at least one endpoint");
       }
-      return new TernClient(new Connections(endpoints, credentials, signers), deadlineMillis);
+      return new TernClient(
+          new Connections(endpoints, credentials.apply(endpoints), signers), deadlineMillis);
     }
   }
 }

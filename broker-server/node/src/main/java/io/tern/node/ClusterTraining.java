@@ -43,7 +43,7 @@ final class ClusterTraining {
     List<TernNode> nodes = together(configs, this::started);
     try {
       for (TernConfig config : configs) {
-        new ServeTraining(config.listen().port()).run();
+        new ServeTraining(config).run();
       }
     } finally {
       together(nodes, ClusterTraining::stopped);

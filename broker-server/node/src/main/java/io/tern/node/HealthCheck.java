@@ -22,14 +22,18 @@ public final class HealthCheck {
     String moved = System.getenv("TERN_ADMIN_PORT");
     int port =
         moved == null ? PortOptions.ADMIN_PORT : Integer.parseInt(moved.replaceAll("[\\s\"']", ""));
-    String answer = ask(port);
+    String answer = ask(new Socket(), port);
+    if (answer.startsWith("HTTP/1.1 400 ")) {
+      // So says a port that takes TLS only.
+      answer = ask(OwnPort.sockets().createSocket(), port);
+    }
     // Docker keeps what is printed here, and shows it with the container's state.
     System.out.println(answer.substring(answer.lastIndexOf("\r\n") + 2).strip());
     System.exit(answer.startsWith("HTTP/1.1 200 ") ? 0 : 1);
   }
 
-  private static String ask(int port) throws IOException {
-    try (Socket socket = new Socket()) {
+  private static String ask(Socket socket, int port) throws IOException {
+    try (socket) {
       socket.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
       socket.setSoTimeout(PATIENCE_MILLIS);

@@ -7,7 +7,10 @@ import io.tern.command.output.Console;
 import io.tern.node.backup.BackupCommand;
 import io.tern.node.backup.RestoreCommand;
 import io.tern.node.config.OptionSources;
+import io.tern.node.config.WallClock;
 import io.tern.node.kubernetes.ZoneCommand;
+import io.tern.node.tls.CertificatesCommand;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -31,6 +34,12 @@ public final class Main {
         List.of(
             new Branch.Leaf("backup", () -> new CommandLine(new BackupCommand(console))),
             new Branch.Leaf("restore", () -> new CommandLine(new RestoreCommand(console))),
+            new Branch.Leaf(
+                "certificates",
+                () ->
+                    new CommandLine(
+                        new CertificatesCommand(
+                            console, Instant.ofEpochMilli(WallClock.system().wallMillis())))),
             new Branch.Leaf("zone", () -> new CommandLine(new ZoneCommand(console)))));
   }
 

@@ -5,6 +5,7 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.connections.Connections;
@@ -15,6 +16,7 @@ import io.tern.node.edge.CertificatePages;
 import io.tern.node.edge.DoorTransport;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.edge.HttpPort;
 import io.tern.node.edge.PageGate;
 import io.tern.node.edge.ReplicasPage;
 import io.tern.node.grpc.GrpcEndpoint;
@@ -79,7 +81,8 @@ final class NodePorts {
   }
 
   /** What serves HTTP, and asks web servers; with as many connections as there is room for. */
-  static Vertx vertx(TernConfig.Listen listen, Connections connections, int eventLoops) {
+  static Vertx vertx(TernConfig config, Connections connections, int eventLoops) {
+    TlsConfig tls = config.security().tls();
     VertxOptions options =
         new VertxOptions()
             .setEventLoopPoolSize(eventLoops)
@@ -87,7 +90,11 @@ final class NodePorts {
             .setInternalBlockingPoolSize(2);
     return DoorTransport.open(
         options,
-        Map.of(listen.port(), connections.http(), listen.adminPort(), connections.admin()));
+        Map.of(
+            config.listen().port(),
+            new HttpPort(connections.http(), tls.clients()),
+            config.listen().adminPort(),
+            new HttpPort(connections.admin(), tls.admin())));
   }
 
   /** Opens the port of operators, who want to see how a start goes. */

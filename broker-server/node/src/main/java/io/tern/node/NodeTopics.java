@@ -98,7 +98,7 @@ final class NodeTopics implements AutoCloseable {
       return chosen;
     }
     String host = config.self().host();
-    return "http://"
+    return config.security().tls().scheme()
         + (Member.isWildcard(host) ? "localhost" : host)
         + ":"
         + config.listen().port();

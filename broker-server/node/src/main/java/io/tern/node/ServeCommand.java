@@ -180,7 +180,7 @@ final class ServeCommand implements Callable<Integer> {
       node.start();
       started.set(true);
       if (stopWhenReady) {
-        new ServeTraining(config.listen().port()).run();
+        new ServeTraining(config).run();
         Runtime.getRuntime().removeShutdownHook(hook);
         node.stop();
         new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId()))).run();
@@ -226,12 +226,9 @@ final class ServeCommand implements Callable<Integer> {
   private TernNode node(TernConfig config) throws IOException {
     try {
       PortOptions.claim(config);
-      return new TernNode(
-          config,
-          signingKey(),
-          stop.times(),
-          new NodeMetrics(tracing.tracing(config.nodeId())),
-          WallClock.system());
+      NodeMetrics metrics = new NodeMetrics(tracing.tracing(config.nodeId()));
+      TlsOptions.follow(config.security().tls(), metrics, WallClock.system());
+      return new TernNode(config, signingKey(), stop.times(), metrics, WallClock.system());
     } catch (IllegalArgumentException mistake) {
       throw mistake(mistake);
     }

@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import io.tern.node.config.TernConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -7,6 +8,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
 
 /**
  * The life of one message in both AWS protocols, as the last step of a start whose classes the JVM
@@ -18,8 +20,9 @@ final class ServeTraining {
 
   private final URI endpoint;
 
-  ServeTraining(int port) {
-    this.endpoint = URI.create("http://127.0.0.1:" + port + "/");
+  ServeTraining(TernConfig config) {
+    this.endpoint =
+        URI.create(config.security().tls().scheme() + "127.0.0.1:" + config.listen().port() + "/");
   }
 
   void run() throws IOException {
@@ -53,6 +56,10 @@ final class ServeTraining {
   /** Fails when the answer is no success. */
   private String post(String body, Map<String, String> headers) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) endpoint.toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(OwnPort.sockets());
+      secure.setHostnameVerifier((_, _) -> true);
+    }
     connection.setDoOutput(true);
     headers.forEach(connection::setRequestProperty);
     try (OutputStream request = connection.getOutputStream()) {

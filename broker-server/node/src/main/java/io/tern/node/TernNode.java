@@ -133,7 +133,7 @@ public final class TernNode {
     this.config = Discovery.complete(options, folder, clock);
     this.belonging = Admission.of(config, folder, clock);
     String self = belonging.peer();
-    this.vertx = NodePorts.vertx(config.listen(), connections, NodeThreads.eventLoops());
+    this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
     this.peers = PeerClient.of(config, clock);
     this.whereabouts = new Whereabouts(self, this::leader, mirror::cluster, peers);
     this.router = new PartitionRouter(self, whereabouts, peers, timer, clock);
@@ -199,7 +199,8 @@ public final class TernNode {
         new PeerCheckpoints(peers),
         clock,
         this::fail,
-        memory);
+        memory,
+        config.security().tls());
   }
 
   private Departure departure(StopTimes times) {

@@ -1,12 +1,147 @@
 package io.tern.node;
 
+import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TlsConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.tls.Certificates;
+import io.tern.node.tls.PemFile;
+import io.tern.node.tls.PortTls;
+import io.tern.state.limits.ConnectionLimits;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** The options of {@code tern serve} that say what proves the node and hides what it says. */
 @CommandLine.Command
 final class TlsOptions {
+  /** Whether clients must use TLS. */
+  enum Clients {
+    OPTIONAL,
+    REQUIRED
+  }
+
+  /** The steps from plain text to TLS; nodes understand those that are one step away. */
+  enum Nodes {
+    ACCEPT,
+    PREFER,
+    REQUIRE
+  }
+
+  @CommandLine.Option(
+      names = "--tls-certificate",
+      paramLabel = "FILE",
+      description =
+          "Certificate, with its chain, for TLS on the ports for HTTP and gRPC, as PEM."
+              + " Files for TLS are read again when they change.")
+  private @Nullable Path certificate;
+
+  @CommandLine.Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      description = "Its private key, as PEM.")
+  private @Nullable Path key;
+
+  @CommandLine.Option(
+      names = "--tls-clients",
+      paramLabel = "MODE",
+      description =
+          "optional also serves clients without TLS, on the same ports; required does not"
+              + " (default: required).")
+  private @Nullable Clients clients;
+
+  @CommandLine.Option(names = "--tls-admin", description = "TLS on the admin port too.")
+  private boolean admin;
+
+  @CommandLine.Option(
+      names = "--node-certificate",
+      paramLabel = "FILE",
+      description = "Certificate with the DNS name tern-node, for mutual TLS between nodes.")
+  private @Nullable Path nodeCertificate;
+
+  @CommandLine.Option(
+      names = "--node-key",
+      paramLabel = "FILE",
+      description = "Its private key, as PEM.")
+  private @Nullable Path nodeKey;
+
+  @CommandLine.Option(
+      names = "--node-ca",
+      paramLabel = "FILE",
+      description = "The authorities that sign certificates of nodes, as PEM.")
+  private @Nullable Path nodeAuthority;
+
+  @CommandLine.Option(
+      names = "--node-tls",
+      paramLabel = "MODE",
+      description =
+          "accept takes nodes with and without TLS and calls without; prefer takes both and"
+              + " calls with TLS; require takes TLS only (default: require).")
+  private @Nullable Nodes nodes;
+
+  /** Reads the files; what is wrong is an {@link IllegalArgumentException} of one line. */
   TlsConfig config() {
-    return TlsConfig.NONE;
+    PortTls ofClients = ofClients();
+    PortTls ofNodes = ofNodes();
+    return new TlsConfig(
+        ofClients,
+        admin ? ofClients : null,
+        ofNodes,
+        ofNodes == null || nodes == Nodes.ACCEPT ? null : ofNodes.certificates());
+  }
+
+  /** Follows the files while the process lives, also while the node still waits for others. */
+  static void follow(TlsConfig config, NodeMetrics metrics, WallClock clock) {
+    follow("clients", config.clients(), metrics, clock);
+    follow("nodes", config.nodes(), metrics, clock);
+  }
+
+  private static void follow(
+      String whom, @Nullable PortTls port, NodeMetrics metrics, WallClock clock) {
+    if (port == null) {
+      return;
+    }
+    Certificates certificates = port.certificates();
+    metrics.gauge(
+        MeterName.CERTIFICATE_EXPIRY,
+        () -> (certificates.end().toEpochMilli() - clock.wallMillis()) / 1_000,
+        "certificate",
+        whom);
+    PeriodicTask.start(
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("certificates-" + whom).factory()),
+        "looking at certificates",
+        ConnectionLimits.CERTIFICATE_LOOK_MILLIS,
+        certificates::look);
+  }
+
+  private @Nullable PortTls ofClients() {
+    if (certificate == null && key == null && clients == null && !admin) {
+      return null;
+    }
+    return new PortTls(
+        new Certificates(file("--tls-certificate", certificate), file("--tls-key", key), null),
+        clients == Clients.OPTIONAL);
+  }
+
+  private @Nullable PortTls ofNodes() {
+    if (nodeCertificate == null && nodeKey == null && nodeAuthority == null && nodes == null) {
+      return null;
+    }
+    return new PortTls(
+        new Certificates(
+            file("--node-certificate", nodeCertificate),
+            file("--node-key", nodeKey),
+            file("--node-ca", nodeAuthority)),
+        nodes == Nodes.ACCEPT || nodes == Nodes.PREFER);
+  }
+
+  private static PemFile file(String option, @Nullable Path path) {
+    if (path == null) {
+      throw new IllegalArgumentException(option + " is missing; the other options for TLS need it");
+    }
+    return new PemFile(option, path);
   }
 }

@@ -119,7 +119,8 @@ public final class BenchCommand implements Callable<Integer> {
           // Whoever interrupts the command wants no queue left behind either.
           Thread interrupted = new Thread(delete, "bench-end");
           Runtime.getRuntime().addShutdownHook(interrupted);
-          TernClient.Builder streaming = TernClient.builder().endpoints(client.addresses());
+          TernClient.Builder streaming =
+              TernClient.builder().endpoints(client.addresses()).credentials(client.transport());
           client.credentials().sign(streaming);
           try (TernClient streams = streaming.build()) {
             return measure(streams, url, shape);

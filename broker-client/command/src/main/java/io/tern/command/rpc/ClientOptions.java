@@ -1,6 +1,9 @@
 package io.tern.command.rpc;
 
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.StatusRuntimeException;
+import io.tern.client.ClusterTrust;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.OutputFormat;
@@ -52,6 +55,30 @@ public final class ClientOptions {
               + " folder of a closed cluster. Without it the environment's are used.")
   private @Nullable Path credentials;
 
+  @CommandLine.Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      defaultValue = "${env:TERN_CA:-}",
+      order = 104,
+      description =
+          "Speaks TLS, and trusts the authorities in this file of PEM; 'system' for the"
+              + " public ones. Without it the environment's TERN_CA, or no TLS.")
+  private String authorities = "";
+
+  /** TLS or plain text, for all connections of this command. */
+  public ChannelCredentials transport() {
+    if (authorities.isBlank()) {
+      return InsecureChannelCredentials.create();
+    }
+    try {
+      return ClusterTrust.credentials(
+          authorities.equals("system") ? List.of() : ClusterTrust.read(Path.of(authorities)),
+          addresses());
+    } catch (IllegalArgumentException mistake) {
+      throw CommandFailure.refused("--ca " + mistake.getMessage());
+    }
+  }
+
   /** The access key, if there is one. */
   public Credentials credentials() throws IOException {
     return Credentials.of(credentials, System.getenv());
@@ -80,7 +107,8 @@ public final class ClientOptions {
       throw CommandFailure.usage(
           "give 1 to " + CommandLimits.ENDPOINTS + " endpoints, not " + endpoints.size());
     }
-    try (Session session = Session.open(endpoints, credentials().signers(), timeout.count())) {
+    try (Session session =
+        Session.open(endpoints, transport(), credentials().signers(), timeout.count())) {
       return conversation.hold(session);
     } catch (StatusRuntimeException refusal) {
       throw Failures.of(refusal);

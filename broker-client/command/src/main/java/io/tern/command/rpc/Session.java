@@ -1,6 +1,7 @@
 package io.tern.command.rpc;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -22,10 +23,16 @@ import java.util.function.Function;
 public final class Session implements AutoCloseable {
   private final Connection connection;
   private final ManagedChannel channel;
+  private final ChannelCredentials transport;
   private final List<ClientInterceptor> signers;
   private final int timeoutSeconds;
 
-  private Session(Connection connection, List<ClientInterceptor> signers, int timeoutSeconds) {
+  private Session(
+      Connection connection,
+      ChannelCredentials transport,
+      List<ClientInterceptor> signers,
+      int timeoutSeconds) {
+    this.transport = transport;
     this.signers = signers;
     this.connection = connection;
     this.channel = connection.channel();
@@ -33,8 +40,15 @@ public final class Session implements AutoCloseable {
   }
 
   static Session open(
-      List<Endpoint> endpoints, List<ClientInterceptor> signers, int timeoutSeconds) {
-    return new Session(Connection.open(endpoints, signers), signers, Math.max(1, timeoutSeconds));
+      List<Endpoint> endpoints,
+      ChannelCredentials transport,
+      List<ClientInterceptor> signers,
+      int timeoutSeconds) {
+    return new Session(
+        Connection.open(endpoints, transport, signers),
+        transport,
+        signers,
+        Math.max(1, timeoutSeconds));
   }
 
   public SqsGrpc.SqsBlockingStub sqs() {
@@ -83,7 +97,7 @@ public final class Session implements AutoCloseable {
 
   /** The same conversation with another node, at the address that the cluster names. */
   public Session with(String address) {
-    return open(List.of(Endpoint.parse(address)), signers, timeoutSeconds);
+    return open(List.of(Endpoint.parse(address)), transport, signers, timeoutSeconds);
   }
 
   /**

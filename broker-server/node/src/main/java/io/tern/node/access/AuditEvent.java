@@ -3,6 +3,7 @@ package io.tern.node.access;
 import io.tern.protocols.policy.Principal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import javax.net.ssl.SSLSession;
 
 /**
  * Something as AWS's CloudTrail would record it, for logs in JSON. It goes with a line of the audit
@@ -23,6 +24,18 @@ public interface AuditEvent {
     members.put("userAgent", AccessNotes.inLine(who.origin().userAgent()));
     members.put("userIdentity", identity(who));
     members.put("recipientAccountId", who.account());
+    SSLSession tls = who.origin().tls();
+    if (tls != null) {
+      members.put(
+          "tlsDetails",
+          Map.of(
+              "tlsVersion",
+              tls.getProtocol(),
+              "cipherSuite",
+              tls.getCipherSuite(),
+              "clientProvidedHostHeader",
+              AccessNotes.inLine(who.origin().hosts().getFirst())));
+    }
     return members;
   }
 

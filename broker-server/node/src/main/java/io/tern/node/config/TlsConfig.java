@@ -1,8 +1,33 @@
 package io.tern.node.config;
 
-/** Certificates and keys of the node's ports. */
-public record TlsConfig() {
+import io.tern.node.tls.Certificates;
+import io.tern.node.tls.PortTls;
+import org.jspecify.annotations.Nullable;
 
-  /** All ports speak in the clear. */
-  public static final TlsConfig NONE = new TlsConfig();
+/**
+ * What proves the node and hides what it says; null where it speaks plain text.
+ *
+ * @param clients of the ports for HTTP and gRPC
+ * @param admin of the admin port
+ * @param nodes of the peer port and the Raft port
+ * @param calls what it calls other nodes with
+ */
+public record TlsConfig(
+    @Nullable PortTls clients,
+    @Nullable PortTls admin,
+    @Nullable PortTls nodes,
+    @Nullable Certificates calls) {
+
+  /** Plain text everywhere. */
+  public static final TlsConfig NONE = new TlsConfig(null, null, null, null);
+
+  /** Whether clients are served with TLS only. */
+  public boolean isRequired() {
+    return clients != null && !clients.takesPlain();
+  }
+
+  /** What links to this node begin with. While clients move to TLS, some cannot follow it yet. */
+  public String scheme() {
+    return isRequired() ? "https://" : "http://";
+  }
 }

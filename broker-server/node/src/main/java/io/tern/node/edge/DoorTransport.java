@@ -8,7 +8,6 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
-import io.tern.node.connections.ConnectionRoom;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.datagram.DatagramSocketOptions;
@@ -21,20 +20,20 @@ import java.util.Map;
 /** Vert.x' usual way to the network, with an {@link HttpDoor} at each server. */
 public final class DoorTransport implements Transport {
   private final Transport usual;
-  private final Map<Integer, ConnectionRoom> rooms;
+  private final Map<Integer, HttpPort> ports;
 
-  private DoorTransport(Transport usual, Map<Integer, ConnectionRoom> rooms) {
+  private DoorTransport(Transport usual, Map<Integer, HttpPort> ports) {
     this.usual = usual;
-    this.rooms = Map.copyOf(rooms);
+    this.ports = Map.copyOf(ports);
   }
 
   /** Vert.x whose servers on these ports have no more connections than there is room for. */
-  public static Vertx open(VertxOptions options, Map<Integer, ConnectionRoom> rooms) {
+  public static Vertx open(VertxOptions options, Map<Integer, HttpPort> ports) {
     var fast = io.vertx.core.transport.Transport.nativeTransport();
     var found = fast != null && fast.available() ? fast : io.vertx.core.transport.Transport.NIO;
     return VertxBootstrap.create()
         .options(options)
-        .transport(new DoorTransport(found.implementation(), rooms))
+        .transport(new DoorTransport(found.implementation(), ports))
         .init()
         .vertx();
   }
@@ -42,7 +41,7 @@ public final class DoorTransport implements Transport {
   @Override
   public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap server) {
     usual.configure(config, domainSocket, server);
-    server.handler(new HttpDoor(rooms));
+    server.handler(new HttpDoor(ports));
   }
 
   @Override

@@ -22,13 +22,13 @@ import java.util.concurrent.TimeUnit;
 final class HttpDoor extends ChannelInboundHandlerAdapter {
   private static final AttributeKey<Place> PLACE = AttributeKey.valueOf("tern.place");
 
-  private final Map<Integer, ConnectionRoom> rooms;
+  private final Map<Integer, HttpPort> ports;
 
   /**
-   * @param rooms by port; others have no limit
+   * @param ports by number; others have no limit
    */
-  HttpDoor(Map<Integer, ConnectionRoom> rooms) {
-    this.rooms = rooms;
+  HttpDoor(Map<Integer, HttpPort> ports) {
+    this.ports = ports;
   }
 
   /** Where the request's connection stands; nowhere if its port has no limit. */
@@ -49,13 +49,17 @@ final class HttpDoor extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object accepted) {
-    ConnectionRoom room =
+    HttpPort port =
         context.channel().localAddress() instanceof InetSocketAddress address
-            ? rooms.get(address.getPort())
+            ? ports.get(address.getPort())
             : null;
-    if (room == null || !(accepted instanceof Channel connection)) {
+    if (port == null || !(accepted instanceof Channel connection)) {
       context.fireChannelRead(accepted);
       return;
+    }
+    ConnectionRoom room = port.room();
+    if (port.tls() != null) {
+      connection.pipeline().addLast(new HttpTls(port.tls()));
     }
     connection.pipeline().addLast(new UpgradeFilter());
     Optional<Place> found = room.enter(place -> close(connection, place));

@@ -39,7 +39,8 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
   /** Where the request comes from, as access control sees it. */
   Origin origin() {
     String agent = request.getHeader("user-agent");
-    return new Origin(remoteAddress(), isSecure(), agent == null ? "" : agent, hosts());
+    return new Origin(
+        remoteAddress(), isSecure(), agent == null ? "" : agent, hosts(), request.sslSession());
   }
 
   /** Whether the caller came by TLS. */

@@ -73,7 +73,8 @@ final class GrpcCallers {
             remoteAddress(call),
             isSecure(call),
             Objects.requireNonNullElse(headers.get(USER_AGENT), ""),
-            List.of(Objects.requireNonNullElse(call.getAuthority(), "")));
+            List.of(Objects.requireNonNullElse(call.getAuthority(), "")),
+            call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     String named = accessKey(headers);
     if (!named.isEmpty() && headers.get(AUTHORIZATION) == null && verifier.isOpen()) {
       return verifier.named(named, origin);
@@ -91,7 +92,7 @@ final class GrpcCallers {
     return identity;
   }
 
-  private static boolean isSecure(ServerCall<?, ?> call) {
+  static boolean isSecure(ServerCall<?, ?> call) {
     return call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
   }
 
@@ -114,7 +115,7 @@ final class GrpcCallers {
   /** Queue URLs are of HTTP: the host is the one that the caller knows, the port is not. */
   private String baseUrl(ServerCall<?, ?> call) {
     return node.baseUrl().isEmpty()
-        ? "http://" + hostOf(call.getAuthority()) + ":" + awsPort
+        ? (isSecure(call) ? "https://" : "http://") + hostOf(call.getAuthority()) + ":" + awsPort
         : node.baseUrl();
   }
 

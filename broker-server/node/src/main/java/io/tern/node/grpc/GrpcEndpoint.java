@@ -104,7 +104,8 @@ public final class GrpcEndpoint {
             clock);
     List<ServerServiceDefinition> ours = definitions();
     this.services = ours.stream().map(service -> service.getServiceDescriptor().getName()).toList();
-    this.server = server(ours, room, new SlowMessages(budget, loops));
+    NettyServerBuilder plain = server(ours, room, new SlowMessages(budget, loops));
+    this.server = TlsOnly.asConfigured(plain, config.security().tls().clients()).build();
   }
 
   /** Starts to listen. */
@@ -147,7 +148,7 @@ public final class GrpcEndpoint {
     loops.close();
   }
 
-  private Server server(
+  private NettyServerBuilder server(
       List<ServerServiceDefinition> ours, ConnectionRoom room, SlowMessages slow) {
     TernConfig.Listen listen = config.listen();
     return loops
@@ -170,8 +171,7 @@ public final class GrpcEndpoint {
         .intercept(slow)
         .addServices(ours)
         .addService(health.getHealthService())
-        .addService(ProtoReflectionServiceV1.newInstance())
-        .build();
+        .addService(ProtoReflectionServiceV1.newInstance());
   }
 
   private List<ServerServiceDefinition> definitions() {

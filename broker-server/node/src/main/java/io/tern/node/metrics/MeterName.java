@@ -7,6 +7,7 @@ package io.tern.node.metrics;
 public enum MeterName {
   REQUESTS("tern_requests", "Requests of the AWS protocols"),
   REQUEST_BYTES_HELD("tern_request_bytes_held", "Bytes of request bodies held by this node"),
+  CERTIFICATE_EXPIRY("tern_certificate_expiry_seconds", "Until a certificate in use for TLS ends"),
   CONNECTIONS("tern_connections", "Connections open on the ports of clients and operators"),
   CONNECTIONS_DISPLACED(
       "tern_connections_displaced", "Connections closed or refused because there was no room"),

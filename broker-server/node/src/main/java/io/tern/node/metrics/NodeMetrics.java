@@ -79,8 +79,11 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   /** Shows a number that the node can tell at any time. */
-  public void gauge(MeterName name, Supplier<Number> value) {
-    Gauge.builder(name.text(), value).description(name.description()).register(registry);
+  public void gauge(MeterName name, Supplier<Number> value, String... labels) {
+    Gauge.builder(name.text(), value)
+        .tags(labels)
+        .description(name.description())
+        .register(registry);
   }
 
   /** Shows a number that only grows; the source is held weakly, so it must live elsewhere. */

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.node.connections.ConnectionRoom;
+import io.tern.node.tls.PortTls;
 import io.tern.state.limits.ConnectionLimits;
 import java.util.EnumSet;
 import java.util.function.Function;
@@ -38,19 +39,27 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
   private static final String REPLICATION = "RaftServerProtocolService";
 
   private final ByteString self;
+  private final @Nullable PortTls tls;
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
 
   /**
    * @param replicas this node's, once their logs are open
    */
-  PeersOnly(String self, Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
+  PeersOnly(
+      String self,
+      @Nullable PortTls tls,
+      Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
     this.self = ByteString.copyFromUtf8(self);
+    this.tls = tls;
     this.replicas = replicas;
   }
 
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+    if (tls != null) {
+      RaftTls.serve(builder, tls);
+    }
     return builder
         .intercept(this)
         .channelFactory(RaftDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS)));

@@ -92,7 +92,7 @@ public final class RaftNode implements AutoCloseable {
             selfId,
             founders,
             exam,
-            new RatisHost(settings, self, clientId, calls),
+            new RatisHost(settings, self, clientId, calls, ports.tls()),
             healings,
             founding);
     this.caretaker = new RaftCaretaker(settings, this, ports);

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.disk.RocksSettings;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.state.EntryRunner.RuleFailures;
 import java.util.function.Consumer;
@@ -20,4 +21,5 @@ public record RaftPorts(
     CheckpointFetcher fetcher,
     WallClock clock,
     Consumer<Throwable> fatal,
-    NodeMemory memory) {}
+    NodeMemory memory,
+    TlsConfig tls) {}

@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.TlsConfig;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,12 +37,14 @@ final class RatisHost {
   private final Peer self;
   private final ClientId clientId;
   private final AtomicLong calls;
+  private final TlsConfig tls;
 
-  RatisHost(RaftSettings settings, Peer self, ClientId clientId, AtomicLong calls) {
+  RatisHost(RaftSettings settings, Peer self, ClientId clientId, AtomicLong calls, TlsConfig tls) {
     this.settings = settings;
     this.self = self;
     this.clientId = clientId;
     this.calls = calls;
+    this.tls = tls;
   }
 
   /**
@@ -53,9 +56,13 @@ final class RatisHost {
     RaftProperties properties = RatisProperties.of(settings, self, partitions);
     RatisProperties.storageFolder(properties, settings.data().resolve("raft-none"));
     Parameters parameters = new Parameters();
+    if (tls.calls() != null) {
+      RaftTls.call(parameters, tls.calls());
+    }
     AtomicReference<RaftServer> server = new AtomicReference<>();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new PeersOnly(self.id(), group -> RatisNames.withLog(server.get(), group)));
+        parameters,
+        new PeersOnly(self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group)));
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))

@@ -58,7 +58,7 @@ public final class Discovery {
   }
 
   private List<Member> find() throws IOException {
-    PeerClient peers = new PeerClient(clock);
+    PeerClient peers = new PeerClient(config.security().tls(), clock);
     AdmissionService answers = new AdmissionService(folder, this::introduction);
     try (Greetings greetings = new Greetings(config, folder, answers, peers, clock)) {
       DiscoveryVerdict.Seeker seeker =

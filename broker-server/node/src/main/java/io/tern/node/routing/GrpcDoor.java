@@ -121,12 +121,21 @@ public final class GrpcDoor extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
+      listen(context);
+      context.fireChannelRead(bytes);
+      // The bytes that end a handshake of TLS may bring the first calls with them.
+      listen(context);
+    }
+
+    private void listen(ChannelHandlerContext context) {
       Http2ConnectionHandler calls = context.pipeline().get(Http2ConnectionHandler.class);
-      if (calls != null) {
+      if (calls != null && !context.isRemoved()) {
+        for (int open = calls.connection().numActiveStreams(); open > 0; open--) {
+          var _ = place.begins();
+        }
         calls.connection().addListener(new Calls(place));
         context.pipeline().remove(this);
       }
-      context.fireChannelRead(bytes);
     }
   }
 

@@ -7,11 +7,13 @@ import io.grpc.stub.StreamObserver;
 import io.tern.disk.PeekedRows;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.PeekedMessages;
 import io.tern.node.leader.ReceiveRequest;
 import io.tern.node.leader.ReceivedMessages;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.tls.Certificates;
 import io.tern.proto.peer.AdmissionGrpc;
 import io.tern.proto.peer.GreetAnswer;
 import io.tern.proto.peer.GreetRequest;
@@ -37,6 +39,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls to the leaders on other nodes. A call whose node is unknown to it fails as not served.
@@ -45,14 +48,21 @@ import java.util.function.Consumer;
 public final class PeerClient implements AutoCloseable {
   private final Map<String, PeerConnection> connections = new ConcurrentSkipListMap<>();
   private final WallClock clock;
+  private final @Nullable Certificates certificates;
 
+  /** One that calls without TLS. */
   public PeerClient(WallClock clock) {
+    this(TlsConfig.NONE, clock);
+  }
+
+  PeerClient(TlsConfig tls, WallClock clock) {
+    this.certificates = tls.calls();
     this.clock = clock;
   }
 
   /** With the other members as they are configured; at the first start peers are called so. */
   public static PeerClient of(TernConfig config, WallClock clock) {
-    PeerClient client = new PeerClient(clock);
+    PeerClient client = new PeerClient(config.security().tls(), clock);
     for (Member member : config.members()) {
       if (!member.id().equals(config.nodeId())) {
         client.know(member.id(), member.host() + ":" + member.peerPort());
@@ -81,11 +91,12 @@ public final class PeerClient implements AutoCloseable {
     }
   }
 
-  private static ManagedChannel connect(String address) {
+  private ManagedChannel connect(String address) {
     int colon = address.lastIndexOf(':');
-    return NettyChannelBuilder.forAddress(
-            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))
-        .usePlaintext()
+    NettyChannelBuilder channel =
+        NettyChannelBuilder.forAddress(
+            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS)
         .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)

@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.tern.node.config.TernConfig;
 import io.tern.node.connections.ConnectionRoom;
+import io.tern.node.tls.PortTls;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;
@@ -26,8 +27,14 @@ public final class PeerServers {
     EventLoopGroup loops = GrpcDoor.loops("peer-", Runtime.getRuntime().availableProcessors());
     ChannelFactory<ServerChannel> doors =
         GrpcDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS));
-    return NettyServerBuilder.forAddress(
-            new InetSocketAddress(config.peerHost(), config.self().peerPort()))
+    NettyServerBuilder server =
+        NettyServerBuilder.forAddress(
+            new InetSocketAddress(config.peerHost(), config.self().peerPort()));
+    PortTls tls = config.security().tls().nodes();
+    if (tls != null) {
+      GrpcTls.serve(server, tls);
+    }
+    return server
         .channelFactory(() -> endingWith(doors.newChannel(), loops))
         .bossEventLoopGroup(loops)
         .workerEventLoopGroup(loops)

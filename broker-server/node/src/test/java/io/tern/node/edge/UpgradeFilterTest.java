@@ -44,7 +44,9 @@ class UpgradeFilterTest {
     try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = probe.getLocalPort();
     }
-    vertx = DoorTransport.open(new VertxOptions(), Map.of(port, new ConnectionRoom(100)));
+    vertx =
+        DoorTransport.open(
+            new VertxOptions(), Map.of(port, new HttpPort(new ConnectionRoom(100), null)));
     vertx
         .createHttpServer(AwsEndpoint.options("127.0.0.1", port))
         .requestHandler(UpgradeFilterTest::answer)

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.config.TlsConfig;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,12 @@ class InstallationTest {
   void one_that_came_too_early_is_begun_by_the_next_request(@TempDir Path folder) throws Exception {
     Peer self = TestCluster.peers(1).getFirst();
     RatisHost host =
-        new RatisHost(RaftSettings.single(folder), self, ClientId.randomId(), new AtomicLong());
+        new RatisHost(
+            RaftSettings.single(folder),
+            self,
+            ClientId.randomId(),
+            new AtomicLong(),
+            TlsConfig.NONE);
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", self.raftPort()).usePlaintext().build();
     try (RaftServer server = host.build(1, _ -> new SlowToOpen());

@@ -4,6 +4,7 @@ import io.tern.disk.AppliedIndex;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapShares;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.CommandBatcher;
 import io.tern.state.AppliedEntry;
@@ -108,7 +109,8 @@ final class RaftThroughput implements TermListener {
           failure.printStackTrace();
           Runtime.getRuntime().halt(3);
         },
-        new NodeMemory(HeapShares.ofThisNode()));
+        new NodeMemory(HeapShares.ofThisNode()),
+        TlsConfig.NONE);
   }
 
   private static final class NothingToFetch implements CheckpointFetcher {

@@ -5,6 +5,7 @@ import io.tern.disk.CommandCodec;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapShares;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
@@ -82,7 +83,8 @@ final class TestNode implements AutoCloseable, TermListener {
                 fetcher,
                 WallClock.system(),
                 fatal::add,
-                new NodeMemory(HeapShares.ofThisNode())));
+                new NodeMemory(HeapShares.ofThisNode()),
+                TlsConfig.NONE));
   }
 
   RaftNode raft() {

@@ -3,6 +3,9 @@ package io.tern.topics.envelope;
 import static java.util.stream.Collectors.joining;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -11,6 +14,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /**
  * Keys and certificates as people save them: with other texts and blocks around, indented, or with
@@ -53,6 +62,33 @@ public final class Pem {
       }
     }
     return found;
+  }
+
+  /**
+   * The first private key of a text: PKCS#8, PKCS#1 or SEC1.
+   *
+   * @param what the key is called in errors
+   * @throws IllegalArgumentException saying in words for an operator what is wrong
+   */
+  public static PrivateKey key(String pem, String what) {
+    List<Block> keys = blocks(pem, "PRIVATE KEY");
+    if (keys.isEmpty()) {
+      throw new IllegalArgumentException(
+          what + " is not PEM: no line is -----BEGIN PRIVATE KEY-----");
+    }
+    JcaPEMKeyConverter converter =
+        new JcaPEMKeyConverter().setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
+    try (PEMParser parser = new PEMParser(new StringReader(keys.getFirst().text()))) {
+      return switch (parser.readObject()) {
+        case PrivateKeyInfo info -> converter.getPrivateKey(info);
+        case PEMKeyPair pair -> converter.getPrivateKey(pair.getPrivateKeyInfo());
+        case null, default ->
+            throw new IllegalArgumentException(
+                what + " has a passphrase; openssl pkey -in FILE takes it away");
+      };
+    } catch (IOException | DecoderException e) {
+      throw new IllegalArgumentException(what + " is damaged", e);
+    }
   }
 
   /** The blocks whose kind ends so. */

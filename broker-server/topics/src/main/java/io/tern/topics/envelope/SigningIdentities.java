@@ -1,7 +1,5 @@
 package io.tern.topics.envelope;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -15,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -26,9 +23,6 @@ import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -75,7 +69,7 @@ public final class SigningIdentities {
    * @throws IllegalArgumentException saying in words for an operator what is wrong
    */
   public static SigningIdentity load(String keyPem, String certificatePem) {
-    PrivateKey key = key(keyPem);
+    PrivateKey key = Pem.key(keyPem, "The signing key");
     List<X509Certificate> chain = certificates(certificatePem);
     return SigningIdentity.of(
         key,
@@ -106,26 +100,6 @@ public final class SigningIdentities {
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
             .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()));
     return new JcaX509CertificateConverter().getCertificate(holder);
-  }
-
-  private static PrivateKey key(String pem) {
-    List<Pem.Block> keys = Pem.blocks(pem, "PRIVATE KEY");
-    if (keys.isEmpty()) {
-      throw new IllegalArgumentException(
-          "The signing key is not PEM: no line is -----BEGIN PRIVATE KEY-----");
-    }
-    JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-    try (PEMParser parser = new PEMParser(new StringReader(keys.getFirst().text()))) {
-      return switch (parser.readObject()) {
-        case PrivateKeyInfo info -> converter.getPrivateKey(info);
-        case PEMKeyPair pair -> converter.getPrivateKey(pair.getPrivateKeyInfo());
-        case null, default ->
-            throw new IllegalArgumentException(
-                "The signing key has a passphrase; openssl pkey -in FILE takes it away");
-      };
-    } catch (IOException e) {
-      throw new IllegalArgumentException("The signing key is damaged", e);
-    }
   }
 
   private static List<X509Certificate> certificates(String pem) {

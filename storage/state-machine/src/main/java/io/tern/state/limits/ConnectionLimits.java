@@ -54,5 +54,14 @@ public final class ConnectionLimits {
   /** Requests at once on one connection of HTTP/2. */
   public static final int HTTP_STREAMS = 1_000;
 
+  /** How long a port with TLS waits for the first byte, and then for the end of the handshake. */
+  public static final long HANDSHAKE_MILLIS = 10_000;
+
+  /** Bytes of a file with certificates or a key. */
+  public static final int PEM_FILE_BYTES = 1_048_576;
+
+  /** The pause between two looks at those files. */
+  public static final long CERTIFICATE_LOOK_MILLIS = 1_000;
+
   private ConnectionLimits() {}
 }
