@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ public final class NodeProcess {
   private static final int LOG_TAIL_LINES = 40;
 
   private final NodeAddress address;
-  private final List<String> command;
+  private List<String> command;
   private final Path log;
   private final HttpClient http;
   private @Nullable Process process;
@@ -39,6 +40,11 @@ public final class NodeProcess {
 
   public NodeAddress address() {
     return address;
+  }
+
+  /** Changes the command line of the next starts. */
+  public void reconfigure(UnaryOperator<List<String>> change) {
+    command = List.copyOf(change.apply(command));
   }
 
   /** Starts the process and returns at once. */

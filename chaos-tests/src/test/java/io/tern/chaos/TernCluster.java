@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * Tern servers on loopback, spread over three zones; more may join later. Every suite starts its
@@ -43,8 +44,17 @@ public final class TernCluster implements AutoCloseable {
 
   /** The same, with data that comes from elsewhere. */
   public static TernCluster start(ClusterSpec spec, FirstData first) {
+    return startAfter(
+        spec,
+        cluster ->
+            cluster.nodes.forEach(
+                node -> first.fill(node.address().nodeId(), cluster.dataOf(node))));
+  }
+
+  /** The same, after something was done with nodes that have not run yet. */
+  public static TernCluster startAfter(ClusterSpec spec, Consumer<TernCluster> preparation) {
     TernCluster cluster = prepare(spec);
-    cluster.nodes.forEach(node -> first.fill(node.address().nodeId(), cluster.dataOf(node)));
+    preparation.accept(cluster);
     // A test run that is interrupted must not leave servers behind.
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::endAll));
     try {

@@ -25,17 +25,28 @@ public final class Front implements AutoCloseable {
   private final ServerSocket door;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Supplier<List<Integer>> ports;
+  private final Supplier<OutputStream> records;
 
-  private Front(ServerSocket door, Supplier<List<Integer>> ports) {
+  private Front(ServerSocket door, Supplier<List<Integer>> ports, Supplier<OutputStream> records) {
+    this.records = records;
     this.door = door;
     this.ports = ports;
   }
 
   /** Opens the address; each connection is tried with the first of these ports first. */
   public static Front open(Supplier<List<Integer>> ports) {
+    return open(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+        ports,
+        OutputStream::nullOutputStream);
+  }
+
+  /** The same at that address, with a record for each direction of each connection. */
+  public static Front open(
+      InetSocketAddress at, Supplier<List<Integer>> ports, Supplier<OutputStream> records) {
     try {
       Front front =
-          new Front(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), ports);
+          new Front(new ServerSocket(at.getPort(), BACKLOG, at.getAddress()), ports, records);
       Thread.ofVirtual().name("front").start(front::accept);
       return front;
     } catch (IOException e) {
@@ -101,10 +112,15 @@ public final class Front implements AutoCloseable {
   }
 
   /** Copies until one side ends; then neither has anything more to say. */
-  private static void copy(Socket from, Socket to) {
+  private void copy(Socket from, Socket to) {
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
-      in.transferTo(out);
+      OutputStream record = records.get();
+      byte[] bytes = new byte[16_384];
+      for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+        record.write(bytes, 0, count);
+        out.write(bytes, 0, count);
+      }
     } catch (IOException gone) {
       closeQuietly(from);
       closeQuietly(to);

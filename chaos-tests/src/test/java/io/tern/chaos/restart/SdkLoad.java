@@ -20,6 +20,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.RetryStrategy;
@@ -51,7 +52,8 @@ public final class SdkLoad implements AutoCloseable {
   private volatile boolean sending = true;
   private volatile boolean receiving = true;
 
-  private SdkLoad(URI endpoint, RetryStrategy retries, Observations seen) {
+  private SdkLoad(
+      URI endpoint, SdkHttpClient.Builder<?> http, RetryStrategy retries, Observations seen) {
     this.seen = seen;
     this.sqs =
         SqsClient.builder()
@@ -59,7 +61,7 @@ public final class SdkLoad implements AutoCloseable {
             .region(Region.US_EAST_1)
             .credentialsProvider(
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")))
-            .httpClientBuilder(UrlConnectionHttpClient.builder())
+            .httpClientBuilder(http)
             .overrideConfiguration(
                 c -> c.retryStrategy(retries).addExecutionInterceptor(new CountAttempts(seen)))
             .build();
@@ -71,18 +73,29 @@ public final class SdkLoad implements AutoCloseable {
    * queues get the name.
    */
   public static void unnoticed(String name, URI endpoint, Consumer<Observations> work) {
-    unnoticed(name, endpoint, AwsRetryStrategy.defaultRetryStrategy(), work);
+    unnoticed(
+        name,
+        endpoint,
+        UrlConnectionHttpClient.builder(),
+        AwsRetryStrategy.defaultRetryStrategy(),
+        work);
   }
 
   /** The same for clients that try every call once: nothing of the work may touch any of them. */
   static void unnoticedByAny(String name, URI endpoint, Consumer<Observations> work) {
-    unnoticed(name, endpoint, AwsRetryStrategy.doNotRetry(), work);
+    unnoticed(
+        name, endpoint, UrlConnectionHttpClient.builder(), AwsRetryStrategy.doNotRetry(), work);
   }
 
-  private static void unnoticed(
-      String name, URI endpoint, RetryStrategy retries, Consumer<Observations> work) {
+  /** The same with that way to the nodes and those retries. */
+  static void unnoticed(
+      String name,
+      URI endpoint,
+      SdkHttpClient.Builder<?> http,
+      RetryStrategy retries,
+      Consumer<Observations> work) {
     Observations seen = new Observations();
-    try (SdkLoad load = start(name, new SdkLoad(endpoint, retries, seen))) {
+    try (SdkLoad load = start(name, new SdkLoad(endpoint, http, retries, seen))) {
       seen.awaitCalls();
       work.accept(seen);
       load.stopSending();
