@@ -40,6 +40,7 @@ public final class Main {
                     new CommandLine(
                         new CertificatesCommand(
                             console, Instant.ofEpochMilli(WallClock.system().wallMillis())))),
+            new Branch.Leaf("root-key", () -> RootKeyCommand.line(console)),
             new Branch.Leaf("zone", () -> new CommandLine(new ZoneCommand(console)))));
   }
 
