@@ -106,7 +106,8 @@ public final class GrpcEndpoint {
             clock);
     List<ServerServiceDefinition> ours = definitions();
     this.services = ours.stream().map(service -> service.getServiceDescriptor().getName()).toList();
-    this.server = server(ours, room, new SlowMessages(budget, loops));
+    NettyServerBuilder plain = server(ours, room, new SlowMessages(budget, loops));
+    this.server = TlsOnly.asConfigured(plain, config.security().tls().clients()).build();
   }
 
   /** Starts to listen. */
@@ -149,7 +150,7 @@ public final class GrpcEndpoint {
     loops.close();
   }
 
-  private Server server(
+  private NettyServerBuilder server(
       List<ServerServiceDefinition> ours, ConnectionRoom room, SlowMessages slow) {
     TernConfig.Listen listen = config.listen();
     return loops
@@ -172,8 +173,7 @@ public final class GrpcEndpoint {
         .intercept(slow)
         .addServices(ours)
         .addService(health.getHealthService())
-        .addService(ProtoReflectionServiceV1.newInstance())
-        .build();
+        .addService(ProtoReflectionServiceV1.newInstance());
   }
 
   private List<ServerServiceDefinition> definitions() {
