@@ -1,5 +1,7 @@
 package io.tern.node.encryption;
 
+import java.nio.charset.Charset;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -58,7 +60,7 @@ class MasterKeysTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void theFirstLineWrapsAndAllOpen(String charset) throws IOException {
+  void theFirstLineWrapsAndAllOpen(Charset charset) throws IOException {
     Bytes stored = founded(named(KEY, 0)).bytes();
     MasterKeys both = ofFile(("\uFEFF# new\r\n " + OTHER + " \r\n\r\n" + KEY).getBytes(charset));
     assertThat(OpenKeyring.of(stored, both).version()).isOne();
