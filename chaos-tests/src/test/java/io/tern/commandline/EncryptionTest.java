@@ -119,6 +119,7 @@ class EncryptionTest {
   }
 
   @Test
+  @Tag("nightly")
   void theFirstKeyOfANewClusterNeverLiesOpen() throws Exception {
     String option = "--master-key=" + newKey();
     try (TernCluster cluster =

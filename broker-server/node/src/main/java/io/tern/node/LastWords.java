@@ -10,15 +10,28 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one line that a node says when its disk or its cluster ends it: what is wrong, what to do.
  * Used by {@link TernNode} while it runs and by {@link ServeCommand} when it does not start.
  */
 final class LastWords {
+  private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
+  private static final int EXIT_ON_FAULT = 70;
   private static final int DEPTH = 20;
 
   private LastWords() {}
+
+  /** Ends the process: a half-dead node is worse than none. Of many failures the first tells. */
+  static synchronized void halt(Throwable reason, Path data) {
+    of(reason, data)
+        .ifPresentOrElse(
+            words -> LOG.error("the node stops: {}", words),
+            () -> LOG.error("the node stops: a replica cannot go on", reason));
+    Runtime.getRuntime().halt(EXIT_ON_FAULT);
+  }
 
   /** Empty when it is neither the disk nor the cluster. */
   static Optional<String> of(Throwable failure, Path data) {

@@ -54,6 +54,10 @@ final class PartitionDuties implements TermListener {
     this.signingKeys = signingKeys;
   }
 
+  static void ruleFailed(Command command, RuntimeException failure) {
+    LOG.error("a rule failed command={}", command.getClass().getSimpleName(), failure);
+  }
+
   /** See {@link SigningKeys#serving}. */
   void serving() {
     signingKeys.serving();

@@ -34,7 +34,6 @@ import io.tern.node.raft.Peer;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.RaftSettings;
-import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.routing.Admission;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.CheckpointPreparer;
@@ -53,7 +52,6 @@ import io.tern.node.routing.QueueRouter;
 import io.tern.node.routing.Whereabouts;
 import io.tern.node.sts.StsApi;
 import io.tern.state.Bytes;
-import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.SigningKey;
@@ -63,7 +61,6 @@ import io.tern.topics.policy.Protocol;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -75,7 +72,6 @@ import org.slf4j.LoggerFactory;
 /** The whole node, wired by hand: disk and replication first, then routing, then the ports. */
 public final class TernNode {
   private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
-  private static final int EXIT_ON_FAULT = 70;
 
   private final TernConfig config;
   private final WallClock clock;
@@ -144,17 +140,7 @@ public final class TernNode {
     this.topics =
         new NodeTopics(config, mirror, this::caughtUp, access.deliveries(), metrics, clock);
     this.routes = new MirrorRoutes(mirror, this::catalogueBarrier);
-    this.deliveries =
-        new Deliveries(
-            config.delivery(),
-            vertx,
-            clock,
-            timer,
-            mirror,
-            routes,
-            topics.notifications(),
-            metrics,
-            command -> router.send(PartitionId.CATALOGUE, command));
+    this.deliveries = deliveries();
     this.duties =
         new PartitionDuties(
             mirror,
@@ -182,6 +168,19 @@ public final class TernNode {
             vertx, config, access.pages(), metrics, timer, clock, this::health, raft::statuses);
   }
 
+  private Deliveries deliveries() throws IOException {
+    return new Deliveries(
+        config.delivery(),
+        vertx,
+        clock,
+        timer,
+        mirror,
+        routes,
+        topics.notifications(),
+        metrics,
+        command -> router.send(PartitionId.CATALOGUE, command));
+  }
+
   private Server peerServer() {
     return PeerServers.of(
         config,
@@ -198,7 +197,7 @@ public final class TernNode {
     return new RaftPorts(
         rocks,
         MachineFactory::real,
-        TernNode::ruleFailed,
+        PartitionDuties::ruleFailed,
         duties,
         new PeerCheckpoints(peers),
         clock,
@@ -374,29 +373,16 @@ public final class TernNode {
     return new PatientBarrier(this::catalogueBarrier, clock).get();
   }
 
-  /** As this node's replica knows; an empty text when that knows none, nothing while it heals. */
   private Optional<String> leader(PartitionId partition) {
-    ReplicaStatus status = raft.status(partition);
-    return status.role() == ReplicaStatus.Role.HEALING
-        ? Optional.empty()
-        : Optional.of(Objects.requireNonNullElse(status.leader(), ""));
+    return raft.status(partition).knownLeader();
   }
 
-  /** Ends the process: a half-dead node is worse than none. Of many failures the first tells. */
-  private synchronized void fail(Throwable reason) {
-    LastWords.of(reason, config.dataDirectory())
-        .ifPresentOrElse(
-            words -> LOG.error("the node stops: {}", words),
-            () -> LOG.error("the node stops: a replica cannot go on", reason));
-    Runtime.getRuntime().halt(EXIT_ON_FAULT);
+  private void fail(Throwable reason) {
+    LastWords.halt(reason, config.dataDirectory());
   }
 
   private CheckpointPreparer preparer() {
     return new CheckpointPreparer(router, raft::status, raft::members, raft::takeCheckpoint);
-  }
-
-  private static void ruleFailed(Command command, RuntimeException failure) {
-    LOG.error("a rule failed command={}", command.getClass().getSimpleName(), failure);
   }
 
   private static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {

@@ -2,6 +2,8 @@ package io.tern.node.raft;
 
 import io.tern.state.PartitionId;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,5 +49,12 @@ public record ReplicaStatus(
     STOPPED,
     /** Damaged, not in Ratis, and being brought back from the others. */
     HEALING
+  }
+
+  /** As this replica knows; an empty text when it knows none, nothing while it heals. */
+  public Optional<String> knownLeader() {
+    return role == Role.HEALING
+        ? Optional.empty()
+        : Optional.of(Objects.requireNonNullElse(leader, ""));
   }
 }

@@ -51,7 +51,7 @@ public final class SealedDefinitions {
   /** Whether a platform application has credentials that are not sealed. */
   public static boolean liesOpen(ResourceDefinition application) {
     return PLATFORM_SECRETS.stream()
-        .map(application.attributes()::get)
+        .map(name -> application.attributes().get(name))
         .anyMatch(stored -> stored != null && !Keyring.isSealed(stored));
   }
 
