@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := $(JDK) mvn -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies recovery zone-return kubernetes image run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image run cluster bench
 
 build: ## Builds the jar of the server and of the command tern.
 	@$(MVN) package -DskipTests -pl broker-server/node -am
@@ -52,6 +52,12 @@ fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 I
 
 policies: ## Compares our verdicts with those of another evaluator: make policies CASES=200000 SEED=1
 	@chaos-tests/src/test/clients/install.sh && $(MVN) verify -pl chaos-tests -am -Dtest='PolicyJudgeTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.policies=$(or $(CASES),200000) -Dtern.policies.seed=$(or $(SEED),1)
+
+signatures: ## Changes one byte of signed requests, twenty times each: make signatures REQUESTS=50000 SEED=1
+	@$(MVN) test -pl broker-server/protocols -am -Dtest='RandomSignaturesTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.signatures=$(or $(REQUESTS),50000) -Dtern.signatures.seed=$(or $(SEED),1)
+
+upgrade: ## Takes three nodes of the first release to this version, back, and on to closed and sealed, under load.
+	@jar=$$($(JDK) chaos-tests/first-release.sh) && $(MVN) verify -pl chaos-tests -am -Dtest='FirstReleaseTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.firstJar="$$jar"
 
 recovery: build ## Measures how long queues take no message after a fault: make recovery TIMES=100
 	@$(JDK) chaos-tests/chaos.sh RecoveryMain -Dchaos.times=$(or $(TIMES),10) $(ARGS)

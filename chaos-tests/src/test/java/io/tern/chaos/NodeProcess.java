@@ -25,6 +25,9 @@ public final class NodeProcess {
   private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
   private static final int LOG_TAIL_LINES = 40;
 
+  /** The key "test" with its secret, for the pages of closed clusters. */
+  private static final String TEST_KEY = "Basic dGVzdDp0ZXN0";
+
   private final NodeAddress address;
   private List<String> command;
   private final Path log;
@@ -177,7 +180,10 @@ public final class NodeProcess {
 
   private HttpResponse<String> get(String path) {
     HttpRequest request =
-        HttpRequest.newBuilder(address.admin(path)).timeout(Duration.ofSeconds(5)).build();
+        HttpRequest.newBuilder(address.admin(path))
+            .header("Authorization", TEST_KEY)
+            .timeout(Duration.ofSeconds(5))
+            .build();
     try {
       return http.send(request, HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {

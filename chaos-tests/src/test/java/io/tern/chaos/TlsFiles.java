@@ -1,8 +1,5 @@
 package io.tern.chaos;
 
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.io.InputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.client.ClusterTrust;
@@ -11,7 +8,10 @@ import io.tern.node.tls.Certificates;
 import io.tern.node.tls.CertificatesCommand;
 import io.tern.node.tls.PemFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ public record TlsFiles(Path folder) {
   }
 
   static TlsFiles make(Path folder, int days, Instant now) {
-PrintWriter unread = new PrintWriter(Writer.nullWriter());
-Console console = new Console(unread, unread, InputStream.nullInputStream(), () -> false);
+    PrintWriter unread = new PrintWriter(Writer.nullWriter());
+    Console console = new Console(unread, unread, InputStream.nullInputStream(), () -> false);
     CommandLine command = new CommandLine(new CertificatesCommand(console, now));
     assertThat(command.execute("--out=" + folder, "--name=localhost", "--days=" + days)).isZero();
     return new TlsFiles(folder);

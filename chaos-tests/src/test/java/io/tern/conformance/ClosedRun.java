@@ -29,9 +29,19 @@ import java.util.TreeMap;
  * that all clients of these tests have: nothing may be different from an open one.
  */
 public final class ClosedRun {
+  /** The key of the account's owner, and its secret. */
+  public static final String OWNER = "owner";
+
+  /** What closes and seals a new cluster. */
+  public static final List<String> FLAGS =
+      List.of(
+          "--access=closed",
+          "--root-access-key=" + OWNER,
+          "--root-secret-key=" + OWNER,
+          "--master-key=dGhlIG1hc3RlciBrZXkgb2YgYSBjbG9zZWQgcnVuLi4=");
+
   private static final String KEY = "test";
   private static final String PRESIGNED = "&X-Amz-Signature=";
-  private static final String OWNER = "owner";
   private static final String TRUST =
       """
       {"Statement": {"Effect": "Allow", "Action": "sts:AssumeRole",
@@ -52,10 +62,7 @@ public final class ClosedRun {
 
   /** Starts a closed one with a master key, and declares the keys that tests have. */
   public static TernCluster startClosed(ClusterSpec spec) {
-    TernCluster cluster =
-        TernCluster.start(
-            spec.withFlags(
-                "--access=closed", "--root-access-key=" + OWNER, "--root-secret-key=" + OWNER));
+    TernCluster cluster = TernCluster.start(spec.withFlags(FLAGS.toArray(String[]::new)));
     declareKeys(cluster);
     return cluster;
   }

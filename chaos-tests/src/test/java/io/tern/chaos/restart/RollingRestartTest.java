@@ -65,7 +65,7 @@ class RollingRestartTest {
     }
   }
 
-  private static void stop(NodeProcess node, Runnable clientsGoOn) {
+  static void stop(NodeProcess node, Runnable clientsGoOn) {
     assertThat(node.stop()).isIn(0, 143);
     startAgain(node, clientsGoOn);
   }

@@ -1,12 +1,12 @@
 package io.tern.disk;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.proto.rows.CatalogueHead;
 import io.tern.proto.rows.ImageHead;
 import io.tern.proto.rows.MembershipHead;
 import io.tern.proto.rows.QueueImageRow;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;

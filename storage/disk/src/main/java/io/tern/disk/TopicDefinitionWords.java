@@ -1,6 +1,5 @@
 package io.tern.disk;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.proto.log.AddSigningKey;
 import io.tern.proto.log.ConfirmSubscription;
 import io.tern.proto.log.CreateTopic;
@@ -17,6 +16,7 @@ import io.tern.state.Command;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.TopicId;
+import io.tern.state.catalogue.Secret;
 
 /** The catalogue's commands about topics to and from Protobuf. Used by {@link CommandWords}. */
 final class TopicDefinitionWords {

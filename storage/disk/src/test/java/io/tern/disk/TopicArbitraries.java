@@ -1,6 +1,5 @@
 package io.tern.disk;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -12,6 +11,7 @@ import io.tern.state.TopicName;
 import io.tern.state.TopicReply;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.catalogue.SigningKey;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.TopicCrossing;

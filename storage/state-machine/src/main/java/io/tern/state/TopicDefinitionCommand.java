@@ -1,7 +1,7 @@
 package io.tern.state;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.catalogue.SigningKey;
 import java.util.SortedMap;
 

@@ -52,7 +52,8 @@ public final class ClientOptions {
       order = 103,
       description =
           "File with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, such as root-key in the data"
-              + " folder of a closed cluster. Without it the environment's are used.")
+              + " folder of a closed cluster. Without it those of the environment; a node's"
+              + " TERN_ROOT_ACCESS_KEY comes first there.")
   private @Nullable Path credentials;
 
   @CommandLine.Option(
@@ -81,7 +82,7 @@ public final class ClientOptions {
 
   /** The access key, if there is one. */
   public Credentials credentials() throws IOException {
-    return Credentials.of(credentials, System.getenv());
+    return Credentials.forCluster(credentials, System.getenv());
   }
 
   public OutputFormat output() {

@@ -42,6 +42,24 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
     return found;
   }
 
+  /**
+   * Those for a cluster. In the environment of a node, as in its pod, the owner's key comes before
+   * AWS's variables, which are for buckets and key services there.
+   */
+  static Credentials forCluster(@Nullable Path file, Map<String, String> environment)
+      throws IOException {
+    String owner = environment.getOrDefault("TERN_ROOT_ACCESS_KEY", "");
+    if (file != null || owner.isEmpty()) {
+      return of(file, environment);
+    }
+    String secretFile = environment.getOrDefault("TERN_ROOT_SECRET_KEY_FILE", "");
+    String secret =
+        secretFile.isEmpty()
+            ? environment.getOrDefault("TERN_ROOT_SECRET_KEY", "")
+            : TextFile.read(Path.of(secretFile)).strip();
+    return new Credentials(owner, secret, "");
+  }
+
   /** Lines of a shell: with or without "export", quotes and comments. */
   private static Map<String, String> read(Path file) throws IOException {
     if (!Files.isReadable(file)) {

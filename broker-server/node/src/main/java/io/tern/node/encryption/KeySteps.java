@@ -1,6 +1,5 @@
 package io.tern.node.encryption;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.node.access.AccessNames;
 import io.tern.node.config.WallClock;
 import io.tern.node.encryption.KeyReports.Report;
@@ -13,6 +12,7 @@ import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.TopicDefinitionCommand.SealSecret;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import java.io.IOException;

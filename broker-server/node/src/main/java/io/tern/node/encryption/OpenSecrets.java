@@ -2,7 +2,6 @@ package io.tern.node.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.node.access.AccessNames;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.ResourceMirror;
@@ -14,6 +13,7 @@ import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.TopicDefinitionCommand.SealSecret;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.limits.AccessLimits;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,5 @@
 package io.tern.node.routing;
 
-import io.tern.state.catalogue.Secret;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.keys.KeyringContent;
 import io.tern.state.AppliedEntry;
@@ -19,6 +18,7 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.crossing.CrossingImage;
