@@ -3,14 +3,13 @@ package io.tern.fuzz;
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
 import io.tern.node.api.HandleInput;
-import io.tern.node.routing.QueueArn;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.topics.envelope.SubscriptionArn;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.FilterScope;
 import io.tern.topics.policy.ArnChecks;
@@ -120,8 +119,8 @@ public final class Fuzz {
 
   private static void names(byte[] input) {
     String text = text(input);
-    var _ = QueueArn.parse(text);
-    var _ = TopicArn.parse(text);
+    var _ = Arn.queue(text);
+    var _ = Arn.topic(text);
     var _ = SubscriptionArn.parse(text);
     var _ = ArnChecks.topic("TopicArn", text, "us-east-1");
     var _ = ArnChecks.subscription("SubscriptionArn", text);

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON document as a tree, for the few values that are documents themselves: policies of queues
@@ -64,6 +65,22 @@ public sealed interface JsonValue {
         .flatMap(value -> value instanceof Members object ? Optional.of(object) : Optional.empty());
   }
 
+  /** Reads an object that was taken before, whatever the limits of requests are. */
+  static Members parseStored(String document) {
+    return parse(Reading.STORED, document).orElse(null) instanceof Members object
+        ? object
+        : new Members(Map.of());
+  }
+
+  /** Most places of a policy take one thing or a list of them. */
+  static List<JsonValue> each(@Nullable JsonValue value) {
+    return switch (value) {
+      case null -> List.of();
+      case Items items -> items.items();
+      case Members _, Text _, Literal _ -> List.of(value);
+    };
+  }
+
   /** The document in its shortest form. */
   default String toJson() {
     JsonWriter out = new JsonWriter();
@@ -75,6 +92,7 @@ public sealed interface JsonValue {
   final class Reading {
     private static final JsonFactory FACTORY = factory(false);
     private static final JsonFactory STRICT = factory(true);
+    private static final JsonFactory STORED = new JsonFactory();
 
     private Reading() {}
 

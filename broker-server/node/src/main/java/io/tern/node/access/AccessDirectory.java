@@ -6,6 +6,7 @@ import io.tern.protocols.policy.AccessRules;
 import io.tern.protocols.policy.Policies;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
 import io.tern.state.Logic;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
@@ -14,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * request, without a network call; a change is known as soon as the replica has it.
  */
 public final class AccessDirectory {
-  private static final Pattern PRINCIPAL =
-      Pattern.compile("arn:aws[a-z-]{0,32}:iam::([0-9]{12}):(root|user|role)(?:/.{1,1024})?");
 
   private final CatalogueMirror mirror;
   private final Vault vault;
@@ -165,16 +162,18 @@ public final class AccessDirectory {
         });
   }
 
-  private Optional<Holder> holder(String name, String account) {
-    Matcher arn = PRINCIPAL.matcher(name);
-    if (!arn.matches()) {
+  /** Who has that name in the account, or that ARN. */
+  Optional<Holder> holder(String name, String account) {
+    Arn arn = Arn.identity(name).orElse(null);
+    if (arn == null) {
       return now().user(account, name);
     }
-    String last = name.substring(name.lastIndexOf('/') + 1);
-    return switch (arn.group(2)) {
-      case "root" -> Optional.of(Holder.root(arn.group(1)));
-      case "user" -> now().user(arn.group(1), last);
-      default -> now().role(arn.group(1), last);
+    List<String> path = List.of(arn.resource().split("/", -1));
+    return switch (path.getFirst()) {
+      case "root" -> Optional.of(Holder.root(arn.account()));
+      case "user" -> now().user(arn.account(), path.getLast());
+      case "role" -> now().role(arn.account(), path.getLast());
+      default -> Optional.empty();
     };
   }
 

@@ -1,16 +1,15 @@
 package io.tern.node.access;
 
-import io.tern.node.routing.QueueArn;
 import io.tern.node.routing.QueueRights;
 import io.tern.protocols.policy.AccessRules;
 import io.tern.protocols.policy.Policies;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.QueueAttributes;
-import io.tern.topics.envelope.TopicArn;
 import java.util.List;
 import java.util.Map;
 
@@ -61,10 +60,10 @@ public final class DeliveryRights implements QueueRights {
     return new Question(
         new Principal.Service("sns.amazonaws.com"),
         ACTION,
-        new QueueArn(topic.region(), queue.name()).text(),
+        Arn.of(topic.region(), queue.name()),
         queue.name().account(),
         Map.of(
-            "aws:sourcearn", List.of(TopicArn.of(topic)),
+            "aws:sourcearn", List.of(Arn.of(topic)),
             "aws:sourceaccount", List.of(topic.account()),
             // It never leaves the cluster.
             "aws:securetransport", List.of("true")));

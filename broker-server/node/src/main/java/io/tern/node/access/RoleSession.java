@@ -2,6 +2,7 @@ package io.tern.node.access;
 
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.signature.Sha256;
+import io.tern.state.Arn;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,16 +17,18 @@ import java.util.regex.Pattern;
  */
 public record RoleSession(String account, String path, String role, String name) {
   private static final Pattern ROLE =
-      Pattern.compile(
-          "arn:aws[a-z-]{0,32}:iam::([0-9]{12}):role(/(?:[!-~]{1,511}/)?)([\\w+=,.@-]{1,64})");
+      Pattern.compile("role(/(?:[!-~]{1,511}/)?)([\\w+=,.@-]{1,64})");
   private static final int ID_DIGITS = 17;
 
   /** The session of that role; empty when the ARN is none of a role. */
   public static Optional<RoleSession> of(String roleArn, String name) {
-    Matcher parts = ROLE.matcher(roleArn);
-    return parts.matches()
-        ? Optional.of(new RoleSession(parts.group(1), parts.group(2), parts.group(3), name))
-        : Optional.empty();
+    return Arn.identity(roleArn)
+        .flatMap(arn -> {
+          Matcher parts = ROLE.matcher(arn.resource());
+          return parts.matches()
+              ? Optional.of(new RoleSession(arn.account(), parts.group(1), parts.group(2), name))
+              : Optional.empty();
+        });
   }
 
   /** Who acts in it. */

@@ -5,15 +5,14 @@ import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.RoleSession;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.QueueArn;
 import io.tern.protocols.Needs.Right;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.TopicAttributes;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.Checked;
 import java.util.Map;
@@ -26,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class AskedThings {
   private static final String ALL = "*";
-  private static final String CLUSTER = "arn:aws:tern:::cluster";
 
   private final QueueDirectory queues;
   private final CatalogueMirror mirror;
@@ -42,7 +40,7 @@ public final class AskedThings {
   AskedThing everything(Caller caller, String action) {
     return action.startsWith("tern:")
         // No other account's owner may do anything with it.
-        ? new AskedThing(action, CLUSTER, queues.ownAccount(), null, Map.of())
+        ? new AskedThing(action, Arn.CLUSTER, queues.ownAccount(), null, Map.of())
         : new AskedThing(action, ALL, caller.account(), null, Map.of());
   }
 
@@ -62,7 +60,7 @@ public final class AskedThings {
       case "topic_arn", "resource_arn" -> found(topic(right, good(topic(right, caller, text))));
       case "target_arn" ->
           found(
-              TopicArn.parse(text)
+              Arn.topic(text)
                   .map(name -> topic(right, name))
                   .orElseGet(() -> plain(right, caller, text)));
       case "subscription_arn" ->
@@ -117,7 +115,7 @@ public final class AskedThings {
   /** What names no queue is refused by the operation, which reads it in the same way. */
   private CompletableFuture<Optional<AskedThing>> queueArn(
       Right right, Caller caller, String text) {
-    Optional<QueueArn> arn = QueueArn.parse(text);
+    Optional<QueueName> arn = Arn.queue(text);
     return arn.isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
         : queues
@@ -125,7 +123,7 @@ public final class AskedThings {
             .thenApply(_ ->
                 Optional.of(
                     mirror
-                        .find(arn.get().queue())
+                        .find(arn.get())
                         .map(queue -> of(caller, queue).with(right.action()))
                         .orElseThrow(() ->
                             MoveTaskApi.noResource(
@@ -139,8 +137,8 @@ public final class AskedThings {
       Right right, Caller caller, Message request, String text) {
     Optional<AskedThing> queue =
         RequestFacts.text(request, "protocol").equals("sqs")
-            ? QueueArn.parse(text)
-                .flatMap(arn -> mirror.find(arn.queue()))
+            ? Arn.queue(text)
+                .flatMap(mirror::find)
                 .map(found -> of(caller, found).with(right.action()))
             : Optional.empty();
     return CompletableFuture.completedFuture(queue);
@@ -157,12 +155,12 @@ public final class AskedThings {
         .map(topic ->
             new AskedThing(
                 right.action(),
-                TopicArn.of(name),
+                Arn.of(name),
                 name.account(),
                 topic.attributes().get(TopicAttributes.POLICY),
                 topic.tags()))
-        .orElseGet(() ->
-            new AskedThing(right.action(), TopicArn.of(name), name.account(), null, Map.of()));
+        .orElseGet(
+            () -> new AskedThing(right.action(), Arn.of(name), name.account(), null, Map.of()));
   }
 
   private static AskedThing plain(Right right, Caller caller, String name) {

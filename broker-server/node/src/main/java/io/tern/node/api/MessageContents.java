@@ -3,13 +3,13 @@ package io.tern.node.api;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.disk.StoredMessage;
 import io.tern.node.leader.ReceivedMessages;
-import io.tern.node.routing.QueueArn;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.protocols.MessageDigests;
+import io.tern.state.Arn;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
@@ -139,11 +139,7 @@ final class MessageContents {
       AttributeSelection selection) {
     QueueName source = stored.deadLetterSource();
     if (source != null) {
-      put(
-          message,
-          selection,
-          "DeadLetterQueueSourceArn",
-          new QueueArn(selection.region(), source).text());
+      put(message, selection, "DeadLetterQueueSourceArn", Arn.of(selection.region(), source));
     }
     if (QueueAttributeViews.isFifo(queue)) {
       put(message, selection, "SequenceNumber", Outgoing.sequenceNumber(stored.number()));

@@ -2,7 +2,6 @@ package io.tern.node.api;
 
 import static io.tern.node.api.Replies.unexpected;
 
-import io.tern.node.routing.QueueArn;
 import io.tern.node.routing.QueueCounts;
 import io.tern.node.routing.QueueRouter;
 import io.tern.proto.sqs.CancelMessageMoveTaskRequest;
@@ -13,7 +12,9 @@ import io.tern.proto.sqs.ListMessageMoveTasksResultEntry;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
 import io.tern.proto.sqs.StartMessageMoveTaskResult;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.MoveTarget;
+import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
@@ -44,8 +45,8 @@ final class MoveTaskApi {
   CompletableFuture<StartMessageMoveTaskResult> start(
       Caller caller, StartMessageMoveTaskRequest request) {
     Replies.require(request.getSourceArn(), SOURCE);
-    QueueArn source = arn(request.getSourceArn(), SOURCE);
-    QueueArn destination =
+    QueueName source = arn(request.getSourceArn(), SOURCE);
+    QueueName destination =
         request.getDestinationArn().isEmpty()
             ? null
             : arn(request.getDestinationArn(), DESTINATION);
@@ -77,11 +78,11 @@ final class MoveTaskApi {
   }
 
   /** The destination of a task; the mirror has caught up when it is called. */
-  private MoveTarget target(QueueDefinition source, QueueArn destination) {
-    if (destination.queue().equals(source.name())) {
+  private MoveTarget target(QueueDefinition source, QueueName destination) {
+    if (destination.equals(source.name())) {
       throw invalid("Source queue arn and destination queue arn cannot be the same.");
     }
-    QueueDefinition queue = directory.mirror().find(destination.queue()).orElse(null);
+    QueueDefinition queue = directory.mirror().find(destination).orElse(null);
     if (queue == null) {
       throw noResource(DESTINATION);
     }
@@ -99,7 +100,7 @@ final class MoveTaskApi {
       Caller caller, CancelMessageMoveTaskRequest request) {
     Replies.require(request.getTaskHandle(), "TaskHandle");
     TaskHandle handle = TaskHandle.parse(request.getTaskHandle());
-    QueueArn source = QueueArn.parse(handle.sourceArn()).orElseThrow(TaskHandle::invalid);
+    QueueName source = Arn.queue(handle.sourceArn()).orElseThrow(TaskHandle::invalid);
     return resource(caller, source, SOURCE)
         .thenCompose(queue -> caller.bringHome(tasks.cancel(queue, handle.taskId())))
         .thenApply(reply ->
@@ -111,7 +112,7 @@ final class MoveTaskApi {
   CompletableFuture<ListMessageMoveTasksResult> list(
       Caller caller, ListMessageMoveTasksRequest request) {
     Replies.require(request.getSourceArn(), SOURCE);
-    QueueArn source = arn(request.getSourceArn(), SOURCE);
+    QueueName source = arn(request.getSourceArn(), SOURCE);
     int most = request.hasMaxResults() ? request.getMaxResults() : 1;
     Ranges.check("MaxResults", most, 1, Limits.MOVE_TASKS, Ranges.COMPARED);
     return resource(caller, source, SOURCE)
@@ -164,11 +165,10 @@ final class MoveTaskApi {
 
   /** The queue that an ARN names, with everything acknowledged before now. */
   private CompletableFuture<QueueDefinition> resource(
-      Caller caller, QueueArn arn, String parameter) {
+      Caller caller, QueueName arn, String parameter) {
     return directory
         .upToDate(caller)
-        .thenApply(
-            done -> directory.mirror().find(arn.queue()).orElseThrow(() -> noResource(parameter)));
+        .thenApply(done -> directory.mirror().find(arn).orElseThrow(() -> noResource(parameter)));
   }
 
   private static MoveTask stands(Reply reply) {
@@ -180,8 +180,8 @@ final class MoveTaskApi {
     };
   }
 
-  private static QueueArn arn(String text, String parameter) {
-    return QueueArn.parse(text)
+  private static QueueName arn(String text, String parameter) {
+    return Arn.queue(text)
         .orElseThrow(() ->
             invalid(
                 "You must use this format to specify the "

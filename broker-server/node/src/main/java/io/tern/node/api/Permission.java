@@ -1,12 +1,9 @@
 package io.tern.node.api;
 
-import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -82,29 +79,6 @@ record Permission(String label, List<String> accounts, List<String> actions) {
     if (accounts.isEmpty() || !known) {
       throw invalid(accounts.toString(), "PrincipalId", "Unable to verify.");
     }
-  }
-
-  /** The statement of a policy that says it. */
-  JsonValue statement(String queueArn) {
-    String partition = queueArn.split(":", 3)[1];
-    List<JsonValue> principals =
-        accounts.stream()
-            .<JsonValue>map(
-                account -> new JsonValue.Text("arn:" + partition + ":iam::" + account + ":root"))
-            .toList();
-    List<JsonValue> allowed =
-        actions.stream().<JsonValue>map(action -> new JsonValue.Text("SQS:" + action)).toList();
-    Map<String, JsonValue> statement = new LinkedHashMap<>();
-    statement.put("Sid", new JsonValue.Text(label));
-    statement.put("Effect", new JsonValue.Text("Allow"));
-    statement.put("Principal", new JsonValue.Members(Map.of("AWS", oneOrMany(principals))));
-    statement.put("Action", oneOrMany(allowed));
-    statement.put("Resource", new JsonValue.Text(queueArn));
-    return new JsonValue.Members(statement);
-  }
-
-  private static JsonValue oneOrMany(List<JsonValue> values) {
-    return values.size() == 1 ? values.getFirst() : new JsonValue.Items(values);
   }
 
   private static TernException invalid(String value, String parameter, String reason) {

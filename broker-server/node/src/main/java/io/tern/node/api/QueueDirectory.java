@@ -3,8 +3,8 @@ package io.tern.node.api;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.QueueArn;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
@@ -55,7 +55,7 @@ public final class QueueDirectory {
 
   /** The ARN of a queue, which is in the region that this caller works in. */
   static String arn(Caller caller, QueueName queue) {
-    return new QueueArn(caller.region(), queue).text();
+    return Arn.of(caller.region(), queue);
   }
 
   /**

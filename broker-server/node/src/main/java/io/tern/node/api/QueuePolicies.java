@@ -2,19 +2,15 @@ package io.tern.node.api;
 
 import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
+import io.tern.protocols.policy.ResourcePolicy;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The Policy of a queue as a document: checked when it is set, edited statement by statement. */
+/** What SQS takes as the {@link ResourcePolicy} of a queue, and its words for what it does not. */
 final class QueuePolicies {
-  private static final String STATEMENT = "Statement";
-  private static final String LABEL = "Sid";
 
   /** Where an error says that there is too much. */
   private static final String WHOLE = "the submitted policy";
@@ -33,7 +29,9 @@ final class QueuePolicies {
       return;
     }
     checkSize(policy);
-    checkNumbers(JsonValue.parseObject(policy).orElseThrow(QueuePolicies::malformed).members());
+    checkNumbers(
+        new ResourcePolicy(
+            JsonValue.parseObject(policy).orElseThrow(QueuePolicies::malformed).members()));
   }
 
   /** Whether two policies say the same, however they are written. */
@@ -50,21 +48,19 @@ final class QueuePolicies {
    * @throws TernException if a statement has that label, or OVER_LIMIT
    */
   static String withStatement(String policy, String queueArn, Permission permission) {
-    Map<String, JsonValue> document = document(policy);
-    if (document.isEmpty()) {
-      document.put("Version", new JsonValue.Text("2008-10-17"));
-      document.put("Id", new JsonValue.Text(queueArn + "/SQSDefaultPolicy"));
-    }
-    List<JsonValue> statements = new ArrayList<>(statements(document.get(STATEMENT)));
-    if (statements.stream().anyMatch(statement -> isLabelled(statement, permission.label()))) {
+    ResourcePolicy stored = ResourcePolicy.of(policy);
+    if (stored.has(new JsonValue.Text(permission.label()))) {
       throw badLabel(permission.label(), "Already exists.");
     }
-    statements.add(permission.statement(queueArn));
-    document.put(STATEMENT, new JsonValue.Items(statements));
-    String longer = new JsonValue.Members(document).toJson();
-    checkSize(longer);
-    checkNumbers(document);
-    return longer;
+    ResourcePolicy before =
+        stored.members().isEmpty() ? ResourcePolicy.named(queueArn + "/SQSDefaultPolicy") : stored;
+    ResourcePolicy longer =
+        before.withPermission(
+            queueArn, permission.label(), permission.accounts(), permission.actions());
+    String text = longer.text();
+    checkSize(text);
+    checkNumbers(longer);
+    return text;
   }
 
   /**
@@ -73,35 +69,12 @@ final class QueuePolicies {
    * @throws TernException if there is none
    */
   static String withoutStatement(String policy, String label) {
-    Map<String, JsonValue> document = document(policy);
-    List<JsonValue> all = statements(document.get(STATEMENT));
-    List<JsonValue> others =
-        all.stream().filter(statement -> !isLabelled(statement, label)).toList();
-    if (others.size() == all.size()) {
+    ResourcePolicy stored = ResourcePolicy.of(policy);
+    if (!stored.has(new JsonValue.Text(label))) {
       throw badLabel(label, "can't find label.");
     }
-    document.put(STATEMENT, new JsonValue.Items(others));
-    return others.isEmpty() ? "" : new JsonValue.Members(document).toJson();
-  }
-
-  private static Map<String, JsonValue> document(String policy) {
-    return JsonValue.parseObject(policy)
-        .map(found -> new LinkedHashMap<>(found.members()))
-        .orElseGet(LinkedHashMap::new);
-  }
-
-  /** Most places of a policy take one thing or a list of them. */
-  private static List<JsonValue> statements(@Nullable JsonValue value) {
-    return switch (value) {
-      case null -> List.of();
-      case JsonValue.Items items -> items.items();
-      case JsonValue.Members _, JsonValue.Text _, JsonValue.Literal _ -> List.of(value);
-    };
-  }
-
-  private static boolean isLabelled(JsonValue statement, String label) {
-    return statement instanceof JsonValue.Members members
-        && new JsonValue.Text(label).equals(members.members().get(LABEL));
+    ResourcePolicy rest = stored.without(new JsonValue.Text(label));
+    return rest.statements().isEmpty() ? "" : rest.text();
   }
 
   private static void checkSize(String policy) {
@@ -110,8 +83,8 @@ final class QueuePolicies {
     }
   }
 
-  private static void checkNumbers(Map<String, JsonValue> policy) {
-    List<JsonValue> statements = statements(policy.get(STATEMENT));
+  private static void checkNumbers(ResourcePolicy policy) {
+    List<JsonValue> statements = policy.statements();
     atMost(Limits.POLICY_STATEMENTS, "statements", statements.size(), WHOLE);
     int principals = 0;
     for (JsonValue statement : statements) {

@@ -1,8 +1,8 @@
 package io.tern.node.api;
 
-import io.tern.node.routing.QueueArn;
 import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.catalogue.RedriveAllowPolicy;
 import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.limits.ErrorCode;
@@ -69,7 +69,7 @@ final class RedrivePolicies {
     Map<String, JsonValue> members = members(Set.of(TARGET, COUNT));
     JsonValue target = mandatory(members, TARGET);
     JsonValue count = mandatory(members, COUNT);
-    if (!(target instanceof JsonValue.Text arn) || QueueArn.parse(arn.text()).isEmpty()) {
+    if (!(target instanceof JsonValue.Text arn) || Arn.queue(arn.text()).isEmpty()) {
       throw invalid("Invalid value for deadLetterTargetArn.");
     }
     String digits =
@@ -125,7 +125,7 @@ final class RedrivePolicies {
     }
     List<String> arns = new ArrayList<>();
     for (JsonValue item : items.items()) {
-      if (!(item instanceof JsonValue.Text arn) || QueueArn.parse(arn.text()).isEmpty()) {
+      if (!(item instanceof JsonValue.Text arn) || Arn.queue(arn.text()).isEmpty()) {
         throw invalid("Invalid value for sourceQueueArns.");
       }
       arns.add(arn.text());

@@ -1,8 +1,9 @@
 package io.tern.node.delivery;
 
+import static io.tern.topics.policy.SubscriptionAttributes.deadLetterOf;
+
 import io.tern.node.delivery.DeliveryTarget.Feedback;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.DeadLetterArn;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.SubscriptionDefinition;
@@ -78,7 +79,7 @@ final class DeliveryTargets {
               policy,
               RetrySchedule.of(protocol, policy),
               feedback(protocol, topic.attributes()),
-              DeadLetterArn.of(subscription.attributes()));
+              deadLetterOf(subscription.attributes()));
         });
   }
 

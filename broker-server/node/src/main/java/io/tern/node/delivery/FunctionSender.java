@@ -3,9 +3,11 @@ package io.tern.node.delivery;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.DeliveryConfig.Functions;
 import io.tern.node.config.WallClock;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class FunctionSender {
   private static final String INVOKE = "/2015-03-31/functions/{function}/invocations";
   private static final String TRACE = "X-Amzn-Trace-Id";
-  private static final int NAME_PART = 6;
-  private static final int QUALIFIER_PART = 7;
+  private static final int NAME_PART = 1;
+  private static final int QUALIFIER_PART = 2;
 
   private final Egress egress;
   private final Template url;
@@ -43,18 +45,19 @@ final class FunctionSender {
   }
 
   CompletableFuture<Outcome> send(Outgoing.FunctionCall call) {
-    String[] arn = call.function().split(":", -1);
-    if (arn.length <= NAME_PART || arn[NAME_PART].isEmpty()) {
+    Arn arn = Arn.split(call.function()).orElse(null);
+    List<String> pieces = arn == null ? List.of() : arn.resourcePieces();
+    if (arn == null || pieces.size() <= NAME_PART || pieces.get(NAME_PART).isEmpty()) {
       return refused("'" + call.function() + "' is not the ARN of a function");
     }
     Map<String, String> values =
         Map.of(
-            "function", arn[NAME_PART],
-            "qualifier", arn.length > QUALIFIER_PART ? arn[QUALIFIER_PART] : "$LATEST",
-            "account", arn[4],
-            "region", arn[3]);
+            "function", pieces.get(NAME_PART),
+            "qualifier", pieces.size() > QUALIFIER_PART ? pieces.get(QUALIFIER_PART) : "$LATEST",
+            "account", arn.account(),
+            "region", arn.region());
     Optional<WebAddress> address =
-        WebAddress.parse(url.fill(values, Template.Escape.URL) + qualifier(arn));
+        WebAddress.parse(url.fill(values, Template.Escape.URL) + qualifier(pieces));
     if (address.isEmpty()) {
       return refused("no URL can be made for '" + call.function() + "'");
     }
@@ -79,15 +82,16 @@ final class FunctionSender {
         .exchange(
             credentials == null
                 ? request
-                : AwsSignature.sign(request, credentials.in(arn[3]), "lambda", clock.wallMillis()))
+                : AwsSignature.sign(
+                    request, credentials.in(arn.region()), "lambda", clock.wallMillis()))
         .thenApply(FunctionSender::outcome);
   }
 
-  private String qualifier(String[] arn) {
+  private String qualifier(List<String> pieces) {
     boolean isOwnUrl = !url.text().endsWith(INVOKE);
-    return isOwnUrl || arn.length <= QUALIFIER_PART
+    return isOwnUrl || pieces.size() <= QUALIFIER_PART
         ? ""
-        : "?Qualifier=" + Template.Escape.URL.apply(arn[QUALIFIER_PART]);
+        : "?Qualifier=" + Template.Escape.URL.apply(pieces.get(QUALIFIER_PART));
   }
 
   /** What AWS's delivery log tells of an invocation is the id that Lambda gave it. */

@@ -4,6 +4,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.delivery.NotificationWriter.Written;
 import io.tern.node.routing.ResourceMirror;
 import io.tern.proto.content.ContentAttribute;
+import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 final class PhoneAndPush {
   private static final String SENDER_ID = "AWS.SNS.SMS.SenderID";
   private static final String SMS_TYPE = "AWS.SNS.SMS.SMSType";
-  private static final int ARN_PARTS = 6;
+
   private static final String ENDPOINT = "endpoint/";
 
   /** The word, the platform, the application and the id. */
@@ -63,18 +64,16 @@ final class PhoneAndPush {
 
   /** The endpoint of a device that an ARN names, if it names one. */
   static Optional<ResourceKey> device(String arn) {
-    String[] parts = arn.split(":", ARN_PARTS);
-    String path = parts[parts.length - 1];
-    return parts.length == ARN_PARTS
-            && path.startsWith(ENDPOINT)
-            && path.split("/", -1).length == PATH_PARTS
-        ? Optional.of(
+    return Arn.split(arn)
+        .filter(parts ->
+            parts.resource().startsWith(ENDPOINT)
+                && parts.resource().split("/", -1).length == PATH_PARTS)
+        .map(parts ->
             new ResourceKey(
                 ResourceKind.PLATFORM_ENDPOINT,
-                parts[3],
-                parts[4],
-                path.substring(ENDPOINT.length())))
-        : Optional.empty();
+                parts.region(),
+                parts.account(),
+                parts.resource().substring(ENDPOINT.length())));
   }
 
   Written push(Notice notice, String endpoint) {

@@ -6,6 +6,7 @@ import io.tern.node.access.Origin;
 import io.tern.node.access.Verifier;
 import io.tern.node.access.Wish;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * cannot sign, as Prometheus, give key and secret as user and password.
  */
 public final class PageGate {
-  private static final String CLUSTER = "arn:aws:tern:::cluster";
 
   /** What somebody needs to see a page; every page but those of health is here. */
   static final Map<String, String> ACTIONS =
@@ -46,7 +46,7 @@ public final class PageGate {
           given != null && given.regionMatches(true, 0, "Basic ", 0, 6)
               ? verifier.basic(given, origin)
               : verifier.identify(Refusals.head(request), origin);
-      gate.check(who, new Wish(action, CLUSTER, ownAccount, null, Map.of()));
+      gate.check(who, new Wish(action, Arn.CLUSTER, ownAccount, null, Map.of()));
       return false;
     } catch (TernException refusal) {
       boolean isUnknown = given == null;

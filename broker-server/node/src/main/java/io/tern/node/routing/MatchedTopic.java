@@ -2,8 +2,10 @@ package io.tern.node.routing;
 
 import static io.tern.state.limits.SubscriptionAttributes.FILTER_POLICY;
 import static io.tern.state.limits.SubscriptionAttributes.FILTER_POLICY_SCOPE;
+import static io.tern.topics.policy.SubscriptionAttributes.deadLetterOf;
 
 import io.tern.proto.content.TopicMessage;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
@@ -196,10 +198,10 @@ final class MatchedTopic {
         toQueue ? queueName(definition.endpoint()) : null,
         definition.deliveryQueue(),
         topic.partition(),
-        DeadLetterArn.of(definition.attributes()));
+        deadLetterOf(definition.attributes()));
   }
 
   private static @Nullable QueueName queueName(String arn) {
-    return QueueArn.parse(arn).map(QueueArn::queue).orElse(null);
+    return Arn.queue(arn).orElse(null);
   }
 }

@@ -13,6 +13,7 @@ import io.tern.proto.sns.ConfirmSubscriptionResult;
 import io.tern.proto.sns.UnsubscribeRequest;
 import io.tern.proto.sns.UnsubscribeResult;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionCommand.ConfirmSubscription;
 import io.tern.state.TopicDefinitionCommand.Unsubscribe;
@@ -21,7 +22,6 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import io.tern.topics.envelope.SubscriptionArn;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.ArnChecks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +58,7 @@ final class ConfirmationApi {
     require(request.hasTopicArn(), "topicArn");
     require(request.hasToken(), "token");
     TopicName name =
-        TopicArn.parse(request.getTopicArn())
+        Arn.topic(request.getTopicArn())
             .filter(topic -> !caller.signed() || topic.region().equals(caller.region()))
             .filter(topic -> topic.account().equals(caller.account()))
             .orElseThrow(() -> invalid("Topic"));

@@ -12,6 +12,7 @@ import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.sns.PublishRequest;
 import io.tern.proto.sns.PublishResult;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -47,8 +48,7 @@ final class DirectPublishing {
 
   /** Whether a TargetArn means a device. */
   static boolean isEndpoint(String arn) {
-    String[] parts = arn.split(":", 6);
-    return parts.length == 6 && parts[5].startsWith("endpoint");
+    return Arn.split(arn).filter(parts -> parts.resource().startsWith("endpoint")).isPresent();
   }
 
   /** The error of a target that is not there. */

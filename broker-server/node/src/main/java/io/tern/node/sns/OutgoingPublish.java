@@ -6,6 +6,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.routing.Deduplications;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.MessageId;
 import io.tern.state.Reply;
@@ -13,7 +14,6 @@ import io.tern.state.TopicCommand;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.envelope.Notice;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.FifoIds;
 import io.tern.topics.policy.TopicAttributes;
 import java.util.List;
@@ -97,7 +97,7 @@ final class OutgoingPublish {
     return TopicMessage.newBuilder()
         .setIdHigh(id.getMostSignificantBits())
         .setIdLow(id.getLeastSignificantBits())
-        .setTopicArn(TopicArn.of(topic.name()))
+        .setTopicArn(Arn.of(topic.name()))
         .setSubject(parts.subject())
         .setMessage(parts.message())
         .setStructured(parts.structured())
@@ -126,7 +126,7 @@ final class OutgoingPublish {
   }
 
   static boolean isFifo(TopicDefinition topic) {
-    return TopicArn.isFifo(topic.name().name());
+    return Arn.isFifo(topic.name().name());
   }
 
   static boolean deduplicatesByContent(TopicDefinition topic) {

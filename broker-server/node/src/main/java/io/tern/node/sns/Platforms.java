@@ -3,6 +3,7 @@ package io.tern.node.sns;
 import static io.tern.node.sns.Refusals.invalid;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -177,7 +178,7 @@ final class Platforms {
 
   static String arn(ResourceKey key) {
     String kind = key.kind() == ResourceKind.PLATFORM_APPLICATION ? "app" : "endpoint";
-    return "arn:aws:sns:" + key.region() + ":" + key.account() + ":" + kind + "/" + key.name();
+    return Arn.of("sns", key.region(), key.account(), kind + "/" + key.name());
   }
 
   /** Always the same for a token, so that two who register it at once make one endpoint. */
@@ -189,25 +190,23 @@ final class Platforms {
   private static List<String> path(
       String region, String parameter, String arn, String kind, int length) {
     Refusals.check(ArnChecks.shape(parameter, arn));
-    List<String> parts = parts(arn);
-    List<String> path = List.of(parts.get(5).split("/", -1));
+    Arn parts = Arn.split(arn).orElseThrow();
+    List<String> path = List.of(parts.resourcePieces().getFirst().split("/", -1));
     if (path.size() != length) {
       throw invalid(parameter + " Reason: Wrong number of slashes in relative portion of the ARN.");
     }
-    if (parts.size() != 6 || !parts.get(2).equals("sns") || !path.getFirst().equals(kind)) {
+    if (parts.resourcePieces().size() != 1
+        || !parts.service().equals("sns")
+        || !path.getFirst().equals(kind)) {
       throw invalid(parameter);
     }
-    if (!parts.get(3).equals(region)) {
+    if (!parts.region().equals(region)) {
       throw invalid(parameter);
     }
     return path;
   }
 
-  private static List<String> parts(String arn) {
-    return List.of(arn.split(":", -1));
-  }
-
   private static String account(String arn) {
-    return parts(arn).get(4);
+    return Arn.split(arn).orElseThrow().account();
   }
 }

@@ -1,12 +1,12 @@
 package io.tern.node.sns;
 
 import io.tern.node.config.WallClock;
+import io.tern.state.Arn;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.envelope.Confirmation;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.Protocol;
 import io.tern.topics.policy.TopicAttributes;
 
@@ -47,7 +47,7 @@ final class Questions {
         new Confirmation(
             kind,
             OutgoingPublish.newId(),
-            TopicArn.of(topic.name()),
+            Arn.of(topic.name()),
             directory.arn(topic, subscription.subscription()),
             tokens.make(kind, subscription.subscription(), now),
             now,

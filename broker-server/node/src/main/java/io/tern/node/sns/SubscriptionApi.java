@@ -8,7 +8,6 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
 import io.tern.node.config.WallClock;
 import io.tern.node.routing.OrphanedSubscriptions;
-import io.tern.node.routing.QueueArn;
 import io.tern.node.sns.CatalogueEdits.Edit;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetSubscriptionAttributesResult;
@@ -16,6 +15,8 @@ import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesResult;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
+import io.tern.state.Arn;
+import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
 import io.tern.state.TopicName;
@@ -132,13 +133,12 @@ final class SubscriptionApi {
    * is there keeps its spelling.
    */
   private String known(TopicDefinition topic, Protocol protocol, String endpoint) {
-    Optional<QueueArn> queue =
-        protocol == Protocol.SQS ? QueueArn.parse(endpoint) : Optional.empty();
+    Optional<QueueName> queue = protocol == Protocol.SQS ? Arn.queue(endpoint) : Optional.empty();
     if (queue.isEmpty() || directory.subscription(topic, protocol.text(), endpoint).isPresent()) {
       return endpoint;
     }
     return directory
-        .queueSubscription(topic, queue.get().queue())
+        .queueSubscription(topic, queue.get())
         .map(SubscriptionDefinition::endpoint)
         .orElse(endpoint);
   }

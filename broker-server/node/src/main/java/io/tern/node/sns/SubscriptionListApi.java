@@ -10,11 +10,11 @@ import io.tern.proto.sns.ListSubscriptionsByTopicResult;
 import io.tern.proto.sns.ListSubscriptionsRequest;
 import io.tern.proto.sns.ListSubscriptionsResult;
 import io.tern.proto.sns.Subscription;
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.Endpoints;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +84,7 @@ final class SubscriptionListApi {
         .setOwner(found.owner())
         .setProtocol(found.protocol())
         .setEndpoint(Endpoints.shown(found.endpoint()))
-        .setTopicArn(TopicArn.of(topic.name()))
+        .setTopicArn(Arn.of(topic.name()))
         .build();
   }
 

@@ -1,9 +1,9 @@
 package io.tern.node.sns;
 
+import io.tern.state.Arn;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.DeliveryPolicies;
 import io.tern.topics.policy.Endpoints;
 import io.tern.topics.policy.SubscriptionAttributes;
@@ -39,11 +39,11 @@ final class SubscriptionViews {
     }
     replayStatus.ifPresent(status -> all.put("ReplayStatus", status));
     all.put("SubscriptionArn", arn);
-    all.put("TopicArn", TopicArn.of(topic.name()));
+    all.put("TopicArn", Arn.of(topic.name()));
     all.put("Owner", subscription.owner());
     all.put("Protocol", subscription.protocol());
     all.put("Endpoint", Endpoints.shown(subscription.endpoint()));
-    all.put("SubscriptionPrincipal", "arn:aws:iam::" + subscription.owner() + ":root");
+    all.put("SubscriptionPrincipal", Arn.ofAccount(subscription.owner()));
     all.put("ConfirmationWasAuthenticated", Boolean.toString(subscription.authenticated()));
     all.put(
         "PendingConfirmation", Boolean.toString(subscription.state() == SubscriptionState.PENDING));

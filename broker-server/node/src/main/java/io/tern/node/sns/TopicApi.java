@@ -18,12 +18,12 @@ import io.tern.proto.sns.ListTopicsResult;
 import io.tern.proto.sns.SetTopicAttributesRequest;
 import io.tern.proto.sns.SetTopicAttributesResult;
 import io.tern.proto.sns.Topic;
+import io.tern.state.Arn;
 import io.tern.state.TopicDefinitionCommand.CreateTopic;
 import io.tern.state.TopicDefinitionCommand.DeleteTopic;
 import io.tern.state.TopicDefinitionCommand.ReplaceTopic;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.DataProtectionPolicies;
 import io.tern.topics.policy.TopicAttributes;
@@ -72,7 +72,7 @@ final class TopicApi {
             .orElse(attributes);
     return catalogue
         .run(caller, new CreateTopic(name, alike, tags))
-        .thenApply(_ -> CreateTopicResult.newBuilder().setTopicArn(TopicArn.of(name)).build());
+        .thenApply(_ -> CreateTopicResult.newBuilder().setTopicArn(Arn.of(name)).build());
   }
 
   CompletableFuture<DeleteTopicResult> deleteTopic(Caller caller, DeleteTopicRequest request) {
@@ -96,7 +96,7 @@ final class TopicApi {
           pages.show(
               directory.topics(caller, after, Pages.lookFor()),
               found -> found.name().name(),
-              found -> result.addTopics(Topic.newBuilder().setTopicArn(TopicArn.of(found.name()))),
+              found -> result.addTopics(Topic.newBuilder().setTopicArn(Arn.of(found.name()))),
               result::setNextToken);
           return result.build();
         });

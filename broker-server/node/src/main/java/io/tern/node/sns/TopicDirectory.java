@@ -3,8 +3,8 @@ package io.tern.node.sns;
 import io.tern.node.api.Caller;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.OrphanedSubscriptions;
-import io.tern.node.routing.QueueArn;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
@@ -124,8 +124,7 @@ final class TopicDirectory {
   Optional<SubscriptionDefinition> queueSubscription(TopicDefinition topic, QueueName queue) {
     return subscriptions(topic).stream()
         .filter(each -> each.protocol().equals(Protocol.SQS.text()))
-        .filter(each ->
-            QueueArn.parse(each.endpoint()).filter(a -> a.queue().equals(queue)).isPresent())
+        .filter(each -> Arn.queue(each.endpoint()).filter(queue::equals).isPresent())
         .findFirst();
   }
 

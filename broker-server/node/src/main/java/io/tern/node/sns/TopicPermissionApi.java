@@ -21,7 +21,6 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.DataProtectionPolicies;
 import io.tern.topics.policy.TopicAttributes;
-import io.tern.topics.policy.TopicPolicy;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +62,7 @@ final class TopicPermissionApi {
         TopicAttributes.POLICY,
         topic ->
             good(
-                TopicPolicy.withStatement(
+                TopicPermissions.withStatement(
                     topic.attributes().get(TopicAttributes.POLICY),
                     topic.name(),
                     request.getLabel(),
@@ -82,7 +81,7 @@ final class TopicPermissionApi {
         good(ArnChecks.topic("TopicArn", request.getTopicArn(), caller.region())),
         TopicAttributes.POLICY,
         topic ->
-            TopicPolicy.withoutStatement(
+            TopicPermissions.withoutStatement(
                 topic.attributes().get(TopicAttributes.POLICY), topic.name(), request.getLabel()),
         RemovePermissionResult.getDefaultInstance());
   }

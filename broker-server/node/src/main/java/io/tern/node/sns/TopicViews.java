@@ -1,8 +1,8 @@
 package io.tern.node.sns;
 
 import io.tern.node.routing.SubscriptionMirror;
+import io.tern.state.Arn;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.DeliveryPolicies;
 import io.tern.topics.policy.TopicAttributes;
 import io.tern.topics.policy.TopicPolicy;
@@ -33,7 +33,7 @@ final class TopicViews {
     if (!beginning.isEmpty()) {
       all.put(io.tern.state.limits.TopicAttributes.BEGINNING_ARCHIVE_TIME, beginning);
     }
-    all.put("TopicArn", TopicArn.of(topic.name()));
+    all.put("TopicArn", Arn.of(topic.name()));
     all.put("Owner", topic.name().account());
     all.put("SubscriptionsConfirmed", Integer.toString(counts.confirmed()));
     all.put("SubscriptionsPending", Integer.toString(counts.pending()));

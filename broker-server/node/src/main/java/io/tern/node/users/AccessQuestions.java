@@ -3,18 +3,17 @@ package io.tern.node.users;
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.api.Caller;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.QueueArn;
 import io.tern.proto.access.CheckAccessRequest;
 import io.tern.proto.access.CheckAccessResult;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.TopicAttributes;
-import io.tern.topics.envelope.TopicArn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers what somebody may do, before he tries. For {@link AccessApi}. */
 final class AccessQuestions {
-  private static final int ARN_PARTS = 6;
 
   private final AccessDirectory directory;
   private final CatalogueMirror mirror;
@@ -71,23 +69,24 @@ final class AccessQuestions {
     if (text.isEmpty() || text.equals("*")) {
       return "*";
     }
-    if (text.startsWith("arn:")) {
+    if (Arn.begins(text)) {
       return text;
     }
     return request.getAction().startsWith("sns:")
-        ? TopicArn.of(new TopicName(caller.region(), caller.account(), text))
-        : new QueueArn(caller.region(), new QueueName(caller.account(), text)).text();
+        ? Arn.of(new TopicName(caller.region(), caller.account(), text))
+        : Arn.of(caller.region(), new QueueName(caller.account(), text));
   }
 
   private String owner(String arn) {
-    String[] parts = arn.split(":", ARN_PARTS);
-    return parts.length == ARN_PARTS && !parts[4].isEmpty() ? parts[4] : ownAccount;
+    return Arn.split(arn)
+        .map(Arn::account)
+        .filter(account -> !account.isEmpty())
+        .orElse(ownAccount);
   }
 
   private @Nullable String policy(String arn) {
-    Optional<QueueDefinition> queue =
-        QueueArn.parse(arn).flatMap(found -> mirror.find(found.queue()));
-    Optional<TopicDefinition> topic = TopicArn.parse(arn).flatMap(mirror::topic);
+    Optional<QueueDefinition> queue = Arn.queue(arn).flatMap(mirror::find);
+    Optional<TopicDefinition> topic = Arn.topic(arn).flatMap(mirror::topic);
     return queue
         .map(found -> found.attributes().getOrDefault(QueueAttributes.POLICY, ""))
         .or(() -> topic.map(found -> found.attributes().getOrDefault(TopicAttributes.POLICY, "")))

@@ -23,6 +23,7 @@ import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
@@ -31,7 +32,6 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.SigningKey;
 import io.tern.state.limits.ErrorFault;
 import io.tern.state.limits.TextLimits;
-import io.tern.topics.envelope.TopicArn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,16 +156,13 @@ class LongTextsTest {
     assertThat(refusal(set(old, "DisplayName", "another"))).isEmpty();
     assertThat(topics.mirror().topic(old).orElseThrow().attributes())
         .isEqualTo(Map.of("KmsMasterKeyId", "short", "DisplayName", "another"));
-    call(
-            "sns",
-            "DeleteTopic",
-            DeleteTopicRequest.newBuilder().setTopicArn(TopicArn.of(old)).build())
+    call("sns", "DeleteTopic", DeleteTopicRequest.newBuilder().setTopicArn(Arn.of(old)).build())
         .join();
   }
 
   private static SetTopicAttributesRequest set(TopicName topic, String name, String value) {
     return SetTopicAttributesRequest.newBuilder()
-        .setTopicArn(TopicArn.of(topic))
+        .setTopicArn(Arn.of(topic))
         .setAttributeName(name)
         .setAttributeValue(value)
         .build();

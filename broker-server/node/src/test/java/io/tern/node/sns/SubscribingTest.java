@@ -9,11 +9,11 @@ import io.tern.node.config.WallClock;
 import io.tern.proto.sns.ConfirmSubscriptionRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.TopicDefinitionCommand.CreateTopic;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
 import io.tern.topics.envelope.Confirmation;
-import io.tern.topics.envelope.TopicArn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ class SubscribingTest {
   void aTokenIsOfItsTopicsRegionWithoutASignatureToo() {
     String subscription = subscribe("http", "http://host/", Map.of());
     String token = asked.getFirst().token();
-    String topic = TopicArn.of(TOPIC);
+    String topic = Arn.of(TOPIC);
 
     assertThatThrownBy(() -> confirm(topic.replace(REGION, "eu-west-1"), token))
         .hasRootCauseInstanceOf(TernException.class)
@@ -105,7 +105,7 @@ class SubscribingTest {
         .subscribe(
             caller(true),
             SubscribeRequest.newBuilder()
-                .setTopicArn(TopicArn.of(TOPIC))
+                .setTopicArn(Arn.of(TOPIC))
                 .setProtocol(protocol)
                 .setEndpoint(endpoint)
                 .putAllAttributes(attributes)

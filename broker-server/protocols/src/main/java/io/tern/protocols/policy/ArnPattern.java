@@ -1,5 +1,6 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

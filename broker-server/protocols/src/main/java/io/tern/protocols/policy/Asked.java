@@ -1,5 +1,6 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class Asked {
   Asked(Question question, boolean isBounded) {
     this.question = question;
     this.action = question.action().toLowerCase(Locale.ROOT);
-    this.resourceArn = Arn.of(question.resource());
+    this.resourceArn = Arn.split(question.resource()).orElse(null);
     this.isBounded = isBounded;
   }
 

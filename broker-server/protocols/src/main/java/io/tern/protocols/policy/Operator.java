@@ -1,5 +1,6 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -116,7 +117,7 @@ enum Operator {
 
   private static ValueTest arns(List<ArnPattern> wanted) {
     return (found, asked) -> {
-      Arn arn = Arn.of(found);
+      Arn arn = Arn.split(found).orElse(null);
       return arn != null && wanted.stream().anyMatch(each -> each.matches(arn, asked));
     };
   }

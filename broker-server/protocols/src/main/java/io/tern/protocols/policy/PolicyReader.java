@@ -1,10 +1,12 @@
 package io.tern.protocols.policy;
 
+import static io.tern.protocols.JsonValue.each;
+
 import io.tern.protocols.JsonValue;
-import io.tern.protocols.JsonValue.Items;
 import io.tern.protocols.JsonValue.Literal;
 import io.tern.protocols.JsonValue.Members;
 import io.tern.protocols.JsonValue.Text;
+import io.tern.state.Arn;
 import io.tern.state.limits.AccessLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,7 @@ public final class PolicyReader {
           "NotResource",
           "Condition");
   private static final String VERSION_WITH_VARIABLES = "2012-10-17";
-  private static final Pattern ACCOUNT =
-      Pattern.compile("(?<number>[0-9]{12})|arn:aws:iam::(?<owned>[0-9]{12}):root");
+  private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 
   /** What a policy belongs to. */
   public enum Owner {
@@ -126,11 +126,11 @@ public final class PolicyReader {
   }
 
   private ArnPattern resource(String text) {
-    if (!text.equals("*") && !text.startsWith("arn:")) {
+    if (!text.equals("*") && !Arn.begins(text)) {
       throw wrong("a Resource is neither an ARN nor an asterisk: " + text);
     }
     int variable = hasVariables ? text.indexOf("${") : -1;
-    if (variable >= 0 && text.substring(0, variable).split(":", -1).length < Arn.PARTS) {
+    if (variable >= 0 && Arn.split(text.substring(0, variable)).isEmpty()) {
       throw wrong("a Resource has a variable before its last part: " + text);
     }
     return ArnPattern.ofResource(PolicyText.of(text, hasVariables), owner == Owner.IDENTITY);
@@ -177,10 +177,13 @@ public final class PolicyReader {
 
   /** A bare number is an account, and so is its owner. */
   private static void add(String name, Set<String> accounts, Set<String> named) {
-    Matcher account = ACCOUNT.matcher(name);
-    if (account.matches()) {
-      String number = account.group("number");
-      accounts.add(number == null ? account.group("owned") : number);
+    String number =
+        Arn.identity(name)
+            .filter(arn -> arn.resource().equals("root"))
+            .map(Arn::account)
+            .orElse(name);
+    if (ACCOUNT.matcher(number).matches()) {
+      accounts.add(number);
     } else if (name.length() > 1 && name.contains("*")) {
       throw wrong("a Principal has an asterisk inside: " + name);
     } else {
@@ -246,15 +249,6 @@ public final class PolicyReader {
       case Text text -> text.text();
       case Literal literal when !literal.text().equals("null") -> literal.text();
       case null, default -> throw wrong(name + " is no text");
-    };
-  }
-
-  /** Most places of a policy take one thing or a list of them. */
-  private static List<JsonValue> each(@Nullable JsonValue value) {
-    return switch (value) {
-      case null -> List.of();
-      case Items items -> items.items();
-      case Members _, Text _, Literal _ -> List.of(value);
     };
   }
 

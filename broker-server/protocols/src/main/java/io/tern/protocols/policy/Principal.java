@@ -1,5 +1,6 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import org.jspecify.annotations.Nullable;
 
 /** Who asks. Policies name him, messages and the audit log do too. */
@@ -9,7 +10,7 @@ public sealed interface Principal {
   record Root(String account) implements Principal {
     @Override
     public String arn() {
-      return accountArn(account);
+      return Arn.ofAccount(account);
     }
 
     @Override
@@ -27,7 +28,7 @@ public sealed interface Principal {
   record User(String account, String path, String name, String id) implements Principal {
     @Override
     public String arn() {
-      return "arn:aws:iam::" + account + ":user" + path + name;
+      return Arn.of("iam", "", account, "user" + path + name);
     }
 
     @Override
@@ -41,12 +42,12 @@ public sealed interface Principal {
       implements Principal {
     @Override
     public String arn() {
-      return "arn:aws:sts::" + account + ":assumed-role/" + role + "/" + name;
+      return Arn.of("sts", "", account, "assumed-role/" + role + "/" + name);
     }
 
     @Override
     public String namedArn() {
-      return "arn:aws:iam::" + account + ":role" + path + role;
+      return Arn.of("iam", "", account, "role" + path + role);
     }
 
     @Override
@@ -153,10 +154,5 @@ public sealed interface Principal {
       case Federated _ -> "FederatedUser";
       case Anonymous _ -> "Anonymous";
     };
-  }
-
-  /** What a policy calls all of an account. */
-  static String accountArn(String account) {
-    return "arn:aws:iam::" + account + ":root";
   }
 }

@@ -139,7 +139,9 @@ public final class ClaimReader {
                   .formatted(
                       scope.day(), moment.substring(0, SignedMoment.DAY_CHARACTERS), moment));
     }
-    if (scope.region().isEmpty() || !CredentialScope.isRegion(scope.region())) {
+    // Callers over gRPC need not know the region of the cluster.
+    boolean needsRegion = !scope.service().equals("tern");
+    if ((needsRegion && scope.region().isEmpty()) || !CredentialScope.isRegion(scope.region())) {
       throw Refusals.mismatch(
           "Credential should be scoped to a valid region, not '" + scope.region() + "'. ");
     }

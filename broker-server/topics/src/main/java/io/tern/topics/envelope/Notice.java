@@ -3,6 +3,7 @@ package io.tern.topics.envelope;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
+import io.tern.state.Arn;
 import io.tern.state.SubscriptionId;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -64,7 +65,7 @@ public record Notice(
   }
 
   public boolean fifo() {
-    return TopicArn.isFifo(message.getTopicArn());
+    return Arn.isFifo(message.getTopicArn());
   }
 
   public List<ContentAttribute> attributes() {

@@ -1,5 +1,6 @@
 package io.tern.topics.envelope;
 
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,13 +14,13 @@ public record SubscriptionArn(TopicName topic, UUID id) {
     if (cut < 0) {
       return Optional.empty();
     }
-    return TopicArn.parse(text.substring(0, cut))
+    return Arn.topic(text.substring(0, cut))
         .flatMap(topic -> uuid(text.substring(cut + 1)).map(id -> new SubscriptionArn(topic, id)));
   }
 
   /** The ARN as callers see it. */
   public String text() {
-    return TopicArn.of(topic) + ":" + id;
+    return Arn.of(topic) + ":" + id;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tern.topics.envelope;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
@@ -49,7 +50,7 @@ public final class SubscriptionArns {
   }
 
   public String of(TopicName topic, SubscriptionId subscription) {
-    return of(TopicArn.of(topic), subscription);
+    return of(Arn.of(topic), subscription);
   }
 
   public String of(String topicArn, SubscriptionId subscription) {

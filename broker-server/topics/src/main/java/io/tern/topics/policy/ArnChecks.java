@@ -1,14 +1,14 @@
 package io.tern.topics.policy;
 
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.topics.envelope.SubscriptionArn;
-import io.tern.topics.envelope.TopicArn;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** ARNs that requests name; what they name may still not exist. The API calls it first of all. */
 public final class ArnChecks {
-  private static final int ARN_PARTS = 6;
+
   private static final int ENDPOINT_SLASHES = 3;
 
   private ArnChecks() {}
@@ -23,7 +23,7 @@ public final class ArnChecks {
     if (arn == null || shape.isPresent()) {
       return Checked.bad(shape.orElseGet(() -> missing(parameter)));
     }
-    return TopicArn.parse(arn)
+    return Arn.topic(arn)
         .filter(topic -> topic.region().equals(region))
         .map(Checked::good)
         .orElseGet(() -> Checked.bad(Refusal.invalid(parameter)));
@@ -47,7 +47,7 @@ public final class ArnChecks {
     if (arn == null || shape.isPresent()) {
       return shape;
     }
-    String relative = arn.split(":", ARN_PARTS)[ARN_PARTS - 1];
+    String relative = Arn.split(arn).orElseThrow().resource();
     boolean wrong = relative.chars().filter(c -> c == '/').count() != ENDPOINT_SLASHES;
     return wrong
         ? Optional.of(
@@ -61,11 +61,12 @@ public final class ArnChecks {
     if (arn == null) {
       return Optional.of(missing(parameter));
     }
-    int parts = arn.split(":", -1).length;
-    return parts < ARN_PARTS
+    return Arn.split(arn).isEmpty()
         ? Optional.of(
             Refusal.invalid(
-                parameter + " Reason: An ARN must have at least 6 elements, not " + parts))
+                parameter
+                    + " Reason: An ARN must have at least 6 elements, not "
+                    + (arn.chars().filter(c -> c == ':').count() + 1)))
         : Optional.empty();
   }
 
@@ -74,7 +75,7 @@ public final class ArnChecks {
   }
 
   private static boolean isTopicFirst(String arn) {
-    String[] parts = arn.split(":", -1);
-    return parts[2].equals("sns") && !parts[ARN_PARTS - 1].isEmpty();
+    Arn parts = Arn.split(arn).orElseThrow();
+    return parts.service().equals("sns") && !parts.resourcePieces().getFirst().isEmpty();
   }
 }

@@ -1,10 +1,8 @@
 package io.tern.topics.policy;
 
-import io.tern.state.QueueName;
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
-import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.limits.ErrorCode;
-import io.tern.topics.envelope.TopicArn;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
@@ -19,10 +17,10 @@ public final class Endpoints {
   private static final Pattern PHONE_NUMBER = Pattern.compile("\\+?[1-9][0-9]{1,14}");
   private static final Pattern MAIL =
       Pattern.compile("[^\\s@;,<>()\"]+@[^\\s@;,<>()\"]+", Pattern.UNICODE_CHARACTER_CLASS);
-  private static final Pattern QUEUE = arn("sqs", "[^:/]+");
-  private static final Pattern FUNCTION = arn("lambda", "function:[^:]+(:[^:]+)?");
-  private static final Pattern STREAM = arn("firehose", "deliverystream/[^:/]+");
-  private static final Pattern DEVICE = arn("sns", "endpoint/[^/]+/[^/]+/[^/]+");
+  private static final Pattern QUEUE = Pattern.compile("[^:/]+");
+  private static final Pattern FUNCTION = Pattern.compile("function:[^:]+(:[^:]+)?");
+  private static final Pattern STREAM = Pattern.compile("deliverystream/[^:/]+");
+  private static final Pattern DEVICE = Pattern.compile("endpoint/[^/]+/[^/]+/[^/]+");
   private static final Pattern PASSWORD = Pattern.compile("^(https?://[^/@:]*:)[^/@]*@");
 
   private Endpoints() {}
@@ -49,12 +47,14 @@ public final class Endpoints {
       return Checked.bad(kind.get());
     }
     return switch (protocol) {
-      case SQS -> matching(QUEUE, given, "SQS endpoint ARN");
-      case LAMBDA -> matching(FUNCTION, given, "Lambda endpoint ARN");
-      case FIREHOSE -> matching(STREAM, given, "Firehose endpoint ARN");
-      case APPLICATION -> matching(DEVICE, given, "Application endpoint arn invalid:" + given);
+      case SQS -> taken(isQueue(given), given, "SQS endpoint ARN");
+      case LAMBDA -> taken(Arn.names("lambda", FUNCTION, given), given, "Lambda endpoint ARN");
+      case FIREHOSE -> taken(Arn.names("firehose", STREAM, given), given, "Firehose endpoint ARN");
+      case APPLICATION ->
+          taken(
+              Arn.names("sns", DEVICE, given), given, "Application endpoint arn invalid:" + given);
       case SMS -> phoneNumber(given);
-      case EMAIL, EMAIL_JSON -> matching(MAIL, given, "Email address");
+      case EMAIL, EMAIL_JSON -> taken(MAIL.matcher(given).matches(), given, "Email address");
       case HTTP, HTTPS -> url(protocol, given);
     };
   }
@@ -65,13 +65,13 @@ public final class Endpoints {
   }
 
   private static Optional<Refusal> suits(TopicName topic, Protocol protocol, String endpoint) {
-    boolean fifoTopic = TopicArn.isFifo(topic.name());
+    boolean fifoTopic = Arn.isFifo(topic.name());
     if (protocol != Protocol.SQS) {
       return fifoTopic
           ? refuse("Invalid parameter: Endpoint Reason: Please use FIFO SQS queue")
           : Optional.empty();
     }
-    return !fifoTopic && TopicArn.isFifo(endpoint)
+    return !fifoTopic && Arn.isFifo(endpoint)
         ? refuse(
             "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard"
                 + " SNS topics")
@@ -89,8 +89,7 @@ public final class Endpoints {
 
   /** Whether the ARN is one of a queue in the account. */
   static boolean isOfAccount(String account, String queueArn) {
-    QueueName queue = RedrivePolicy.queueOf(queueArn);
-    return queue != null && queue.account().equals(account);
+    return Arn.redriveQueue(queueArn).filter(queue -> queue.account().equals(account)).isPresent();
   }
 
   private static Checked<String> phoneNumber(String given) {
@@ -119,14 +118,12 @@ public final class Endpoints {
     }
   }
 
-  private static Checked<String> matching(Pattern pattern, String given, String otherwise) {
-    return pattern.matcher(given).matches()
-        ? Checked.good(given)
-        : Checked.bad(Refusal.invalid(otherwise));
+  private static Checked<String> taken(boolean fits, String given, String otherwise) {
+    return fits ? Checked.good(given) : Checked.bad(Refusal.invalid(otherwise));
   }
 
-  private static Pattern arn(String service, String resource) {
-    return Pattern.compile("arn:[^:]+:" + service + ":[^:]*:[^:]+:" + resource);
+  static boolean isQueue(String text) {
+    return Arn.names("sqs", QUEUE, text);
   }
 
   private static Optional<Refusal> refuse(String what) {

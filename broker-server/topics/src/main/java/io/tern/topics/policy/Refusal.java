@@ -7,7 +7,7 @@ public record Refusal(ErrorCode code, String text) {
   private static final String INVALID_PARAMETER = "Invalid parameter: ";
 
   /** Nearly every refusal. */
-  static Refusal invalid(String what) {
+  public static Refusal invalid(String what) {
     return new Refusal(ErrorCode.SNS_INVALID_PARAMETER, INVALID_PARAMETER + what);
   }
 }

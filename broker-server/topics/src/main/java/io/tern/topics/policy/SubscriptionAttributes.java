@@ -2,10 +2,9 @@ package io.tern.topics.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
-import io.tern.state.catalogue.RedrivePolicy;
-import io.tern.topics.envelope.TopicArn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +35,8 @@ public final class SubscriptionAttributes {
       Map.of(FILTER_POLICY_SCOPE, SCOPE_ATTRIBUTES, RAW_MESSAGE_DELIVERY, "false");
 
   private static final String DEAD_LETTER = "deadLetterTargetArn";
-  private static final Pattern QUEUE_ARN = Pattern.compile("arn:[^:]+:sqs:[^:]*:[^:]+:[^:/]+");
-  private static final Pattern ROLE_ARN = Pattern.compile("arn:[^:]+:iam::[^:]*:role/.+");
+
+  private static final Pattern ROLE = Pattern.compile("role/.+");
 
   private SubscriptionAttributes() {}
 
@@ -105,7 +104,7 @@ public final class SubscriptionAttributes {
     return stored == null
         ? Optional.empty()
         : Json.object(stored)
-            .map(policy -> RedrivePolicy.queueOf(policy.path(DEAD_LETTER).asText()));
+            .flatMap(policy -> Arn.redriveQueue(policy.path(DEAD_LETTER).asText()));
   }
 
   private static Checked<String> check(
@@ -119,7 +118,7 @@ public final class SubscriptionAttributes {
           value.isEmpty() ? Checked.good("") : delivery(call, subject.protocol(), value);
       case REPLAY_POLICY -> value.isEmpty() ? Checked.good("") : replay(call, subject, value);
       case SUBSCRIPTION_ROLE_ARN ->
-          value.isEmpty() || ROLE_ARN.matcher(value).matches()
+          value.isEmpty() || isRole(value)
               ? Checked.good(value)
               : Values.bad(call, name, value, "Must be the ARN of a role.");
       default -> Checked.bad(Refusal.invalid("AttributeName"));
@@ -157,7 +156,7 @@ public final class SubscriptionAttributes {
   }
 
   private static Checked<String> replay(AttributeCall call, Subject subject, String value) {
-    return TopicArn.isFifo(subject.topic().name())
+    return Arn.isFifo(subject.topic().name())
         ? ReplayPolicies.check(call, value)
         : Checked.bad(call.refuse(REPLAY_POLICY + ": can only be set for FIFO topics"));
   }
@@ -169,7 +168,7 @@ public final class SubscriptionAttributes {
     }
     JsonNode target = policy.get().path(DEAD_LETTER);
     String arn = target.asText();
-    if (!target.isTextual() || !QUEUE_ARN.matcher(arn).matches()) {
+    if (!target.isTextual() || !Endpoints.isQueue(arn)) {
       return Checked.bad(call.refuse(REDRIVE_POLICY + ": " + DEAD_LETTER + " is an invalid arn"));
     }
     String account = subject.topic().account();
@@ -177,9 +176,8 @@ public final class SubscriptionAttributes {
       return Checked.bad(
           call.refuse(REDRIVE_POLICY + ": must use a queue of account " + account + " as DLQ."));
     }
-    boolean needsFifo =
-        TopicArn.isFifo(subject.topic().name()) && TopicArn.isFifo(subject.endpoint());
-    if (needsFifo == TopicArn.isFifo(arn)) {
+    boolean needsFifo = Arn.isFifo(subject.topic().name()) && Arn.isFifo(subject.endpoint());
+    if (needsFifo == Arn.isFifo(arn)) {
       return Checked.good(Json.compact(policy.get()));
     }
     return Checked.bad(
@@ -188,5 +186,19 @@ public final class SubscriptionAttributes {
                 + (needsFifo
                     ? ": must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO Topic."
                     : ": must use a standard queue as DLQ for a standard Subscription.")));
+  }
+
+  /** The dead-letter queue of a subscription with these attributes, or null. */
+  public static @Nullable QueueName deadLetterOf(Map<String, String> attributes) {
+    return deadLetterQueue(attributes.get(REDRIVE_POLICY)).orElse(null);
+  }
+
+  private static boolean isRole(String text) {
+    return Arn.parse("iam", text)
+        .filter(arn ->
+            !arn.partition().isEmpty()
+                && arn.region().isEmpty()
+                && ROLE.matcher(arn.resource()).matches())
+        .isPresent();
   }
 }

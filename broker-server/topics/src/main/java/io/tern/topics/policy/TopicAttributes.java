@@ -1,7 +1,7 @@
 package io.tern.topics.policy;
 
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
-import io.tern.topics.envelope.TopicArn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public final class TopicAttributes {
         case Checked.Good<String> good -> attributes.put(attribute.getKey(), good.value());
       }
     }
-    if (TopicArn.isFifo(topic.name())) {
+    if (Arn.isFifo(topic.name())) {
       attributes.put(FIFO_TOPIC, TRUE);
     }
     return Checked.good(attributes);
@@ -104,7 +104,7 @@ public final class TopicAttributes {
 
   private static Checked<String> check(
       AttributeCall call, TopicName topic, String name, String value) {
-    boolean fifo = TopicArn.isFifo(topic.name());
+    boolean fifo = Arn.isFifo(topic.name());
     return switch (name) {
       case POLICY -> value.isEmpty() ? Checked.good("") : TopicPolicy.check(call, topic, value);
       case DISPLAY_NAME -> displayName(call, value);

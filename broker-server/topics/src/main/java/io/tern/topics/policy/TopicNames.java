@@ -1,6 +1,6 @@
 package io.tern.topics.policy;
 
-import io.tern.topics.envelope.TopicArn;
+import io.tern.state.Arn;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,11 +13,10 @@ public final class TopicNames {
 
   /** A name with the suffix of FIFO topics exactly if the topic is one. */
   public static Optional<Refusal> check(String name, boolean fifo) {
-    String stem =
-        TopicArn.isFifo(name) ? name.substring(0, name.length() - FIFO_SUFFIX.length()) : name;
+    String stem = Arn.isFifo(name) ? name.substring(0, name.length() - FIFO_SUFFIX.length()) : name;
     boolean fine =
         name.length() <= TopicLimits.NAME_CHARACTERS
-            && fifo == TopicArn.isFifo(name)
+            && fifo == Arn.isFifo(name)
             && CHARACTERS.matcher(stem).matches();
     return fine ? Optional.empty() : Optional.of(Refusal.invalid("Topic Name"));
   }

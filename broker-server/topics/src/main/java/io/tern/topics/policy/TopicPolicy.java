@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tern.state.Arn;
 import io.tern.state.TopicName;
-import io.tern.topics.envelope.TopicArn;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A topic's access policy: the one every topic starts with, checks, and edits by statement. */
+/** What SNS takes as the access policy of a topic, and the one that every topic starts with. */
 public final class TopicPolicy {
   private static final String STATEMENT = "Statement";
   private static final String SID = "Sid";
@@ -70,7 +70,7 @@ public final class TopicPolicy {
     statement.putObject("Principal").put("AWS", "*");
     ArrayNode actions = statement.putArray(ACTION);
     DEFAULT_ACTIONS.forEach(action -> actions.add("SNS:" + action));
-    statement.put("Resource", TopicArn.of(topic));
+    statement.put("Resource", Arn.of(topic));
     statement
         .putObject("Condition")
         .putObject("StringEquals")
@@ -84,67 +84,38 @@ public final class TopicPolicy {
     if (document.isEmpty()) {
       return Checked.bad(call.refuse(UNREADABLE));
     }
-    return problem(document.get(), TopicArn.of(topic))
+    return problem(document.get(), Arn.of(topic))
         .<Checked<String>>map(text -> Checked.bad(call.refuse(text)))
         .orElseGet(() -> Checked.good(Json.compact(document.get())));
   }
 
-  /**
-   * AddPermission: the policy with one statement more.
-   *
-   * @param stored null or empty for the default
-   */
-  public static Checked<String> withStatement(
-      @Nullable String stored,
-      TopicName topic,
-      String label,
-      List<String> accounts,
-      List<String> actions) {
+  /** What is wrong with the parameters of AddPermission. */
+  public static Optional<Refusal> checkPermission(
+      String label, List<String> accounts, List<String> actions) {
     if (label.isEmpty()) {
-      return Checked.bad(Refusal.invalid("Label"));
+      return Optional.of(Refusal.invalid("Label"));
     }
     if (accounts.isEmpty() || actions.isEmpty()) {
-      return Checked.bad(Refusal.invalid(UNREADABLE));
+      return Optional.of(Refusal.invalid(UNREADABLE));
     }
     if (!actions.stream().allMatch(TopicPolicy::isGrantable)) {
-      return Checked.bad(Refusal.invalid(OUT_OF_SCOPE));
+      return Optional.of(Refusal.invalid(OUT_OF_SCOPE));
     }
-    if (!accounts.stream().allMatch(account -> ACCOUNT.matcher(account).matches())) {
-      return Checked.bad(Refusal.invalid("A provided account ID is not valid"));
-    }
-    ObjectNode document = document(stored, topic);
-    List<ObjectNode> statements = statements(document);
-    if (statements.stream().anyMatch(statement -> hasLabel(statement, label))) {
-      return Checked.bad(Refusal.invalid("Statement already exists"));
-    }
-    ObjectNode added = Json.MAPPER.createObjectNode().put(SID, label).put("Effect", "Allow");
-    added
-        .putObject("Principal")
-        .set(
-            "AWS",
-            oneOrMany(
-                accounts.stream().map(account -> "arn:aws:iam::" + account + ":root").toList()));
-    added.set(ACTION, oneOrMany(actions.stream().map(action -> "SNS:" + action).toList()));
-    added.put("Resource", TopicArn.of(topic));
-    statements.add(added);
-    document.putArray(STATEMENT).addAll(statements);
-    return tooMuch(document)
+    return accounts.stream().allMatch(ACCOUNT.asMatchPredicate())
+        ? Optional.empty()
+        : Optional.of(Refusal.invalid("A provided account ID is not valid"));
+  }
+
+  /** A policy that has got one more statement, in the form that is stored. */
+  public static Checked<String> checkLonger(String policy) {
+    return tooMuch(Json.object(policy).orElseThrow())
         .<Checked<String>>map(text -> Checked.bad(Refusal.invalid(text)))
-        .orElseGet(() -> Checked.good(Json.compact(document)));
+        .orElseGet(() -> Checked.good(stored(policy)));
   }
 
-  /** RemovePermission: the policy without the statement of that label, if there is one. */
-  public static String withoutStatement(@Nullable String stored, TopicName topic, String label) {
-    ObjectNode document = document(stored, topic);
-    List<ObjectNode> statements = statements(document);
-    statements.removeIf(statement -> hasLabel(statement, label));
-    document.putArray(STATEMENT).addAll(statements);
-    return Json.compact(document);
-  }
-
-  private static ObjectNode document(@Nullable String stored, TopicName topic) {
-    String policy = stored == null || stored.isEmpty() ? defaultOf(topic) : stored;
-    return Json.object(policy).orElseGet(Json.MAPPER::createObjectNode);
+  /** An edited policy in the form that is stored. */
+  public static String stored(String policy) {
+    return Json.compact(Json.object(policy).orElseThrow());
   }
 
   /** What is too much is told first: only a small policy is read statement by statement. */
@@ -217,16 +188,6 @@ public final class TopicPolicy {
     return leaves;
   }
 
-  private static List<ObjectNode> statements(ObjectNode document) {
-    List<ObjectNode> statements = new ArrayList<>();
-    for (JsonNode statement : each(document.get(STATEMENT))) {
-      if (statement instanceof ObjectNode object) {
-        statements.add(object);
-      }
-    }
-    return statements;
-  }
-
   /** Most places of a policy take one thing or a list of them. */
   private static List<JsonNode> each(@Nullable JsonNode value) {
     if (value == null || value.isNull()) {
@@ -239,16 +200,6 @@ public final class TopicPolicy {
       all.add(value);
     }
     return all;
-  }
-
-  private static JsonNode oneOrMany(List<String> values) {
-    return values.size() == 1
-        ? Json.MAPPER.getNodeFactory().textNode(values.getFirst())
-        : Json.MAPPER.valueToTree(values);
-  }
-
-  private static boolean hasLabel(ObjectNode statement, String label) {
-    return statement.has(SID) && statement.path(SID).asText().equals(label);
   }
 
   private static boolean isGrantable(String action) {

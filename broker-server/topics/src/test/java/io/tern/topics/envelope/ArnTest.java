@@ -2,6 +2,7 @@ package io.tern.topics.envelope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
@@ -20,10 +21,10 @@ class ArnTest {
 
   @Test
   void aTopicsAddressIsReadAndWritten() {
-    assertThat(TopicArn.of(TOPIC)).isEqualTo(TEXT);
-    assertThat(TopicArn.parse(TEXT)).contains(TOPIC);
-    assertThat(TopicArn.isFifo(TEXT)).isTrue();
-    assertThat(TopicArn.isFifo("a")).isFalse();
+    assertThat(Arn.of(TOPIC)).isEqualTo(TEXT);
+    assertThat(Arn.topic(TEXT)).contains(TOPIC);
+    assertThat(Arn.isFifo(TEXT)).isTrue();
+    assertThat(Arn.isFifo("a")).isFalse();
   }
 
   @ParameterizedTest
@@ -39,7 +40,7 @@ class ArnTest {
         "arn:aws:sns:eu-west-1:1:a:b"
       })
   void otherTextsAreNoTopics(String text) {
-    assertThat(TopicArn.parse(text)).isEmpty();
+    assertThat(Arn.topic(text)).isEmpty();
   }
 
   @Test

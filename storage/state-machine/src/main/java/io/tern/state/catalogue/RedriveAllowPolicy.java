@@ -1,5 +1,6 @@
 package io.tern.state.catalogue;
 
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.limits.QueueAttributes;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public record RedriveAllowPolicy(String permission, List<String> sourceArns) {
     return switch (permission) {
       case DENY_ALL -> false;
       case BY_QUEUE ->
-          sourceArns.stream().anyMatch(arn -> source.equals(RedrivePolicy.queueOf(arn)));
+          sourceArns.stream().anyMatch(arn -> source.equals(Arn.redriveQueue(arn).orElse(null)));
       default -> true;
     };
   }

@@ -1,5 +1,6 @@
 package io.tern.state.catalogue;
 
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.limits.QueueAttributes;
 import java.util.SortedMap;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record RedrivePolicy(String targetArn, int maxReceiveCount) {
   private static final String BEFORE_ARN = "{\"deadLetterTargetArn\":\"";
   private static final String BEFORE_COUNT = "\",\"maxReceiveCount\":";
-  private static final int ARN_PARTS = 6;
 
   /** The policy among a queue's stored attributes, or null. */
   public static @Nullable RedrivePolicy of(SortedMap<String, String> attributes) {
@@ -42,18 +42,6 @@ public record RedrivePolicy(String targetArn, int maxReceiveCount) {
 
   /** The dead-letter queue; null when the ARN is none of a queue. */
   public @Nullable QueueName target() {
-    return queueOf(targetArn);
-  }
-
-  /** The queue that an ARN names; null when it names none. */
-  public static @Nullable QueueName queueOf(String arn) {
-    String[] parts = arn.split(":", -1);
-    boolean isQueue =
-        parts.length == ARN_PARTS
-            && parts[0].equals("arn")
-            && parts[2].equals("sqs")
-            && !parts[4].isEmpty()
-            && !parts[5].isEmpty();
-    return isQueue ? new QueueName(parts[4], parts[5]) : null;
+    return Arn.redriveQueue(targetArn).orElse(null);
   }
 }

@@ -2,6 +2,7 @@ package io.tern.state.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.limits.QueueAttributes;
 import java.util.Map;
@@ -64,13 +65,13 @@ class RedrivePolicyTest {
         "urn:aws:sqs:eu-west-1:000000000000:dead"
       })
   void whatIsNoArnOfAQueueNamesNone(String arn) {
-    assertThat(RedrivePolicy.queueOf(arn)).isNull();
+    assertThat(Arn.redriveQueue(arn).orElse(null)).isNull();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"arn:aws:sqs:x:1:q", "arn:aws-cn:sqs:x:1:q", "arn:aws-us-gov:sqs:x:1:q"})
   void thePartitionOfAnArnFollowsItsRegion(String arn) {
-    assertThat(RedrivePolicy.queueOf(arn)).isEqualTo(new QueueName("1", "q"));
+    assertThat(Arn.redriveQueue(arn).orElse(null)).isEqualTo(new QueueName("1", "q"));
   }
 
   @Test

@@ -1,8 +1,7 @@
-package io.tern.node.routing;
+package io.tern.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.state.QueueName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,15 +18,15 @@ class QueueArnTest {
         "arn:aws-us-gov:sqs:us-gov-west-1:000000000000:orders.fifo",
       })
   void anArnIsReadAndWritten(String arn) {
-    assertThat(QueueArn.parse(arn).map(QueueArn::text)).contains(arn);
-    assertThat(QueueArn.parse(arn).map(QueueArn::queue)).contains(ORDERS);
+    assertThat(Arn.split(arn).map(parts -> Arn.of(parts.region(), ORDERS))).contains(arn);
+    assertThat(Arn.queue(arn)).contains(ORDERS);
   }
 
   @Test
   void whatIsNoneOfAQueueIsEmpty() {
-    assertThat(QueueArn.parse("orders")).isEmpty();
-    assertThat(QueueArn.parse("arn:aws:sns:us-east-1:000000000000:orders")).isEmpty();
-    assertThat(QueueArn.parse("arn:aws:sqs:us-east-1:000000000000:orders:x")).isEmpty();
-    assertThat(QueueArn.parse("arn:aws:sqs:us-east-1:000000000000:or\"ders")).isEmpty();
+    assertThat(Arn.queue("orders")).isEmpty();
+    assertThat(Arn.queue("arn:aws:sns:us-east-1:000000000000:orders")).isEmpty();
+    assertThat(Arn.queue("arn:aws:sqs:us-east-1:000000000000:orders:x")).isEmpty();
+    assertThat(Arn.queue("arn:aws:sqs:us-east-1:000000000000:or\"ders")).isEmpty();
   }
 }
