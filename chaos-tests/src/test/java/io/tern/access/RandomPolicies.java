@@ -1,5 +1,7 @@
 package io.tern.access;
 
+import io.tern.state.Arn;
+
 import io.tern.protocols.policy.Principal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,7 +112,7 @@ final class RandomPolicies {
     List<Object> choices() {
       List<Object> choices = new ArrayList<>();
       choices.add(Map.of("AWS", A));
-      choices.add(Map.of("AWS", Principal.accountArn(B)));
+      choices.add(Map.of("AWS", Arn.ofAccount(B)));
       choices.add(Map.of("AWS", List.of("arn:aws:iam::" + A + ":user/eve", B)));
       choices.add(Map.of("Service", "sns.amazonaws.com"));
       if (principal instanceof Principal.Session) {
@@ -132,7 +134,7 @@ final class RandomPolicies {
           ? Map.of(
               "AWS",
               List.of(
-                  Principal.accountArn(principal.account()), principal.namedArn(), principal.arn()))
+                  Arn.ofAccount(principal.account()), principal.namedArn(), principal.arn()))
           : Map.of("AWS", "arn:aws:iam::" + A + ":user/eve");
     }
   }
@@ -147,7 +149,7 @@ final class RandomPolicies {
 
   private Map<String, Object> statement(@Nullable Whom whom) {
     Map<String, Object> statement = new LinkedHashMap<>();
-    boolean allows = random.nextInt(5) > 0;
+    boolean allows = random.nextInt(4) > 0;
     statement.put("Effect", allows ? "Allow" : "Deny");
     if (whom != null) {
       boolean isNot = !allows && random.nextInt(3) == 0;
