@@ -1,8 +1,7 @@
 package io.tern.access;
 
-import io.tern.state.Arn;
-
 import io.tern.protocols.policy.Principal;
+import io.tern.state.Arn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,8 +132,7 @@ final class RandomPolicies {
       return principal instanceof Principal.User || principal instanceof Principal.Session
           ? Map.of(
               "AWS",
-              List.of(
-                  Arn.ofAccount(principal.account()), principal.namedArn(), principal.arn()))
+              List.of(Arn.ofAccount(principal.account()), principal.namedArn(), principal.arn()))
           : Map.of("AWS", "arn:aws:iam::" + A + ":user/eve");
     }
   }

@@ -34,8 +34,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -73,7 +79,13 @@ class AccessTest {
     declare("shop", "TernSend");
     for (int node = 0; node < 3; node++) {
       try (SqsClient shop = sqs(node, "shopkey", "shopsecret")) {
-        String url = shop.getQueueUrl(r -> r.queueName("orders")).queueUrl();
+        String url =
+            await("the key is known")
+                .atMost(WITHIN)
+                .ignoreException(SqsException.class)
+                .until(
+                    () -> shop.getQueueUrl(r -> r.queueName("orders")).queueUrl(),
+                    Objects::nonNull);
         assertThat(shop.sendMessage(r -> r.queueUrl(url).messageBody("tea")).messageId())
             .isNotEmpty();
         assertThatThrownBy(() -> shop.receiveMessage(r -> r.queueUrl(url)))
@@ -100,6 +112,64 @@ class AccessTest {
             .untilAsserted(() ->
                 assertThatThrownBy(() -> shop.getQueueUrl(r -> r.queueName("orders")))
                     .hasMessageContaining("The security token included in the request is invalid"));
+      }
+    }
+  }
+
+  /** A second key, the clients change, the first one goes: all while they send to every node. */
+  @Test
+  void aKeyIsExchangedUnderLoadWithoutAFailedCall() throws Exception {
+    try (SqsClient root = sqs(0, "OWNER", "tea")) {
+      root.createQueue(r -> r.queueName("rotated"));
+    }
+    AtomicReference<String> key = new AtomicReference<>(rotated(0));
+    AtomicIntegerArray sent = new AtomicIntegerArray(3);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      CompletableFuture<?>[] senders =
+          IntStream.range(0, 3)
+              .mapToObj(node -> CompletableFuture.runAsync(() -> send(node, key, sent), threads))
+              .toArray(CompletableFuture<?>[]::new);
+      try {
+        for (int turn = 1; turn <= 3; turn++) {
+          String old = key.getAndSet(rotated(turn));
+          for (int node = 0; node < 3; node++) {
+            int sender = node;
+            int enough = sent.get(node) + 10;
+            await()
+                .atMost(WITHIN)
+                .until(() -> sent.get(sender) > enough || senders[sender].isDone());
+          }
+          remove(AccessKind.KEY, old);
+        }
+      } finally {
+        key.set("");
+      }
+      CompletableFuture.allOf(senders).get();
+    }
+  }
+
+  /** One more key of the same user, known on every node. */
+  private String rotated(int turn) {
+    String key = "rotated" + turn;
+    declare("rotated", "TernSend", key);
+    for (int node = 0; node < 3; node++) {
+      try (SqsClient client = sqs(node, key, "rotatedsecret")) {
+        await()
+            .atMost(WITHIN)
+            .ignoreException(SqsException.class)
+            .untilAsserted(() -> client.getQueueUrl(r -> r.queueName("rotated")));
+      }
+    }
+    return key;
+  }
+
+  private void send(int node, AtomicReference<String> key, AtomicIntegerArray sent) {
+    for (String now = key.get(); !"".equals(now); now = key.get()) {
+      try (SqsClient client = sqs(node, Objects.requireNonNull(now), "rotatedsecret")) {
+        while (now.equals(key.get())) {
+          client.sendMessage(r -> r.queueUrl("rotated").messageBody("tea"));
+          sent.incrementAndGet(node);
+        }
       }
     }
   }
@@ -181,15 +251,11 @@ class AccessTest {
       Files.writeString(folder.resolve("dummy.secret"), "dummy\n");
       Files.writeString(
           folder.resolve("access.yaml"), page.block("## All of it in one file", "yaml", 1));
-      Files.writeString(folder.resolve("node.log"), "nothing\n");
-      String commands =
-          "PATH=$PWD/deploy/local:$PATH; cd "
-              + folder
-              + "\n"
-              + page.block("## The first key")
-              + page.block("## Users and keys")
-              + page.block("## All of it in one file", "", 1)
-              + page.block("## From open to closed");
+      Files.writeString(folder.resolve("partner.secret"), "milk and tea\n");
+      Files.writeString(
+          folder.resolve("accounts.yaml"), page.block("## More than one account", "yaml", 1));
+      Files.writeString(folder.resolve("pods.yaml"), page.block("## Roles and pods", "yaml", 1));
+      String commands = "PATH=$PWD/deploy/local:$PATH; cd " + folder + "\n" + printed(page);
       URI endpoint = node.endpoints().getFirst();
       String output =
           PrintedCommands.run(
@@ -197,15 +263,28 @@ class AccessTest {
               commands
                   .replace("./data/root-key", key.toString())
                   .replace("http://localhost:9324", endpoint.toString())
-                  .replace("/var/log/tern/*.log", "node.log"),
+                  .replace("/var/log/tern/*.log", node.node(0).log().toString()),
               Map.of("TERN_ENDPOINT", node.grpcTargets().getFirst()));
       assertThat(output)
           .contains("created user shop", "allowed", "created role reporting", "created key dummy")
-          .endsWith("closed\n");
+          .contains("removed key TERN", "created user partner", "created provider kubernetes")
+          .endsWith("closed\nopen\n");
     }
   }
 
+  /** Every block of commands; the other files of the page are tried too. */
+  private static String printed(PrintedCommands page) {
+    return "for each in accounts pods; do tern access apply $each.yaml --dry-run --credentials ./data/root-key; done\n"
+        + String.join("", page.commands())
+            .replace(
+                "tern key list\n", "OLD_KEY=$(tern key list | awk '$2 == \"shop\" {print $1}')\n");
+  }
+
   private void declare(String user, String policy) {
+    declare(user, policy, user + "key");
+  }
+
+  private void declare(String user, String policy, String key) {
     owner.call(
         AccessGrpc.getApplyAccessMethod(),
         ApplyAccessRequest.newBuilder()
@@ -213,10 +292,7 @@ class AccessTest {
                 Declaration.newBuilder()
                     .addUsers(User.newBuilder().setName(user).addPolicies(policy))
                     .addKeys(
-                        AccessKey.newBuilder()
-                            .setId(user + "key")
-                            .setUser(user)
-                            .setSecret(user + "secret")))
+                        AccessKey.newBuilder().setId(key).setUser(user).setSecret(user + "secret")))
             .build());
   }
 

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Commands that a page of the documentation prints, and how a reader would run them. The caller
@@ -28,6 +30,16 @@ public final class PrintedCommands {
   /** Of a file of the repository. */
   public static PrintedCommands of(String page) throws IOException {
     return new PrintedCommands(page, Files.readString(ROOT.resolve(page)));
+  }
+
+  /** All blocks that name no language. */
+  List<String> commands() {
+    return Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$")
+        .matcher(text)
+        .results()
+        .filter(block -> block.group(1).isEmpty())
+        .map(block -> block.group(2))
+        .toList();
   }
 
   /** The first block of code under this heading. */

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,18 +24,22 @@ final class CatchUp {
   private final Supplier<Set<PartitionId>> partitions;
   private final ConcurrentSkipListSet<PartitionId> behind = new ConcurrentSkipListSet<>();
   private final Function<PartitionId, CompletableFuture<Void>> barrier;
+  private final Consumer<PartitionId> passed;
   private final ScheduledExecutorService timer;
 
   /**
    * @param partitions those that have a replica here
    * @param barrier ends when this node's replica has all that was acknowledged before
+   * @param passed is told of each, before the node is ready
    */
   CatchUp(
       Supplier<Set<PartitionId>> partitions,
       Function<PartitionId, CompletableFuture<Void>> barrier,
+      Consumer<PartitionId> passed,
       ScheduledExecutorService timer) {
     this.partitions = partitions;
     this.barrier = barrier;
+    this.passed = passed;
     this.timer = timer;
   }
 
@@ -48,6 +53,7 @@ final class CatchUp {
     var _ =
         barrier
             .apply(partition)
+            .thenRun(() -> passed.accept(partition))
             .whenComplete((_, failure) -> {
               // A replica that was moved away meanwhile has nothing to catch up with.
               if (failure == null || !partitions.get().contains(partition)) {

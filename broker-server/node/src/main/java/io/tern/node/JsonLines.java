@@ -1,5 +1,7 @@
 package io.tern.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.tern.node.access.AuditEvent;
@@ -7,6 +9,7 @@ import io.vertx.core.json.Json;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ final class JsonLines extends JsonEncoder {
       Map<String, Object> members = new LinkedHashMap<>();
       members.put("eventTime", Instant.ofEpochMilli(event.getTimeStamp()).toString());
       members.putAll(call.members());
+      members.put("eventID", id(event, line));
       line.append(",\"event\":").append(Json.encode(members));
     }
   }
@@ -56,5 +60,10 @@ final class JsonLines extends JsonEncoder {
       }
     }
     return fields;
+  }
+
+  /** The moment and the line are those of no other event. */
+  private static String id(ILoggingEvent event, CharSequence line) {
+    return UUID.nameUUIDFromBytes((event.getInstant() + " " + line).getBytes(UTF_8)).toString();
   }
 }

@@ -5,16 +5,17 @@ import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNotes;
 import io.tern.node.access.DeliveryRights;
 import io.tern.node.access.Gate;
-import io.tern.node.access.Pace;
+import io.tern.node.access.KeyUses;
 import io.tern.node.access.RootKeys;
 import io.tern.node.access.SessionTokens;
 import io.tern.node.access.Verifier;
 import io.tern.node.access.WebIdentities;
-import io.tern.node.api.AskedThings;
+import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.NodeFolder;
+import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.PageGate;
@@ -24,10 +25,13 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Vault;
+import io.tern.node.sts.StsApi;
 import io.tern.node.users.AccessApi;
+import io.tern.state.Bytes;
+import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -36,6 +40,7 @@ final class NodeAccess {
   private final AccessDirectory directory;
   private final RootKeys roots;
   private final Gate gate;
+  private final KeyUses uses;
   private final Verifier verifier;
   private final WebIdentities identities;
   private final DeliveryRights deliveries;
@@ -47,7 +52,6 @@ final class NodeAccess {
   private final WallClock clock;
 
   /**
-   * @param work where keys of identity providers are fetched
    * @throws IOException if the file of the root key cannot be read
    */
   NodeAccess(
@@ -55,7 +59,6 @@ final class NodeAccess {
       NodeFolder folder,
       CatalogueMirror mirror,
       Vault vault,
-      Executor work,
       NodeMetrics metrics,
       WallClock clock)
       throws IOException {
@@ -72,18 +75,18 @@ final class NodeAccess {
             mirror, vault, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
     metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().ordinal());
     AccessNotes notes = new AccessNotes(clock);
-    this.gate = new Gate(directory, notes, clock, access.organization());
-    this.deliveries = new DeliveryRights(directory, notes, access.strictDeliveries());
-    Pace pace = new Pace(clock, () -> nodes(mirror));
+    this.gate = new Gate(directory, notes, clock, access.organization(), () -> nodes(mirror));
+    this.deliveries = new DeliveryRights(directory, gate, notes, access.strictDeliveries());
+    this.uses = new KeyUses(mirror.resources(), notes, clock);
     this.verifier =
         new Verifier(
             config.identity(),
             directory,
             mirror.sealingKey().thenApply(SessionTokens::new),
             notes,
-            pace,
+            uses,
             clock);
-    this.identities = new WebIdentities(directory, new IssuerKeys(work), clock);
+    this.identities = new WebIdentities(directory, gate, notes, new IssuerKeys(), clock);
   }
 
   private static int nodes(CatalogueMirror mirror) {
@@ -101,8 +104,21 @@ final class NodeAccess {
     return verifier;
   }
 
-  WebIdentities identities() {
-    return identities;
+  /** The operations of STS. */
+  ApiTable sts(Bytes sealingKey, RequestGate requests) {
+    return StsApi.table(sealingKey, directory, identities, requests, clock);
+  }
+
+  /** A replica has had all that was acknowledged before this start. */
+  void caughtUp(PartitionId partition) {
+    if (partition.equals(PartitionId.CATALOGUE)) {
+      directory.caughtUp();
+    }
+  }
+
+  /** Tells the catalogue from now on which keys are used. */
+  void tellUses(ScheduledExecutorService timer, CommandSender sender) {
+    PeriodicTask.start(timer, "noting the use of keys", 1_000, () -> uses.tell(sender));
   }
 
   DeliveryRights deliveries() {
@@ -123,7 +139,7 @@ final class NodeAccess {
    * @param barrier ends when the mirror has all that was acknowledged before
    */
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
-    return new AccessApi(mirror, barrier, sender, directory, vault, clock, account);
+    return new AccessApi(mirror, barrier, sender, directory, gate, vault, clock, account);
   }
 
   /** What sees to the first key and the mode. */
@@ -132,6 +148,6 @@ final class NodeAccess {
   }
 
   RequestGate gate(QueueDirectory queues) {
-    return new RequestGate(gate, new AskedThings(queues, directory));
+    return new RequestGate(gate, queues, directory);
   }
 }

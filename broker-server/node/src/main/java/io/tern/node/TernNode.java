@@ -50,7 +50,6 @@ import io.tern.node.routing.PeerService;
 import io.tern.node.routing.QueueRouter;
 import io.tern.node.routing.Whereabouts;
 import io.tern.node.secrets.Vault;
-import io.tern.node.sts.StsApi;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
@@ -138,8 +137,7 @@ public final class TernNode {
     this.whereabouts = new Whereabouts(self, this::leader, mirror::cluster, peers);
     this.router = new PartitionRouter(self, whereabouts, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
-    this.access =
-        new NodeAccess(config, folder, mirror, vault, threads.diskReads(), metrics, clock);
+    this.access = new NodeAccess(config, folder, mirror, vault, metrics, clock);
     this.topics =
         new NodeTopics(config, mirror, this::caughtUp, access.deliveries(), metrics, clock);
     this.routes = new MirrorRoutes(mirror, this::catalogueBarrier);
@@ -169,7 +167,7 @@ public final class TernNode {
     this.figures = new NodeFigures(config.dataDirectory(), metrics, clock);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
-    this.catchUp = new CatchUp(raft::partitions, raft::barrier, timer);
+    this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
     this.departures = new PeerDepartures(peers, mirror::cluster);
     this.departure = departure(stopTimes);
     this.peerServer = peerServer();
@@ -225,7 +223,7 @@ public final class TernNode {
         1_000,
         access.first(router, this::leadsCatalogue)::round);
     Bytes sealingKey = await(mirror.sealingKey());
-    var _ = caughtUp().thenRun(access.directory()::caughtUp);
+    access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
     figures.start(mirror, router, queues, raft, traffic);
     ports.openAws(
@@ -333,7 +331,7 @@ public final class TernNode {
     ApiTable operations =
         sqs.table()
             .and(topics.operations(router, this::ask, sealingKey))
-            .and(StsApi.table(sealingKey, access.directory(), access.identities(), clock))
+            .and(access.sts(sealingKey, gate))
             .guarded(gate::admit);
     ClusterView.Sources sources =
         new ClusterView.Sources(

@@ -20,7 +20,7 @@ class CatchUpTest {
     here.add(ONE);
     CompletableFuture<Void> barrier = new CompletableFuture<>();
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-      CatchUp catchUp = new CatchUp(() -> here, _ -> barrier, timer);
+      CatchUp catchUp = new CatchUp(() -> here, _ -> barrier, _ -> {}, timer);
       catchUp.begin();
       assertThat(catchUp.behind()).contains(ONE);
       here.clear();

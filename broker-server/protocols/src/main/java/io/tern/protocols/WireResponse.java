@@ -1,6 +1,7 @@
 package io.tern.protocols;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One HTTP answer as the edge writes it, independent of the HTTP library.
@@ -13,4 +14,10 @@ public record WireResponse(int status, String contentType, List<Header> headers,
 
   /** One header of an answer. */
   public record Header(String name, String value) {}
+
+  /** With these headers too. */
+  public WireResponse with(List<Header> more) {
+    return new WireResponse(
+        status, contentType, Stream.concat(headers.stream(), more.stream()).toList(), body);
+  }
 }

@@ -1,9 +1,7 @@
 package io.tern.command.access;
 
 import io.tern.command.imports.YamlDocument;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Documents;
-import io.tern.command.values.TextFile;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;
@@ -13,7 +11,6 @@ import io.tern.proto.access.Policy;
 import io.tern.proto.access.Role;
 import io.tern.proto.access.User;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,32 +53,40 @@ final class AccessFile {
             all.get("access"),
             "access",
             Set.of("accounts", "policies", "groups", "users", "roles", "providers"));
-    access.each("accounts", file::account);
-    access.each("policies", file::policy);
-    access.each("groups", file::group);
     access.each("providers", file::provider);
-    for (Map.Entry<String, @Nullable Object> user : access.map("users").entrySet()) {
-      file.user(user.getKey(), user.getValue());
-    }
-    access.each("roles", file::role);
+    file.members("", access);
+    access.each("accounts", file::account);
     return file.declared.build();
   }
 
-  private void account(String id, @Nullable Object given) {
-    Fields said = Fields.of(given, "account " + id, Set.of("name"));
+  private void account(String id, @Nullable Object given) throws IOException {
+    Fields said =
+        Fields.of(given, "account " + id, Set.of("name", "policies", "groups", "users", "roles"));
     declared.addAccounts(Account.newBuilder().setId(id).setName(said.text("name")));
+    members(id, said);
   }
 
-  private void policy(String name, @Nullable Object given) {
-    declared.addPolicies(Policy.newBuilder().setName(name).setDocument(Documents.json(given)));
+  /** What belongs to one account; the cluster's own has no number here. */
+  private void members(String account, Fields said) throws IOException {
+    said.each(
+        "policies",
+        (name, given) ->
+            declared.addPolicies(
+                Policy.newBuilder()
+                    .setAccount(account)
+                    .setName(name)
+                    .setDocument(Documents.json(given))));
+    said.each("groups", (name, given) -> group(account, name, given));
+    said.each("users", (name, given) -> user(account, name, given));
+    said.each("roles", (name, given) -> role(account, name, given));
   }
 
-  private void group(String name, @Nullable Object given) {
+  private void group(String account, String name, @Nullable Object given) {
     Fields said = Fields.of(given, "group " + name, Set.of("policies", "account"));
     declared.addGroups(
         Group.newBuilder()
             .setName(name)
-            .setAccount(said.text("account"))
+            .setAccount(said.account(account))
             .addAllPolicies(said.texts("policies")));
   }
 
@@ -96,7 +101,7 @@ final class AccessFile {
             .setKeys(said.has("keys") ? Documents.json(said.value("keys")) : ""));
   }
 
-  private void user(String name, @Nullable Object given) throws IOException {
+  private void user(String account, String name, @Nullable Object given) throws IOException {
     Fields said =
         Fields.of(
             given,
@@ -115,19 +120,19 @@ final class AccessFile {
     User.Builder user =
         User.newBuilder()
             .setName(name)
-            .setAccount(said.text("account"))
+            .setAccount(said.account(account))
             .setPath(said.text("path"))
             .addAllGroups(said.texts("groups"))
             .addAllPolicies(said.texts("policies"))
             .setBoundary(said.text("boundary"))
             .setService(said.text("service"))
-            .setCallsPerSecond((int) said.number("callsPerSecond"))
+            .setCallsPerSecond(said.count("callsPerSecond"))
             .setBytesPerSecond(said.number("bytesPerSecond"));
     said.map("tags").forEach((key, value) -> user.putTags(key, String.valueOf(value)));
     declared.addUsers(user);
     if (said.value("keys") instanceof List<?> keys) {
       for (Object key : keys) {
-        key(name, said.text("account"), key);
+        key(name, said.account(account), key);
       }
     } else if (said.has("keys")) {
       throw new IllegalArgumentException("keys of user " + name + " is no list");
@@ -140,9 +145,18 @@ final class AccessFile {
         Fields.of(
             given,
             where,
-            Set.of("id", "idEnvironment", "secretFile", "secretEnvironment", "disabled"));
+            Set.of(
+                "id",
+                "idEnvironment",
+                "secretFile",
+                "secretEnvironment",
+                "disabled",
+                "callsPerSecond",
+                "bytesPerSecond"));
     String id =
-        said.has("id") ? said.text("id") : environment.getOrDefault(said.text("idEnvironment"), "");
+        said.has("id")
+            ? said.text("id")
+            : environment.getOrDefault(said.text("idEnvironment"), "").strip();
     if (id.isEmpty()) {
       throw new IllegalArgumentException(where + " has no id");
     }
@@ -152,30 +166,25 @@ final class AccessFile {
             .setAccount(account)
             .setUser(user)
             .setSecret(secret(said))
-            .setDisabled(said.text("disabled").equals("true")));
+            .setDisabled(said.truth("disabled"))
+            .setCallsPerSecond(said.count("callsPerSecond"))
+            .setBytesPerSecond(said.number("bytesPerSecond")));
   }
 
   private String secret(Fields said) throws IOException {
     String variable = said.text("secretEnvironment");
     if (!variable.isEmpty()) {
-      String secret = environment.getOrDefault(variable, "");
+      String secret = environment.getOrDefault(variable, "").strip();
       if (secret.isEmpty()) {
         throw new IllegalArgumentException("the environment has no " + variable);
       }
       return secret;
     }
     String name = said.text("secretFile");
-    if (name.isEmpty()) {
-      return "";
-    }
-    Path file = folder.resolve(name);
-    if (!Files.isReadable(file)) {
-      throw CommandFailure.refused("the file " + file + " with a secret cannot be read");
-    }
-    return TextFile.read(file).strip();
+    return name.isEmpty() ? "" : SecretFile.read(folder.resolve(name));
   }
 
-  private void role(String name, @Nullable Object given) {
+  private void role(String account, String name, @Nullable Object given) {
     Fields said =
         Fields.of(
             given,
@@ -191,12 +200,12 @@ final class AccessFile {
     declared.addRoles(
         Role.newBuilder()
             .setName(name)
-            .setAccount(said.text("account"))
+            .setAccount(said.account(account))
             .setPath(said.text("path"))
             .setTrust(trust(name, said.value("trust")))
             .addAllPolicies(said.texts("policies"))
             .setBoundary(said.text("boundary"))
-            .setLongestSeconds((int) said.number("longestSeconds"))
+            .setLongestSeconds(said.count("longestSeconds"))
             .setRevokedBefore(said.number("revokedBefore")));
   }
 
@@ -257,11 +266,34 @@ final class AccessFile {
     }
 
     interface Each {
-      void read(String name, @Nullable Object given);
+      void read(String name, @Nullable Object given) throws IOException;
     }
 
-    void each(String name, Each reader) {
-      map(name).forEach(reader::read);
+    void each(String name, Each reader) throws IOException {
+      for (Map.Entry<String, @Nullable Object> one : map(name).entrySet()) {
+        reader.read(one.getKey(), one.getValue());
+      }
+    }
+
+    String account(String around) {
+      return has("account") ? text("account") : around;
+    }
+
+    boolean truth(String name) {
+      String text = text(name);
+      if (!Set.of("", "true", "false").contains(text)) {
+        throw new IllegalArgumentException(
+            name + " of " + where + " is neither true nor false: " + text);
+      }
+      return text.equals("true");
+    }
+
+    int count(String name) {
+      long number = number(name);
+      if (number > Integer.MAX_VALUE) {
+        throw new IllegalArgumentException(name + " of " + where + " is too large: " + number);
+      }
+      return (int) number;
     }
 
     boolean has(String name) {

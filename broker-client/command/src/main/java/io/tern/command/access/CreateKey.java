@@ -1,15 +1,12 @@
 package io.tern.command.access;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.values.TextFile;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.Declaration;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -73,12 +70,6 @@ public final class CreateKey implements Callable<Integer> {
 
   private String secret() throws IOException {
     Path file = secretFile;
-    if (file == null) {
-      return "";
-    }
-    if (!Files.isReadable(file)) {
-      throw CommandFailure.refused("the file " + file + " cannot be read");
-    }
-    return TextFile.read(file).strip();
+    return file == null ? "" : SecretFile.read(file);
   }
 }

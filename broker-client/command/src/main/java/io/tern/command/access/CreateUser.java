@@ -2,9 +2,11 @@ package io.tern.command.access;
 
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Session;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.Declaration;
+import io.tern.proto.access.DescribeAccessRequest;
 import io.tern.proto.access.User;
 import java.io.IOException;
 import java.util.List;
@@ -47,11 +49,16 @@ public final class CreateUser implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    User user =
-        User.newBuilder().setName(name).addAllPolicies(policies).addAllGroups(groups).build();
+
     return client.ask(
         console,
         session -> {
+          User.Builder user =
+              known(session)
+                  .clearPolicies()
+                  .addAllPolicies(policies)
+                  .clearGroups()
+                  .addAllGroups(groups);
           ApplyAccessResult result =
               session
                   .access()
@@ -61,5 +68,19 @@ public final class CreateUser implements Callable<Integer> {
                           .build());
           return Changes.answer(result.getChangesList(), result.getMadeList());
         });
+  }
+
+  /** His boundary, limits and tags stay: this command cannot say them. */
+  private User.Builder known(Session session) {
+    return session
+        .access()
+        .describeAccess(DescribeAccessRequest.getDefaultInstance())
+        .getDeclared()
+        .getUsersList()
+        .stream()
+        .filter(user -> user.getAccount().isEmpty() && user.getName().equals(name))
+        .findFirst()
+        .map(User::toBuilder)
+        .orElseGet(() -> User.newBuilder().setName(name));
   }
 }

@@ -4,13 +4,19 @@ import io.tern.command.imports.YamlDocument;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Documents;
 import io.tern.proto.access.AccessKey;
+import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;
+import io.tern.proto.access.Group;
 import io.tern.proto.access.IdentityProvider;
+import io.tern.proto.access.Policy;
 import io.tern.proto.access.Role;
 import io.tern.proto.access.User;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a cluster declares of access, in the words of {@link AccessFile}. */
@@ -18,40 +24,71 @@ final class Exported {
   private Exported() {}
 
   static Answer of(Declaration declared) {
-    Map<String, @Nullable Object> access = new LinkedHashMap<>();
-    Map<String, @Nullable Object> accounts = new LinkedHashMap<>();
-    declared
-        .getAccountsList()
-        .forEach(each -> accounts.put(each.getId(), Map.of("name", each.getName())));
-    Map<String, @Nullable Object> policies = new LinkedHashMap<>();
-    declared
-        .getPoliciesList()
-        .forEach(each -> policies.put(each.getName(), YamlDocument.read(each.getDocument())));
-    Map<String, @Nullable Object> groups = new LinkedHashMap<>();
-    declared
-        .getGroupsList()
-        .forEach(each -> groups.put(each.getName(), Map.of("policies", each.getPoliciesList())));
-    Map<String, @Nullable Object> users = new LinkedHashMap<>();
-    declared.getUsersList().forEach(each -> users.put(each.getName(), user(each, declared)));
-    Map<String, @Nullable Object> roles = new LinkedHashMap<>();
-    declared.getRolesList().forEach(each -> roles.put(each.getName(), role(each)));
-    Map<String, @Nullable Object> providers = new LinkedHashMap<>();
-    declared.getProvidersList().forEach(each -> providers.put(each.getName(), provider(each)));
-    put(access, "accounts", accounts);
-    put(access, "policies", policies);
-    put(access, "groups", groups);
-    put(access, "users", users);
-    put(access, "providers", providers);
-    put(access, "roles", roles);
+    Map<String, @Nullable Object> access = members(declared, "");
+    put(
+        access,
+        "providers",
+        named(declared.getProvidersList().stream(), IdentityProvider::getName, Exported::provider));
+    put(
+        access,
+        "accounts",
+        named(
+            declared.getAccountsList().stream(),
+            Account::getId,
+            account -> {
+              Map<String, @Nullable Object> said = members(declared, account.getId());
+              put(said, "name", account.getName());
+              return said;
+            }));
     Map<String, @Nullable Object> file = new LinkedHashMap<>();
     file.put("format", "tern");
     file.put("access", access);
     return new Answer(List.of(), Documents.value(file));
   }
 
+  private static Map<String, @Nullable Object> members(Declaration declared, String account) {
+    Map<String, @Nullable Object> said = new LinkedHashMap<>();
+    put(
+        said,
+        "policies",
+        named(
+            declared.getPoliciesList().stream().filter(each -> each.getAccount().equals(account)),
+            Policy::getName,
+            each -> Objects.requireNonNull(YamlDocument.read(each.getDocument()))));
+    put(
+        said,
+        "groups",
+        named(
+            declared.getGroupsList().stream().filter(each -> each.getAccount().equals(account)),
+            Group::getName,
+            each -> Map.of("policies", each.getPoliciesList())));
+    put(
+        said,
+        "users",
+        named(
+            declared.getUsersList().stream().filter(each -> each.getAccount().equals(account)),
+            User::getName,
+            each -> user(each, declared)));
+    put(
+        said,
+        "roles",
+        named(
+            declared.getRolesList().stream().filter(each -> each.getAccount().equals(account)),
+            Role::getName,
+            Exported::role));
+    return said;
+  }
+
+  private static <T> Map<String, Object> named(
+      Stream<T> all, Function<T, String> name, Function<T, Object> said) {
+    Map<String, Object> named = new LinkedHashMap<>();
+    all.forEach(each -> named.put(name.apply(each), said.apply(each)));
+    return named;
+  }
+
   private static Map<String, @Nullable Object> user(User user, Declaration declared) {
     Map<String, @Nullable Object> said = new LinkedHashMap<>();
-    put(said, "account", user.getAccount());
+
     put(said, "path", user.getPath());
     put(said, "groups", user.getGroupsList());
     put(said, "policies", user.getPoliciesList());
@@ -71,15 +108,18 @@ final class Exported {
     return said;
   }
 
-  private static Map<String, String> key(AccessKey key) {
-    return key.getDisabled()
-        ? Map.of("id", key.getId(), "disabled", "true")
-        : Map.of("id", key.getId());
+  private static Map<String, @Nullable Object> key(AccessKey key) {
+    Map<String, @Nullable Object> said = new LinkedHashMap<>();
+    put(said, "id", key.getId());
+    put(said, "disabled", key.getDisabled() ? "true" : "");
+    put(said, "callsPerSecond", number(key.getCallsPerSecond()));
+    put(said, "bytesPerSecond", number(key.getBytesPerSecond()));
+    return said;
   }
 
   private static Map<String, @Nullable Object> role(Role role) {
     Map<String, @Nullable Object> said = new LinkedHashMap<>();
-    put(said, "account", role.getAccount());
+
     put(said, "path", role.getPath());
     said.put("trust", YamlDocument.read(role.getTrust()));
     put(said, "policies", role.getPoliciesList());

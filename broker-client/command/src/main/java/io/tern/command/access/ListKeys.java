@@ -47,17 +47,21 @@ public final class ListKeys implements Callable<Integer> {
     for (AccessKey key : keys) {
       String user = key.getUser().isEmpty() ? "(owner)" : key.getUser();
       String made = key.getMade() == 0 ? "" : Instant.ofEpochSecond(key.getMade()).toString();
+      String used =
+          key.getLastUsed() == 0 ? "" : Instant.ofEpochSecond(key.getLastUsed()).toString();
       String state = key.getDisabled() ? "disabled" : "active";
-      rows.add(List.of(key.getId(), user, state, made));
+      rows.add(List.of(key.getId(), user, state, made, used, key.getAccount()));
       values.add(
           Value.fields()
               .with("accessKey", key.getId())
               .with("user", key.getUser())
               .with("state", state)
-              .with("made", made));
+              .with("made", made)
+              .with("lastUsed", used)
+              .with("account", key.getAccount()));
     }
     return Answer.of(
-        new Table(List.of("KEY", "USER", "STATE", "MADE"), rows),
+        new Table(List.of("KEY", "USER", "STATE", "MADE", "LAST USED", "ACCOUNT"), rows),
         "no keys",
         Value.fields().with("keys", values));
   }

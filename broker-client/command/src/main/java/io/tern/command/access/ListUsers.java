@@ -48,15 +48,17 @@ public final class ListUsers implements Callable<Integer> {
           List.of(
               user.getName(),
               String.join(", ", user.getPoliciesList()),
-              String.join(", ", user.getGroupsList())));
+              String.join(", ", user.getGroupsList()),
+              user.getAccount()));
       values.add(
           Value.fields()
               .with("name", user.getName())
+              .with("account", user.getAccount())
               .with("policies", Value.texts(user.getPoliciesList()))
               .with("groups", Value.texts(user.getGroupsList())));
     }
     return Answer.of(
-        new Table(List.of("USER", "POLICIES", "GROUPS"), rows),
+        new Table(List.of("USER", "POLICIES", "GROUPS", "ACCOUNT"), rows),
         "no users",
         Value.fields().with("users", values));
   }

@@ -3,10 +3,9 @@ package io.tern.command.access;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Documents;
+import io.tern.command.values.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,9 +33,15 @@ import picocli.CommandLine;
       "  kubectl logs -l app.kubernetes.io/name=tern --since 168h | tern access suggest --user shop"
     })
 public final class SuggestPolicy implements Callable<Integer> {
+  /** Where the message of a line begins, as text and as JSON; later words may be a caller's. */
+  private static final Pattern MESSAGE =
+      Pattern.compile("\\b(?:INFO|WARN|ERROR) +\\w+ |\"formattedMessage\": ?\"");
+
+  /** What a policy of the caller's own would allow; no name that a policy takes for a pattern. */
   private static final Pattern REFUSAL =
       Pattern.compile(
-          "access=(?:would-refuse|refused) caller=(\\S+) .*?action=(\\S+) resource=(\\S+) ");
+          "access=(?:would-refuse|refused) caller=(\\S+) key=\\S* address=\\S* action=(\\S+)"
+              + " resource=(\\*|\\+?\\d+|arn:[\\w:/.+=,@-]+) reason=IDENTITY_SILENT");
 
   private final Console console;
 
@@ -59,13 +64,13 @@ public final class SuggestPolicy implements Callable<Integer> {
     // By caller and resource, so that each statement is about one thing.
     Map<String, Map<String, Set<String>>> missing = new TreeMap<>();
     if (logs.isEmpty()) {
-      read(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), missing);
+      read(TextFile.lines(System.in), missing);
     }
     for (Path log : logs) {
-      if (!Files.isReadable(log)) {
+      if (!Files.isReadable(log) || Files.isDirectory(log)) {
         throw CommandFailure.refused("the file " + log + " cannot be read");
       }
-      try (BufferedReader lines = Files.newBufferedReader(log)) {
+      try (BufferedReader lines = TextFile.lines(Files.newInputStream(log))) {
         read(lines, missing);
       }
     }
@@ -84,14 +89,19 @@ public final class SuggestPolicy implements Callable<Integer> {
   private void read(BufferedReader lines, Map<String, Map<String, Set<String>>> missing)
       throws IOException {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      Matcher refusal = REFUSAL.matcher(line);
-      if (refusal.find()) {
-        String arn = refusal.group(1);
-        String name = arn.substring(arn.lastIndexOf('/') + 1).replaceFirst("^arn.*:root$", "root");
-        if (user.isEmpty() || user.equals(name) || arn.contains("/" + user + "/")) {
+      Matcher message = MESSAGE.matcher(line);
+      Matcher refusal =
+          REFUSAL.matcher(
+              message.find() ? line.substring(message.end()).replace("\\/", "/") : line);
+      if (refusal.lookingAt()) {
+        List<String> path = List.of(refusal.group(1).split("/", -1));
+        String name = path.getFirst().endsWith(":assumed-role") ? path.get(1) : path.getLast();
+        // A policy cannot name a phone number.
+        String resource = refusal.group(3).contains(":") ? refusal.group(3) : "*";
+        if (user.isEmpty() || user.equals(name)) {
           missing
               .computeIfAbsent(name, _ -> new TreeMap<>())
-              .computeIfAbsent(refusal.group(3), _ -> new TreeSet<>())
+              .computeIfAbsent(resource, _ -> new TreeSet<>())
               .add(refusal.group(2));
         }
       }

@@ -74,4 +74,10 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
       var _ = client.accessKey(accessKey, secretKey, sessionToken);
     }
   }
+
+  /** Without the secrets. */
+  @Override
+  public String toString() {
+    return accessKey;
+  }
 }

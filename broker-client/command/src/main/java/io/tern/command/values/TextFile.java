@@ -1,7 +1,11 @@
 package io.tern.command.values;
 
 import io.tern.command.output.CommandFailure;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -35,6 +39,15 @@ public final class TextFile {
   public static String decode(byte[] bytes) throws CharacterCodingException {
     String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     return text.isEmpty() || text.charAt(0) != MARK ? text : text.substring(1);
+  }
+
+  /** The lines of a long text, as a log is; what is no character there is replaced. */
+  public static BufferedReader lines(InputStream bytes) throws IOException {
+    InputStream in = new BufferedInputStream(bytes);
+    in.mark(2);
+    Charset charset = charset(in.readNBytes(2));
+    in.reset();
+    return new BufferedReader(new InputStreamReader(in, charset));
   }
 
   private static Charset charset(byte[] bytes) {

@@ -36,6 +36,7 @@ final class AccessBook {
   private final ResourceMirror resources;
   private final Vault vault;
   private final long changes;
+  private final @Nullable AccessMode mode;
   private final Map<String, KnownKey> keys = new ConcurrentHashMap<>();
   private final Map<ResourceKey, Holder> holders = new ConcurrentHashMap<>();
   private final Map<ResourceKey, PolicyDocument> policies = new ConcurrentHashMap<>();
@@ -47,18 +48,21 @@ final class AccessBook {
     this.resources = resources;
     this.vault = vault;
     this.changes = changes;
+    this.mode =
+        resources
+            .find(AccessNames.SETTINGS)
+            .flatMap(
+                settings -> AccessMode.of(settings.attributes().getOrDefault(AccessNames.MODE, "")))
+            .orElse(null);
   }
 
   long changes() {
     return changes;
   }
 
-  /** What the cluster agreed on; empty before it did. */
-  Optional<AccessMode> mode() {
-    return resources
-        .find(AccessNames.SETTINGS)
-        .flatMap(
-            settings -> AccessMode.of(settings.attributes().getOrDefault(AccessNames.MODE, "")));
+  /** What the cluster agreed on; null before it did. */
+  @Nullable AccessMode mode() {
+    return mode;
   }
 
   /** A key that opens something now; what is not known is not remembered. */
@@ -85,7 +89,7 @@ final class AccessBook {
         user.isEmpty() ? Optional.of(Holder.root(account)) : user(account, user);
     try {
       String secret = vault.open(id, said.getOrDefault(AccessNames.SECRET, ""));
-      return owner.map(holder -> new KnownKey(id, secret, holder));
+      return owner.map(holder -> new KnownKey(id, secret, holder, rate(said)));
     } catch (IllegalArgumentException closed) {
       LOG.error("an access key cannot be used key={} reason={}", id, closed.getMessage());
       return Optional.empty();
@@ -133,7 +137,12 @@ final class AccessBook {
         names.stream().distinct().map(name -> policy(key.account(), name)).toList(),
         boundary.isEmpty() ? null : policy(key.account(), boundary),
         tags,
-        new Rate(number(said, AccessNames.CALLS), number(said, AccessNames.BYTES)));
+        rate(said),
+        number(said, AccessNames.REVOKED));
+  }
+
+  private static Rate rate(Map<String, String> said) {
+    return new Rate(number(said, AccessNames.CALLS), number(said, AccessNames.BYTES));
   }
 
   private static Principal principal(ResourceKey key, Map<String, String> said) {
@@ -152,7 +161,8 @@ final class AccessBook {
     return Long.parseLong(said.getOrDefault(name, "0"));
   }
 
-  private PolicyDocument policy(String account, String name) {
+  /** One that is not there, or cannot be read, forbids everything. */
+  PolicyDocument policy(String account, String name) {
     return policies.computeIfAbsent(
         AccessNames.of(ResourceKind.ACCESS_POLICY, account, name),
         key -> {

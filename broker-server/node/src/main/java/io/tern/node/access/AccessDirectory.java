@@ -2,19 +2,16 @@ package io.tern.node.access;
 
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Vault;
-import io.tern.protocols.policy.AccessRules;
-import io.tern.protocols.policy.Policies;
-import io.tern.protocols.policy.Question;
-import io.tern.protocols.policy.Verdict;
+import io.tern.protocols.policy.PolicyDocument;
 import io.tern.state.Arn;
 import io.tern.state.Logic;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.AccessLimits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * request, without a network call; a change is known as soon as the replica has it.
  */
 public final class AccessDirectory {
+
+  private static final int MODES = AccessMode.values().length;
 
   private final CatalogueMirror mirror;
   private final Vault vault;
@@ -51,14 +50,21 @@ public final class AccessDirectory {
    * where the cluster may still be open.
    */
   public AccessMode mode() {
-    return !isCaughtUp && start == AccessMode.CLOSED && !isOlder
-        ? AccessMode.CLOSED
-        : now().mode().orElseGet(this::modeAtStart);
+    if (!isCaughtUp && start == AccessMode.CLOSED && !isOlder) {
+      return AccessMode.CLOSED;
+    }
+    AccessMode agreed = now().mode();
+    return agreed == null ? modeAtStart() : agreed;
   }
 
   /** From now on the catalogue's word counts. */
   public void caughtUp() {
     isCaughtUp = true;
+  }
+
+  /** Until then the cluster may have been closed, or a key withdrawn, without this node knowing. */
+  public boolean isCaughtUp() {
+    return isCaughtUp;
   }
 
   /** Whether the operator gave this node a key of the owner. */
@@ -68,12 +74,12 @@ public final class AccessDirectory {
 
   /** Another number than before when somebody's rights, or the mode, may be others. */
   long changes() {
-    return mirror.resources().accessChanges() + mode().ordinal();
+    return (mirror.resources().accessChanges() + roots.changes()) * MODES + mode().ordinal();
   }
 
   /** Whether the cluster has agreed on its mode. */
   public boolean isSettled() {
-    return now().mode().isPresent();
+    return now().mode() != null;
   }
 
   /**
@@ -90,29 +96,36 @@ public final class AccessDirectory {
 
   /** The keys of that id: more than one while a secret is being exchanged. */
   List<KnownKey> keys(String id) {
-    List<KnownKey> found = new ArrayList<>(roots.find(id));
-    now().key(id).ifPresent(found::add);
-    return found;
+    List<KnownKey> given = roots.find(id);
+    KnownKey declared = now().key(id).orElse(null);
+    if (declared == null) {
+      return given;
+    }
+    return given.isEmpty()
+        ? List.of(declared)
+        : Stream.concat(given.stream(), Stream.of(declared)).toList();
   }
 
-  /**
-   * Who has the access key by now; empty when it opens nothing any more. Asked for what lasts
-   * longer than a request.
-   */
-  Optional<Holder> holderNow(Identity who) {
-    SessionClaims claims = who.proof().claims();
-    return claims == null
-        ? keys(who.accessKey()).stream().findFirst().map(KnownKey::holder)
-        : role(claims.session().account(), claims.session().role());
+  PolicyDocument policy(String account, String name) {
+    return now().policy(account, name);
+  }
+
+  /** Whether the account has a policy of that name. */
+  public boolean hasPolicy(String account, String name) {
+    return BuiltInPolicies.documents().containsKey(name)
+        || mirror.resource(AccessNames.of(ResourceKind.ACCESS_POLICY, account, name)).isPresent();
+  }
+
+  /** Who may take the role; null when there is none of that path and name. */
+  public @Nullable String trust(RoleSession role) {
+    return roleAttributes(role.account(), role.role())
+        .filter(said -> said.getOrDefault(AccessNames.PATH, "/").equals(role.path()))
+        .map(said -> said.get(AccessNames.TRUST))
+        .orElse(null);
   }
 
   Optional<Holder> role(String account, String name) {
     return now().role(account, name);
-  }
-
-  /** The user of that name, or the owner of the account for an empty one. */
-  Optional<Holder> user(String account, String name) {
-    return name.isEmpty() ? Optional.of(Holder.root(account)) : now().user(account, name);
   }
 
   /** What is said of a role, by {@link AccessNames}; empty when there is none. */
@@ -128,38 +141,6 @@ public final class AccessDirectory {
         .filter(
             provider -> issuer.equals(provider.attributes().getOrDefault(AccessNames.ISSUER, "")))
         .findFirst();
-  }
-
-  /** A question and what the policies say to it. */
-  public record Answer(Question question, Verdict verdict) {}
-
-  /**
-   * Asks for somebody who does not call at the moment.
-   *
-   * @param name of a user, or the ARN of a user, a role or an account's owner
-   * @param policy that of the resource; null when it has none
-   */
-  public Optional<Answer> ask(
-      String name,
-      String account,
-      String action,
-      String resource,
-      String owner,
-      @Nullable String policy,
-      Map<String, List<String>> facts) {
-    return holder(name, account)
-        .map(holder -> {
-          Question question = new Question(holder.principal(), action, resource, owner, facts);
-          return new Answer(
-              question,
-              AccessRules.decide(
-                  question,
-                  new Policies(
-                      holder.policies(),
-                      holder.boundary(),
-                      null,
-                      policy == null ? null : new ReadyPolicies().of(policy))));
-        });
   }
 
   /** Who has that name in the account, or that ARN. */

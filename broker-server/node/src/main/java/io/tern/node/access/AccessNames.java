@@ -1,5 +1,6 @@
 package io.tern.node.access;
 
+import io.tern.node.routing.ResourceMirror;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ public final class AccessNames {
   public static final String SECRET = "secret";
   public static final String DISABLED = "disabled";
   public static final String MADE = "made";
+  public static final String USED = "used";
   public static final String DOCUMENT = "document";
   public static final String TRUST = "trust";
   public static final String LONGEST = "longestSeconds";
@@ -53,6 +55,14 @@ public final class AccessNames {
   /** A thing of the whole cluster: names of keys, accounts and providers are good for one only. */
   public static ResourceKey global(ResourceKind kind, String name) {
     return new ResourceKey(kind, "", "", name);
+  }
+
+  /**
+   * Where the last use of an access key is kept: beside it, so that noting it disturbs nobody who
+   * changes the key.
+   */
+  public static ResourceKey useOf(String accessKey) {
+    return global(ResourceKind.ACCESS_SETTINGS, ResourceMirror.KEY_USE + accessKey);
   }
 
   /** The names in an attribute. */

@@ -6,9 +6,9 @@ import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.limits.AccessLimits;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +19,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class AccessNotes {
   private static final Logger LOG = LoggerFactory.getLogger("audit");
+  private static final Pattern NO_WORD = Pattern.compile("[\\p{Cntrl}\\s]");
+
+  private record Told(long nanos, long untold) {}
 
   private final WallClock clock;
 
   /** When each was told, the oldest first. */
-  private final Map<String, Long> told = new LinkedHashMap<>();
+  private final Map<String, Told> told = new LinkedHashMap<>();
 
   /** Nothing was told yet. */
   public AccessNotes(WallClock clock) {
@@ -31,73 +34,94 @@ public final class AccessNotes {
   }
 
   void unproven(String key, Origin origin, TernException refusal, boolean refused) {
-    if (isNew(key + " " + origin.address() + " " + refusal.code(), refused)) {
+    String address = word(origin.address());
+    long count = count(word(key) + " " + address + " " + refusal.code(), refused);
+    if (count > 0) {
       LOG.info(
-          "access={} key={} address={} reason={}",
-          word(refused),
-          key,
-          origin.address(),
-          refusal.code().queryCode());
+          "access={} key={} address={} reason={} count={}",
+          outcome(refused),
+          word(key),
+          address,
+          refusal.code().queryCode(),
+          count,
+          new UnprovenEvent(word(key), origin, refusal.code()));
     }
   }
 
   void denied(Identity who, Question question, Verdict verdict, boolean refused) {
-    String caller = question.principal().arn();
-    if (isNew(caller + " " + question.action() + " " + question.resource(), refused)) {
+    String caller = word(question.principal().arn());
+    String resource = word(question.resource());
+    long count = count(caller + " " + question.action() + " " + resource, refused);
+    if (count > 0) {
       LOG.info(
-          "access={} caller={} key={} address={} action={} resource={} reason={} decidedBy={}",
-          word(refused),
-          inLine(caller),
-          who.accessKey(),
-          who.origin().address(),
+          "access={} caller={} key={} address={} action={} resource={} reason={} count={} decidedBy={}",
+          outcome(refused),
+          caller,
+          word(who.accessKey()),
+          word(who.origin().address()),
           question.action(),
-          inLine(question.resource()),
+          resource,
           verdict.reason(),
-          inLine(verdict.decidedBy()),
+          count,
+          cut(verdict.cause()),
           new DeniedEvent(who, question, verdict));
     }
   }
 
   /** A queue's policy does not let a topic deliver. */
   void undelivered(Question question, Verdict verdict, boolean refused) {
-    String topic = String.join("", question.facts().getOrDefault("aws:sourcearn", List.of()));
-    if (isNew(topic + " " + question.resource(), refused)) {
+    String topic = String.join("", question.facts().apply("aws:sourcearn"));
+    if (count(topic + " " + question.resource(), refused) > 0) {
       LOG.info(
           "access={} caller={} source={} action={} resource={} reason={} decidedBy={}",
-          word(refused),
+          outcome(refused),
           question.principal().arn(),
           topic,
           question.action(),
           question.resource(),
           verdict.reason(),
-          inLine(verdict.decidedBy()));
+          cut(verdict.cause()));
     }
   }
 
-  private static String word(boolean refused) {
+  /** The key that may do everything is in use. */
+  void owner(String key, Origin origin) {
+    String address = word(origin.address());
+    if (count(key + " " + address, false) > 0) {
+      LOG.info("access={} key={} address={} tls={}", "owner", key, address, origin.isSecure());
+    }
+  }
+
+  private static String outcome(boolean refused) {
     return refused ? "refused" : "would-refuse";
   }
 
-  /** Names come from callers: nobody may write lines of his own here. */
-  static String inLine(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
+  /** Names come from callers: nobody may write lines or fields of his own here. */
+  static String word(String text) {
+    return NO_WORD.matcher(cut(text)).replaceAll("?");
   }
 
-  private boolean isNew(String what, boolean refused) {
+  static String cut(String text) {
+    return text.substring(0, Math.min(text.length(), AccessLimits.TOLD_CHARACTERS));
+  }
+
+  /** How often it happened since it was told last; 0 while it is not to be told again. */
+  private long count(String what, boolean refused) {
     long pause =
         refused ? AccessLimits.REFUSAL_PAUSE_MILLIS : AccessLimits.WOULD_REFUSE_PAUSE_MILLIS;
     long now = clock.monotonicNanos();
     synchronized (told) {
-      Long last = told.get(what);
-      if (last != null && now - last < TimeUnit.MILLISECONDS.toNanos(pause)) {
-        return false;
+      Told last = told.get(what);
+      if (last != null && now - last.nanos() < TimeUnit.MILLISECONDS.toNanos(pause)) {
+        told.put(what, new Told(last.nanos(), last.untold() + 1));
+        return 0;
       }
       told.remove(what);
-      told.put(what, now);
+      told.put(what, new Told(now, 0));
       if (told.size() > AccessLimits.TOLD_REFUSALS) {
         told.remove(told.keySet().iterator().next());
       }
-      return true;
+      return last == null ? 1 : last.untold() + 1;
     }
   }
 }

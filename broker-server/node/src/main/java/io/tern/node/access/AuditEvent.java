@@ -1,7 +1,9 @@
 package io.tern.node.access;
 
 import io.tern.protocols.policy.Principal;
+import io.tern.state.Arn;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,16 +16,45 @@ public interface AuditEvent {
 
   /** Who called, from where. */
   static Map<String, Object> of(Identity who, String service, String operation) {
-    Map<String, Object> members = new LinkedHashMap<>();
+    Map<String, Object> members = of(who.origin());
     members.put("eventSource", service + ".amazonaws.com");
     members.put("eventName", operation);
     members.put("awsRegion", who.region());
-    members.put("eventType", "AwsApiCall");
-    members.put("sourceIPAddress", who.origin().address());
-    members.put("userAgent", AccessNotes.inLine(who.origin().userAgent()));
+
     members.put("userIdentity", identity(who));
     members.put("recipientAccountId", who.account());
     return members;
+  }
+
+  /** Where a call came from. */
+  static Map<String, Object> of(Origin origin) {
+    Map<String, Object> members = new LinkedHashMap<>();
+    members.put("eventType", "AwsApiCall");
+    members.put("sourceIPAddress", AccessNotes.word(origin.address()));
+    members.put("userAgent", AccessNotes.cut(origin.userAgent()));
+    return members;
+  }
+
+  /** What a call is about; nothing for what has no ARN. */
+  static List<Map<String, String>> resources(String text) {
+    return Arn.split(AccessNotes.word(text))
+        .map(arn ->
+            List.of(Map.of("ARN", arn.text(), "accountId", arn.account(), "type", type(arn))))
+        .orElse(List.of());
+  }
+
+  private static String type(Arn arn) {
+    return switch (arn.service()) {
+      case "sqs" -> "AWS::SQS::Queue";
+      case "sns" ->
+          arn.resource().startsWith("app/")
+              ? "AWS::SNS::PlatformApplication"
+              : arn.resource().startsWith("endpoint/")
+                  ? "AWS::SNS::PlatformEndpoint"
+                  : "AWS::SNS::Topic";
+      case "iam" -> "AWS::IAM::Role";
+      default -> "Tern::Cluster";
+    };
   }
 
   private static Map<String, Object> identity(Identity who) {

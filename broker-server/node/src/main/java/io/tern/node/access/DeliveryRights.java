@@ -1,15 +1,11 @@
 package io.tern.node.access;
 
 import io.tern.node.routing.QueueRights;
-import io.tern.protocols.policy.AccessRules;
-import io.tern.protocols.policy.Policies;
 import io.tern.protocols.policy.Principal;
-import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.limits.QueueAttributes;
 import java.util.List;
 import java.util.Map;
 
@@ -19,15 +15,20 @@ import java.util.Map;
  */
 public final class DeliveryRights implements QueueRights {
   private static final String ACTION = "sqs:SendMessage";
+  private static final Principal SNS = new Principal.Service("sns.amazonaws.com");
+
+  /** A notification never leaves the cluster. */
+  private static final Origin INSIDE = new Origin("", true, "", List.of());
 
   private final AccessDirectory directory;
   private final AccessNotes notes;
   private final boolean isStrict;
-  private final ReadyPolicies policies = new ReadyPolicies();
+  private final Gate gate;
 
-  public DeliveryRights(AccessDirectory directory, AccessNotes notes, boolean isStrict) {
+  public DeliveryRights(AccessDirectory directory, Gate gate, AccessNotes notes, boolean isStrict) {
     this.directory = directory;
     this.notes = notes;
+    this.gate = gate;
     this.isStrict = isStrict;
   }
 
@@ -37,16 +38,12 @@ public final class DeliveryRights implements QueueRights {
     if (mode == AccessMode.OPEN) {
       return true;
     }
-    Question question = question(topic, queue);
-    String policy = queue.attributes().getOrDefault(QueueAttributes.POLICY, "");
-    Verdict verdict =
-        AccessRules.decide(
-            question,
-            new Policies(List.of(), null, null, policy.isEmpty() ? null : policies.of(policy)));
+    Gate.Answer answer = ask(topic, queue);
+    Verdict verdict = answer.verdict();
     boolean isOwn = topic.account().equals(queue.name().account());
     boolean may = verdict.isAllowed() || (isOwn && !isStrict && !verdict.isForbidden());
     if (!may) {
-      notes.undelivered(question, verdict, mode == AccessMode.CLOSED);
+      notes.undelivered(answer.question(), verdict, mode == AccessMode.CLOSED);
     }
     return may || mode == AccessMode.LOG;
   }
@@ -56,16 +53,21 @@ public final class DeliveryRights implements QueueRights {
     return directory.changes();
   }
 
-  private static Question question(TopicName topic, QueueDefinition queue) {
-    return new Question(
-        new Principal.Service("sns.amazonaws.com"),
-        ACTION,
-        Arn.of(topic.region(), queue.name()),
-        queue.name().account(),
-        Map.of(
-            "aws:sourcearn", List.of(Arn.of(topic)),
-            "aws:sourceaccount", List.of(topic.account()),
-            // It never leaves the cluster.
-            "aws:securetransport", List.of("true")));
+  private Gate.Answer ask(TopicName topic, QueueDefinition queue) {
+    List<String> account = List.of(topic.account());
+    return gate.ask(
+        SNS,
+        Identity.Proof.NONE,
+        Wish.of(ACTION, topic.region(), queue)
+            .with(
+                Map.of(
+                    "aws:sourcearn",
+                    List.of(Arn.of(topic)),
+                    "aws:sourceaccount",
+                    account,
+                    "aws:sourceowner",
+                    account)),
+        INSIDE,
+        topic.region());
   }
 }

@@ -11,9 +11,12 @@ record DeniedEvent(Identity who, Question question, Verdict verdict) implements 
     String[] action = question.action().split(":", 2);
     Map<String, Object> members = AuditEvent.of(who, action[0], action[action.length - 1]);
     members.put("errorCode", "AccessDenied");
-    members.put("errorMessage", verdict.refusal(question, question.action()));
-    members.put("decidedBy", verdict.decidedBy());
-    members.put("resources", Map.of("ARN", question.resource(), "accountId", question.owner()));
+    members.put("errorMessage", AccessNotes.cut(verdict.refusal(question, question.action())));
+    members.put("decidedBy", verdict.cause());
+    members.put("resources", AuditEvent.resources(question.resource()));
+    members.put(
+        "missing",
+        Map.of("action", question.action(), "resource", AccessNotes.word(question.resource())));
     return members;
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.node.access;
 
+import com.google.protobuf.Message;
 import io.tern.node.config.WallClock;
 import io.tern.protocols.TernException;
 import io.tern.protocols.policy.AccessRules;
@@ -9,12 +10,11 @@ import io.tern.protocols.policy.Principal;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.limits.ErrorCode;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * Decides whether somebody may do something. Everything that a caller can reach asks here, and
@@ -27,16 +27,24 @@ public final class Gate {
   private final AccessNotes notes;
   private final WallClock clock;
   private final String organization;
+  private final Pace pace;
   private final ReadyPolicies policies = new ReadyPolicies();
 
   /**
    * @param organization what the cluster is called in policies; empty for nothing
+   * @param nodes that share the calls of a user
    */
-  public Gate(AccessDirectory directory, AccessNotes notes, WallClock clock, String organization) {
+  public Gate(
+      AccessDirectory directory,
+      AccessNotes notes,
+      WallClock clock,
+      String organization,
+      IntSupplier nodes) {
     this.directory = directory;
     this.notes = notes;
     this.clock = clock;
     this.organization = organization;
+    this.pace = new Pace(clock, nodes);
   }
 
   /** Whether everybody may do everything. */
@@ -49,106 +57,138 @@ public final class Gate {
    *
    * @throws TernException in the words of the service that the action belongs to
    */
-  public void check(Identity who, Wish wish) {
+  public void check(Identity caller, Wish wish) {
+    check(caller, wish, false);
+  }
+
+  /**
+   * The same.
+   *
+   * @param isImplied whether within his own account it is enough that no policy forbids it
+   */
+  public void check(Identity caller, Wish wish, boolean isImplied) {
     AccessMode mode = directory.mode();
-    boolean isUnproven = who.proof().holder() == null && who.signed();
-    if (mode == AccessMode.OPEN || (mode == AccessMode.LOG && isUnproven)) {
+    if (mode == AccessMode.OPEN) {
       return;
     }
-    Question question = question(who, wish);
-    Verdict verdict = decide(who, question, wish.policy());
-    if (verdict.isAllowed()) {
+    Identity who = mode == AccessMode.CLOSED ? proven(caller) : provenIfHeIs(caller);
+    Answer answer = ask(who, wish);
+    if (answer.verdict().isAllowed()
+        || (isImplied && !answer.verdict().isForbidden() && who.account().equals(wish.owner()))) {
       return;
     }
-    notes.denied(who, question, verdict, mode == AccessMode.CLOSED);
+    notes.denied(who, answer.question(), answer.verdict(), mode == AccessMode.CLOSED);
     if (mode == AccessMode.CLOSED) {
-      throw refusal(who, question, verdict);
+      throw refusal(who, answer.question(), answer.verdict());
+    }
+  }
+
+  /** Whether a closed cluster would let him pass, whatever the mode is. */
+  public boolean wouldAllow(Identity caller, Wish wish) {
+    try {
+      return ask(proven(caller), wish).verdict().isAllowed();
+    } catch (TernException unproven) {
+      return false;
     }
   }
 
   /**
-   * The same for somebody who was let in a while ago: his key may be withdrawn by now.
+   * Counts a call against the limits of its key and user.
    *
-   * @throws TernException when it is, or when he may not any more
+   * @throws TernException that SDKs take for a reason to come back later
    */
-  public void checkAgain(Identity who, Wish wish) {
-    if (directory.mode() != AccessMode.CLOSED || !who.signed()) {
-      check(who, wish);
-      return;
+  public void count(Identity caller, String action, Message request) {
+    KnownKey key = directory.mode() == AccessMode.CLOSED ? proven(caller).proof().key() : null;
+    if (key != null && !pace.take(key, request)) {
+      throw new TernException(
+          isOfQueues(action) ? ErrorCode.REQUEST_THROTTLED : ErrorCode.THROTTLING);
     }
-    if (who.endsSeconds() <= clock.wallMillis() / 1_000) {
+  }
+
+  private Identity proven(Identity caller) {
+    Identity who = caller.provenAt(directory.changes());
+    if (who.proof().claims() != null && who.endsSeconds() <= clock.wallMillis() / 1_000) {
       throw new TernException(ErrorCode.EXPIRED_TOKEN);
     }
-    Holder holder =
-        directory
-            .holderNow(who)
-            .orElseThrow(() -> new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID));
-    check(who.as(holder), wish);
+    return who;
+  }
+
+  private Identity provenIfHeIs(Identity caller) {
+    try {
+      return proven(caller);
+    } catch (TernException unproven) {
+      return caller;
+    }
+  }
+
+  /** A question and what the policies say to it. */
+  public record Answer(Question question, Verdict verdict) {}
+
+  /**
+   * Asks for somebody who does not call at the moment; empty when there is no such one.
+   *
+   * @param name of a user of the account, or the ARN of a user, a role or an account's owner
+   */
+  public Optional<Answer> askFor(
+      String name, String account, Wish wish, Origin origin, String region) {
+    return directory
+        .holder(name, account)
+        .map(holder ->
+            ask(
+                holder.principal(),
+                new Identity.Proof(new KnownKey("", "", holder), null, "", null, Map.of(), -1),
+                wish,
+                origin,
+                region));
+  }
+
+  private Answer ask(Identity who, Wish wish) {
+    if (who.signed() && who.proof().key() == null) {
+      // The log tells all that a user with this key will need.
+      Principal toBe =
+          who.proof().claims() != null
+              ? who.principal()
+              : new Principal.User(who.account(), "/", who.accessKey(), who.accessKey());
+      return ask(toBe, who.proof(), wish, who.origin(), who.region());
+    }
+    // Only queues can be given to those who do not sign.
+    Wish asked =
+        who.signed() || isOfQueues(wish.action())
+            ? wish
+            : Wish.of(wish.action(), wish.resource(), wish.owner());
+    return ask(who.principal(), who.proof(), asked, who.origin(), who.region());
   }
 
   /** What the policies say of somebody's wish, whatever the mode is. */
-  Verdict decide(Identity who, Question question, @Nullable String resourcePolicy) {
-    Holder holder = who.proof().holder();
-    PolicyDocument resource = resourcePolicy == null ? null : policies.of(resourcePolicy);
-    boolean isOwner =
-        question.principal() instanceof Principal.Root root
-            && root.account().equals(question.owner());
-    return AccessRules.decide(
-        question,
-        new Policies(
-            holder == null ? List.of() : holder.policies(),
-            holder == null ? null : holder.boundary(),
-            who.proof().session(),
-            // A policy that nobody can read must not shut its owner out.
-            isOwner && resource == ReadyPolicies.UNREADABLE ? null : resource));
-  }
-
-  Question question(Identity who, Wish wish) {
-    Map<String, List<String>> facts = new HashMap<>(wish.facts());
-    Origin origin = who.origin();
-    long nowSeconds = clock.wallMillis() / 1_000;
-    facts.put("aws:sourceip", List.of(origin.address()));
-    facts.put("aws:securetransport", List.of(Boolean.toString(origin.isSecure())));
-    facts.put("aws:currenttime", List.of(Instant.ofEpochSecond(nowSeconds).toString()));
-    facts.put("aws:epochtime", List.of(Long.toString(nowSeconds)));
-    facts.put("aws:requestedregion", List.of(who.region()));
-    facts.put("aws:viaawsservice", List.of("false"));
-    facts.put("aws:resourceaccount", List.of(wish.owner()));
-    if (!origin.userAgent().isEmpty()) {
-      facts.put("aws:useragent", List.of(origin.userAgent()));
-    }
-    if (!organization.isEmpty()) {
-      facts.put("aws:principalorgid", List.of(organization));
-      facts.put("aws:resourceorgid", List.of(organization));
-    }
-    addProven(who, facts);
-    return new Question(who.principal(), wish.action(), wish.resource(), wish.owner(), facts);
-  }
-
-  private static void addProven(Identity who, Map<String, List<String>> facts) {
-    Identity.Proof proof = who.proof();
+  Answer ask(Principal principal, Identity.Proof proof, Wish wish, Origin origin, String region) {
+    Question question =
+        new Question(
+            principal,
+            wish.action(),
+            wish.resource(),
+            wish.owner(),
+            new Facts(wish, proof, origin, region, organization, clock),
+            isOfQueues(wish.action()));
     Holder holder = proof.holder();
-    if (holder != null) {
-      holder
-          .tags()
-          .forEach((name, value) ->
-              facts.put("aws:principaltag/" + name.toLowerCase(Locale.ROOT), List.of(value)));
-    }
-    proof
-        .facts()
-        .forEach((name, value) -> {
-          if (!value.isEmpty()) {
-            facts.put(name, List.of(value));
-          }
-        });
-    SessionClaims claims = proof.claims();
-    if (claims != null) {
-      facts.put(
-          "aws:tokenissuetime", List.of(Instant.ofEpochSecond(claims.issuedSeconds()).toString()));
-      if (!claims.sourceIdentity().isEmpty()) {
-        facts.put("aws:sourceidentity", List.of(claims.sourceIdentity()));
-      }
-    }
+    PolicyDocument resource = policies.of(wish.policy());
+    // A policy that nobody can read must not shut its owner out.
+    boolean isSpared =
+        principal instanceof Principal.Root root
+            && root.account().equals(wish.owner())
+            && resource == ReadyPolicies.UNREADABLE;
+    return new Answer(
+        question,
+        AccessRules.decide(
+            question,
+            new Policies(
+                holder == null ? List.of() : holder.policies(),
+                holder == null ? null : holder.boundary(),
+                proof.session(),
+                isSpared ? null : resource)));
+  }
+
+  private static boolean isOfQueues(String action) {
+    return action.startsWith("sqs:");
   }
 
   private static TernException refusal(Identity who, Question question, Verdict verdict) {
@@ -157,7 +197,8 @@ public final class Gate {
     if (!who.signed() && !isSqs) {
       return new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
     }
-    if (!who.signed() && question.resource().equals(ALL)) {
+    if (!who.signed()
+        && (question.resource().equals(ALL) || question.action().equals("sqs:CreateQueue"))) {
       return new TernException(
           ErrorCode.ACCESS_DENIED, "Access to the resource " + place(who) + " is denied.");
     }
@@ -170,9 +211,9 @@ public final class Gate {
         service.equals("sns") ? ErrorCode.AUTHORIZATION_ERROR : ErrorCode.ACCESS_DENIED,
         // Of roles AWS does not say why.
         service.equals("sts")
-            ? text.substring(0, text.indexOf(question.resource())) + question.resource()
+            ? text.substring(0, text.lastIndexOf(question.resource())) + question.resource()
             : text,
-        verdict.decidedBy());
+        verdict.cause());
   }
 
   private static String place(Identity who) {

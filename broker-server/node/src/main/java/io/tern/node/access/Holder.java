@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param account that he belongs to
  * @param boundary the most that he may ever do; null for no bounds
  * @param rate how much he may call for
+ * @param revokedBeforeSeconds sessions of a role that began earlier are over
  */
 record Holder(
     Principal principal,
@@ -20,7 +21,8 @@ record Holder(
     List<PolicyDocument> policies,
     @Nullable PolicyDocument boundary,
     Map<String, String> tags,
-    Rate rate) {
+    Rate rate,
+    long revokedBeforeSeconds) {
 
   /**
    * What one user may call for in a second; 0 for any number.
@@ -37,6 +39,7 @@ record Holder(
 
   /** The owner of an account, who may do everything in it. */
   static Holder root(String account) {
-    return new Holder(new Principal.Root(account), account, List.of(), null, Map.of(), Rate.NONE);
+    return new Holder(
+        new Principal.Root(account), account, List.of(), null, Map.of(), Rate.NONE, 0);
   }
 }

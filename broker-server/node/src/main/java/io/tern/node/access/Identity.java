@@ -4,6 +4,8 @@ import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.Principal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Who makes a call, over HTTP or over gRPC. Only the {@link Verifier} can make one. */
@@ -14,26 +16,47 @@ public final class Identity {
   private final String accessKey;
   private final Origin origin;
   private final Proof proof;
+  private final Principal principal;
+  private final Supplier<Identity> again;
+  private volatile @Nullable Identity later;
 
   /**
    * How the caller proved who he is.
    *
-   * @param holder who that is; null when he proved nothing
+   * @param key that he signed with; null when he proved nothing
    * @param session what his session may do at most; null for no such bounds
    * @param service that the request was signed for; empty when nothing was checked
    * @param claims of a temporary key; null for others
    * @param facts that only some may say of themselves
+   * @param changes of the {@link AccessDirectory} before it was asked; negative when it was not
    */
   record Proof(
-      @Nullable Holder holder,
+      @Nullable KnownKey key,
       @Nullable List<PolicyDocument> session,
       String service,
       @Nullable SessionClaims claims,
-      Map<String, String> facts) {
-    static final Proof NONE = new Proof(null, null, "", null, Map.of());
+      Map<String, String> facts,
+      long changes) {
+    static final Proof NONE = without(null, -1);
 
-    Proof withClaims(@Nullable SessionClaims other) {
-      return new Proof(holder, session, service, other, facts);
+    static Proof without(@Nullable SessionClaims claims, long changes) {
+      return new Proof(null, null, "", claims, Map.of(), changes);
+    }
+
+    /** Who acts by it; null when it says nothing. */
+    @Nullable Principal principal() {
+      Principal holder = key == null ? null : key.holder().principal();
+      if (claims == null) {
+        return holder;
+      }
+      return holder instanceof Principal.Session role
+          ? new Principal.Session(
+              role.account(), role.path(), role.role(), role.roleId(), claims.session().name())
+          : claims.session().principal();
+    }
+
+    @Nullable Holder holder() {
+      return key == null ? null : key.holder();
     }
   }
 
@@ -43,13 +66,20 @@ public final class Identity {
       String region,
       String accessKey,
       Origin origin,
-      Proof proof) {
+      Proof proof,
+      Supplier<Identity> again) {
     this.senderId = senderId;
     this.account = account;
     this.region = region;
     this.accessKey = accessKey;
     this.origin = origin;
     this.proof = proof;
+    Principal proven = proof.principal();
+    this.principal =
+        proven != null
+            ? proven
+            : accessKey.isEmpty() ? new Principal.Anonymous() : new Principal.Root(account);
+    this.again = again;
   }
 
   /** What receivers see as the sender of a message. */
@@ -79,15 +109,7 @@ public final class Identity {
 
   /** Who acts. Where nothing is checked, everybody who signs is the owner of the account. */
   public Principal principal() {
-    SessionClaims claims = proof.claims();
-    if (claims != null) {
-      return claims.session().principal();
-    }
-    Holder holder = proof.holder();
-    if (holder != null) {
-      return holder.principal();
-    }
-    return signed() ? new Principal.Root(account) : new Principal.Anonymous();
+    return principal;
   }
 
   /** Where the request came from. */
@@ -101,15 +123,20 @@ public final class Identity {
     return claims == null || claims.endsSeconds() == 0 ? Long.MAX_VALUE : claims.endsSeconds();
   }
 
-  /** The same caller with the rights that he has by now. */
-  Identity as(Holder holder) {
-    return new Identity(
-        senderId,
-        account,
-        region,
-        accessKey,
-        origin,
-        new Proof(holder, proof.session(), proof.service(), proof.claims(), proof.facts()));
+  /**
+   * The same caller as his credentials prove him by now: a stream outlasts keys, rights and the
+   * mode.
+   *
+   * @param changes of the {@link AccessDirectory}
+   * @throws TernException when they prove nothing
+   */
+  Identity provenAt(long changes) {
+    Identity known = Objects.requireNonNullElse(later, this);
+    if (known.proof.changes() != changes) {
+      known = again.get();
+      later = known;
+    }
+    return known;
   }
 
   Proof proof() {

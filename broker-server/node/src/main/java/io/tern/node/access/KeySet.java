@@ -20,7 +20,7 @@ import java.util.Map;
  * The keys of an identity provider, from its JSON Web Key Set. What a key may be used for says the
  * key, never the token: a token that names another algorithm is refused.
  */
-final class KeySet {
+public final class KeySet {
   private static final Map<String, String> CURVES = Map.of("P-256", "secp256r1");
 
   private record Key(String algorithm, PublicKey key) {}
@@ -32,7 +32,7 @@ final class KeySet {
    *
    * @throws IllegalArgumentException if it is none
    */
-  static KeySet read(String json) {
+  public static KeySet read(String json) {
     KeySet set = new KeySet();
     if (!(JsonValue.parseObject(json)
             .orElseThrow(() -> new IllegalArgumentException("no JSON Web Key Set"))

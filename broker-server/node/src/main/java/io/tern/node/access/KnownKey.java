@@ -4,8 +4,13 @@ package io.tern.node.access;
  * An access key that opens something.
  *
  * @param secret what its owner signs with; never shown, also not by mistake
+ * @param rate how much may be called for with this key
  */
-record KnownKey(String id, String secret, Holder holder) {
+record KnownKey(String id, String secret, Holder holder, Holder.Rate rate) {
+  KnownKey(String id, String secret, Holder holder) {
+    this(id, secret, holder, Holder.Rate.NONE);
+  }
+
   @Override
   public String toString() {
     return "KnownKey[" + id + "]";

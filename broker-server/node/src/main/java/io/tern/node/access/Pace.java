@@ -1,53 +1,57 @@
 package io.tern.node.access;
 
+import com.google.protobuf.Message;
 import io.tern.node.access.Holder.Rate;
 import io.tern.node.config.WallClock;
-import io.tern.protocols.TernException;
-import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.AccessLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Keeps users to what they may call for in a second. Each node gives out its share, since a user's
- * requests come to all of them.
+ * Keeps users and keys to what they may call for in a second. Each node gives out its share, since
+ * a user's requests come to all of them.
  */
-public final class Pace {
+final class Pace {
   /** What was not used is there for a while longer. */
   private static final double BURST_SECONDS = 2;
 
   private final WallClock clock;
   private final IntSupplier nodes;
 
-  /** By user; only those who have a limit are here. */
+  /** By user and by key; only those who have a limit are here. */
   private final Map<String, Bucket> buckets = new ConcurrentHashMap<>();
 
   /**
    * @param nodes that share the calls
    */
-  public Pace(WallClock clock, IntSupplier nodes) {
+  Pace(WallClock clock, IntSupplier nodes) {
     this.clock = clock;
     this.nodes = nodes;
   }
 
-  /**
-   * Counts a request.
-   *
-   * @throws TernException that SDKs take for a reason to come back later
-   */
-  void take(Identity who, String service, long bytes) {
-    Holder holder = who.proof().holder();
-    if (holder == null || !holder.rate().isLimited()) {
-      return;
+  /** Counts a request; false when it is one too many. */
+  boolean take(KnownKey key, Message request) {
+    Holder holder = key.holder();
+    // The key first: one that calls for too much takes nothing from its user's others.
+    return (!key.rate().isLimited() || take(key.id(), key.rate(), request))
+        && (!holder.rate().isLimited()
+            || take(holder.account() + " " + holder.principal().userId(), holder.rate(), request));
+  }
+
+  private boolean take(String who, Rate rate, Message request) {
+    if (buckets.size() > AccessLimits.ACCESS_OBJECTS) {
+      // Some are of users and keys that are gone.
+      buckets.clear();
     }
-    Bucket bucket =
-        buckets.computeIfAbsent(
-            holder.account() + " " + holder.principal().userId(), _ -> new Bucket());
-    if (!bucket.take(holder.rate(), bytes, clock.monotonicNanos(), Math.max(1, nodes.getAsInt()))) {
-      throw new TernException(
-          service.equals("sqs") ? ErrorCode.REQUEST_THROTTLED : ErrorCode.THROTTLING);
-    }
+    return buckets
+        .computeIfAbsent(who, _ -> new Bucket())
+        .take(
+            rate,
+            rate.bytes() == 0 ? 0 : request.getSerializedSize(),
+            clock.monotonicNanos(),
+            Math.max(1, nodes.getAsInt()));
   }
 
   /** What one user has left, in seconds of each limit. */

@@ -4,9 +4,7 @@ import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.PolicyReader.Owner;
 import io.tern.state.limits.AccessLimits;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,21 +19,16 @@ final class ReadyPolicies {
           "{\"Statement\":{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"*\"}}",
           Owner.RESOURCE);
 
-  private final Map<String, PolicyDocument> byText = new ConcurrentHashMap<>();
-  private final AtomicLong characters = new AtomicLong();
+  private final TextCache<PolicyDocument> ready =
+      new TextCache<>(AccessLimits.READY_POLICY_CHARACTERS);
 
-  PolicyDocument of(String text) {
-    PolicyDocument known = byText.get(text);
-    if (known != null) {
-      return known;
+  /** Null for what has no policy. */
+  @Nullable PolicyDocument of(@Nullable String text) {
+    if (text == null || text.isEmpty()) {
+      return null;
     }
-    PolicyDocument read = read(text);
-    if (characters.addAndGet(text.length()) > AccessLimits.READY_POLICY_CHARACTERS) {
-      byText.clear();
-      characters.set(text.length());
-    }
-    byText.put(text, read);
-    return read;
+    PolicyDocument known = ready.find(text);
+    return known == null ? ready.keep(text, read(text)) : known;
   }
 
   private static PolicyDocument read(String text) {

@@ -1,13 +1,15 @@
 package io.tern.node.access;
 
+import io.tern.command.values.TextFile;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.WallClock;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ public final class RootKeys {
   private volatile @Nullable KnownKey current;
   private volatile @Nullable KnownKey before;
   private volatile long changedNanos;
+  private final AtomicLong changes = new AtomicLong();
 
   /**
    * @throws IOException if the file of the secret cannot be read
@@ -47,18 +50,17 @@ public final class RootKeys {
 
   /** Those of that id, the newest first. */
   List<KnownKey> find(String id) {
-    List<KnownKey> found = new ArrayList<>(2);
     KnownKey now = current;
     KnownKey last = before;
-    if (now != null && now.id().equals(id)) {
-      found.add(now);
+    if (now == null || !now.id().equals(id)) {
+      return List.of();
     }
-    if (last != null
-        && last.id().equals(id)
-        && clock.monotonicNanos() - changedNanos < OVERLAP_NANOS) {
-      found.add(last);
-    }
-    return found;
+    return last == null ? List.of(now) : List.of(now, last);
+  }
+
+  /** Counts the secrets that came and went. */
+  long changes() {
+    return changes.get();
   }
 
   /** Looks whether the file says something else by now. */
@@ -68,12 +70,17 @@ public final class RootKeys {
     if (file == null || now == null) {
       return;
     }
+    if (before != null && clock.monotonicNanos() - changedNanos >= OVERLAP_NANOS) {
+      before = null;
+      changes.incrementAndGet();
+    }
     try {
       String secret = secret(file);
       if (!secret.equals(now.secret())) {
         before = now;
         changedNanos = clock.monotonicNanos();
         current = key(secret);
+        changes.incrementAndGet();
         LOG.info(
             "the root key has another secret key={}; the one before ends in an hour", now.id());
       }
@@ -87,7 +94,13 @@ public final class RootKeys {
   }
 
   private static String secret(Path file) throws IOException {
-    String secret = Files.readString(file).strip();
+    String secret;
+    try {
+      secret = TextFile.decode(Files.readAllBytes(file)).strip();
+    } catch (CharacterCodingException noText) {
+      throw new IOException(
+          "the file " + file + " with the secret of the root key is not text in UTF-8", noText);
+    }
     if (secret.isEmpty()) {
       throw new IOException("the file " + file + " with the secret of the root key is empty");
     }

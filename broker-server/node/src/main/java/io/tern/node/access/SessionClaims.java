@@ -1,12 +1,16 @@
 package io.tern.node.access;
 
+import java.util.List;
+
 /**
  * What a session token says, for as long as it lasts.
  *
- * @param accessKey the temporary key that it belongs to: it is good with no other
+ * @param accessKey the temporary key that it belongs to: it is good with no other. Empty for a
+ *     session that only an open cluster would give: it proves nothing
  * @param issuedSeconds since 1970
  * @param sourceIdentity whom the session is for, as its maker said; empty for nobody
  * @param policy what the session may do at most; empty for all that the role may
+ * @param policyNames declared policies that say the same, together with it
  */
 public record SessionClaims(
     RoleSession session,
@@ -14,4 +18,5 @@ public record SessionClaims(
     long issuedSeconds,
     long endsSeconds,
     String sourceIdentity,
-    String policy) {}
+    String policy,
+    List<String> policyNames) {}

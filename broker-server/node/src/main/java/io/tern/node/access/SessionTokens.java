@@ -18,7 +18,7 @@ public final class SessionTokens {
 
   private static final String VERSION = "v2.";
   private static final String BETWEEN = "\n";
-  private static final int PARTS = 9;
+  private static final int PARTS = 10;
 
   private final Seal seal;
   private final SigningKey secretKey;
@@ -46,7 +46,8 @@ public final class SessionTokens {
                 Long.toString(claims.issuedSeconds()),
                 Long.toString(claims.endsSeconds()),
                 claims.sourceIdentity(),
-                Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8))));
+                Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8)),
+                AccessNames.text(claims.policyNames())));
     return VERSION
         + Base64.getUrlEncoder()
             .withoutPadding()
@@ -77,13 +78,14 @@ public final class SessionTokens {
   private static SessionClaims claims(String[] parts) {
     RoleSession session = new RoleSession(parts[0], parts[1], parts[2], parts[3]);
     return parts.length < PARTS
-        ? new SessionClaims(session, "", 0, 0, "", "")
+        ? new SessionClaims(session, "", 0, 0, "", "", List.of())
         : new SessionClaims(
             session,
             parts[4],
             Long.parseLong(parts[5]),
             Long.parseLong(parts[6]),
             parts[7],
-            new String(Base64.getDecoder().decode(parts[8]), UTF_8));
+            new String(Base64.getDecoder().decode(parts[8]), UTF_8),
+            AccessNames.list(parts[9]));
   }
 }

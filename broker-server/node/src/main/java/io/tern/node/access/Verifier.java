@@ -8,10 +8,9 @@ import io.tern.node.config.WallClock;
 import io.tern.protocols.CredentialScope;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
-import io.tern.protocols.policy.PolicyDocument;
-import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.signature.ClaimReader;
+import io.tern.protocols.signature.HeaderNames;
 import io.tern.protocols.signature.SignatureClaim;
 import io.tern.protocols.signature.SignatureV4;
 import io.tern.state.limits.ErrorCode;
@@ -19,9 +18,10 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Says who makes a call; every port asks it, and nobody else makes an {@link Identity}. In an open
@@ -33,8 +33,8 @@ public final class Verifier {
 
   private final TernConfig.Identity node;
   private final AccessDirectory directory;
-  private final CompletableFuture<SessionTokens> tokens;
-  private final Pace pace;
+  private final Sessions sessions;
+  private final KeyUses uses;
   private final WrongSignatures wrong;
   private final AccessNotes notes;
   private final WallClock clock;
@@ -50,12 +50,12 @@ public final class Verifier {
       AccessDirectory directory,
       CompletableFuture<SessionTokens> tokens,
       AccessNotes notes,
-      Pace pace,
+      KeyUses uses,
       WallClock clock) {
     this.node = node;
     this.directory = directory;
-    this.tokens = tokens;
-    this.pace = pace;
+    this.sessions = new Sessions(directory, tokens);
+    this.uses = uses;
     this.wrong = new WrongSignatures(clock);
     this.notes = notes;
     this.clock = clock;
@@ -67,11 +67,18 @@ public final class Verifier {
    * @throws TernException when the cluster is closed and the credentials do not prove who he is
    */
   public Identity identify(WireRequest request, Origin origin) {
-    return switch (directory.mode()) {
-      case OPEN -> asSaid(request, origin, Proof.NONE);
-      case LOG -> asSaid(request, origin, noted(request, origin));
-      case CLOSED -> closed(request, origin);
-    };
+    long cameSeconds = clock.wallMillis() / 1_000;
+    Supplier<Identity> again = () -> proven(request, origin, cameSeconds);
+    AccessMode mode = directory.mode();
+    if (mode != AccessMode.OPEN) {
+      try {
+        return again.get();
+      } catch (TernException refusal) {
+        CredentialScope scope = CredentialScope.of(request);
+        unproven(scope == null ? "" : scope.accessKey(), origin, refusal, mode);
+      }
+    }
+    return asSaid(request, origin, again);
   }
 
   /**
@@ -81,209 +88,201 @@ public final class Verifier {
    * @throws TernException when the key is nobody's or has another secret
    */
   public Identity basic(String authorization, Origin origin) {
-    String[] parts;
+    List<String> parts = userAndPassword(authorization);
     try {
-      String text = authorization.substring(authorization.indexOf(' ')).strip();
-      parts = new String(Base64.getDecoder().decode(text), UTF_8).split(":", 2);
-    } catch (IllegalArgumentException noBase64) {
-      throw new TernException(ErrorCode.INCOMPLETE_SIGNATURE);
+      return withSecret(parts.getFirst(), parts.getLast(), origin);
+    } catch (TernException refusal) {
+      // What is no key may be a secret in the wrong place.
+      String key = directory.keys(parts.getFirst()).isEmpty() ? "" : parts.getFirst();
+      unproven(key, origin, refusal, directory.mode());
+      return anonymous(origin);
     }
-    String caller = parts[0] + " " + origin.address();
-    wrong.check(caller);
-    byte[] given = parts[parts.length - 1].getBytes(UTF_8);
-    for (KnownKey key : directory.keys(parts[0])) {
-      if (MessageDigest.isEqual(key.secret().getBytes(UTF_8), given)) {
-        return new Identity(
-            key.holder().principal().userId(),
-            key.holder().account(),
-            node.region(),
-            key.id(),
-            origin,
-            new Proof(key.holder(), null, "", null, Map.of()));
-      }
-    }
-    wrong.note(caller);
-    throw new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID);
   }
 
-  /** Whether everybody is taken for whom he says he is. */
+  private static List<String> userAndPassword(String authorization) {
+    try {
+      String text = authorization.substring(authorization.indexOf(' ')).strip();
+      return List.of(new String(Base64.getDecoder().decode(text), UTF_8).split(":", 2));
+    } catch (IllegalArgumentException noBase64) {
+      return List.of("");
+    }
+  }
+
+  private Identity withSecret(String id, String secret, Origin origin) {
+    long changes = directory.changes();
+    KnownKey key =
+        fitting(
+            directory.keys(id),
+            origin,
+            each -> {
+              if (!MessageDigest.isEqual(each.secret().getBytes(UTF_8), secret.getBytes(UTF_8))) {
+                throw new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID);
+              }
+            });
+    return new Identity(
+        id,
+        key.holder().account(),
+        node.region(),
+        id,
+        origin,
+        new Proof(key, null, "", null, Map.of(), changes),
+        () -> withSecret(id, secret, origin));
+  }
+
+  /** Whether everybody is let in, also who proves nothing. */
   public boolean isOpen() {
     return directory.mode() != AccessMode.CLOSED;
   }
 
   /** Who makes a call with this access key, which only an open cluster takes for enough. */
   public Identity named(String accessKey, Origin origin) {
-    if (!accessKey.isEmpty() && directory.mode() == AccessMode.LOG) {
-      notes.unproven(
-          accessKey, origin, new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN), false);
+    if (accessKey.isEmpty()) {
+      return anonymous(origin);
+    }
+    if (directory.mode() == AccessMode.LOG) {
+      notes.unproven(accessKey, origin, unsigned(), false);
     }
     return new Identity(
-        accessKey.isEmpty() ? origin.address() : accessKey,
+        accessKey,
         node.account(),
         node.region(),
         accessKey,
         origin,
-        Proof.NONE);
+        Proof.NONE,
+        () -> {
+          throw unsigned();
+        });
+  }
+
+  private static TernException unsigned() {
+    return new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
+  }
+
+  private Identity anonymous(Origin origin) {
+    return new Identity(
+        origin.address(),
+        node.account(),
+        node.region(),
+        "",
+        origin,
+        Proof.without(null, directory.changes()),
+        () -> anonymous(origin));
   }
 
   /**
    * Lets a request go on to the service that it is for.
    *
-   * @throws TernException if it was signed for another, or its caller calls for too much
+   * @throws TernException if it was signed for another
    */
-  public void checkUse(Identity identity, String service, long bytes) {
+  public void checkService(Identity identity, String service) {
     String signedFor = identity.proof().service();
     if (!signedFor.isEmpty() && !signedFor.equals(service)) {
-      throw new TernException(
-          ErrorCode.SIGNATURE_DOES_NOT_MATCH,
-          "Credential should be scoped to correct service: '" + service + "'. ");
+      unproven(
+          identity.accessKey(),
+          identity.origin(),
+          new TernException(
+              ErrorCode.SIGNATURE_DOES_NOT_MATCH,
+              "Credential should be scoped to correct service: '" + service + "'. "),
+          directory.mode());
     }
-    pace.take(identity, service, bytes);
   }
 
-  private static String accessKey(WireRequest request) {
-    CredentialScope scope = CredentialScope.of(request);
-    return scope == null ? "" : scope.accessKey();
+  /** Tells the log, and in a closed cluster the caller. */
+  private void unproven(String key, Origin origin, TernException refusal, AccessMode mode) {
+    if (mode == AccessMode.CLOSED && !directory.isCaughtUp()) {
+      throw new TernException(
+          ErrorCode.SERVICE_UNAVAILABLE, "The node does not know all keys yet.");
+    }
+    notes.unproven(key, origin, refusal, mode == AccessMode.CLOSED);
+    if (mode == AccessMode.CLOSED) {
+      throw refusal;
+    }
   }
 
-  private Identity asSaid(WireRequest request, Origin origin, Proof proof) {
+  private Identity asSaid(WireRequest request, Origin origin, Supplier<Identity> again) {
     CredentialScope scope = CredentialScope.of(request);
     if (scope == null) {
-      return named("", origin);
+      return anonymous(origin);
     }
-    String token = request.header("x-amz-security-token");
-    SessionClaims claims = open(token).orElse(null);
     return new Identity(
         scope.accessKey().isEmpty() ? origin.address() : scope.accessKey(),
         node.account(),
-        scope.region().isEmpty() ? node.region() : scope.region(),
+        region(scope.region()),
         scope.accessKey(),
         origin,
-        proof.withClaims(claims));
+        sessions
+            .open(request.header("x-amz-security-token"))
+            .map(session -> Proof.without(session.claims(), -1))
+            .orElse(Proof.NONE),
+        again);
   }
 
-  /** Lets everybody in, and tells whom a closed cluster would not. */
-  private Proof noted(WireRequest request, Origin origin) {
-    try {
-      return proven(request, origin);
-    } catch (TernException refusal) {
-      notes.unproven(accessKey(request), origin, refusal, false);
-      return Proof.NONE;
-    }
-  }
-
-  private Identity closed(WireRequest request, Origin origin) {
-    Proof proof;
-    try {
-      proof = proven(request, origin);
-    } catch (TernException refusal) {
-      notes.unproven(accessKey(request), origin, refusal, true);
-      throw refusal;
-    }
-    Holder holder = proof.holder();
-    if (holder == null) {
-      return named("", origin);
-    }
-    CredentialScope scope = CredentialScope.of(request);
-    boolean hasRegion = scope != null && !scope.region().isEmpty();
-    SessionClaims claims = proof.claims();
-    Principal principal = claims == null ? holder.principal() : claims.session().principal();
-    return new Identity(
-        principal.userId(),
-        holder.account(),
-        hasRegion ? scope.region() : node.region(),
-        scope == null ? "" : scope.accessKey(),
-        origin,
-        proof);
+  private String region(String signedFor) {
+    return signedFor.isEmpty() ? node.region() : signedFor;
   }
 
   /** Nothing is proven of who does not sign, and nothing is wrong with that yet. */
-  private Proof proven(WireRequest request, Origin origin) {
-    Optional<SignatureClaim> read = ClaimReader.read(request);
-    if (read.isEmpty()) {
-      return Proof.NONE;
+  private Identity proven(WireRequest request, Origin origin, long cameSeconds) {
+    long changes = directory.changes();
+    SignatureClaim claim = ClaimReader.read(request).orElse(null);
+    if (claim == null) {
+      return anonymous(origin);
     }
-    SignatureClaim claim = read.get();
-    long nowSeconds = clock.wallMillis() / 1_000;
-    SignatureV4.checkTime(claim, nowSeconds);
-    String caller = claim.accessKey() + " " + origin.address();
-    wrong.check(caller);
-    try {
-      SessionClaims claims = session(claim, nowSeconds);
-      Holder holder = holder(request, origin, claim, claims);
-      return new Proof(
-          holder,
-          claims == null || claims.policy().isEmpty() ? null : List.of(policy(claims)),
-          claim.scope().service(),
-          claims,
-          holder.principal() instanceof Principal.Service ? sources(request) : Map.of());
-    } catch (TernException refusal) {
-      wrong.note(caller);
-      throw refusal;
-    }
+    SignatureV4.checkTime(claim, cameSeconds);
+    Sessions.Opened session = sessions.of(claim, cameSeconds);
+    KnownKey key =
+        fitting(
+            session == null ? directory.keys(claim.accessKey()) : sessions.keys(session),
+            origin,
+            each -> signatures.verify(request, claim, each.secret(), origin.hosts()));
+    Proof proof =
+        new Proof(
+            key,
+            session == null ? null : sessions.bounds(session),
+            claim.scope().service(),
+            session == null ? null : session.claims(),
+            key.holder().principal() instanceof Principal.Service
+                ? sources(request, claim)
+                : Map.of(),
+            changes);
+    // Receivers see no difference until the cluster is closed.
+    String senderId = isOpen() ? key.id() : Objects.requireNonNull(proof.principal()).userId();
+    return new Identity(
+        senderId,
+        key.holder().account(),
+        region(claim.scope().region()),
+        key.id(),
+        origin,
+        proof,
+        () -> proven(request, origin, cameSeconds));
   }
 
-  private @Nullable SessionClaims session(SignatureClaim claim, long nowSeconds) {
-    if (claim.sessionToken().isEmpty()) {
-      return null;
-    }
-    SessionClaims claims =
-        open(claim.sessionToken())
-            .filter(found -> found.accessKey().equals(claim.accessKey()))
-            .orElseThrow(() -> new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID));
-    if (claims.endsSeconds() <= nowSeconds) {
-      throw new TernException(ErrorCode.EXPIRED_TOKEN);
-    }
-    return claims;
-  }
-
-  private Holder holder(
-      WireRequest request, Origin origin, SignatureClaim claim, @Nullable SessionClaims claims) {
-    List<KnownKey> keys = claims == null ? directory.keys(claim.accessKey()) : temporary(claims);
-    TernException refusal = new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID);
+  /** The first of the keys that the check does not refuse. */
+  private KnownKey fitting(List<KnownKey> keys, Origin origin, Consumer<KnownKey> check) {
+    TernException refusal = null;
     for (KnownKey key : keys) {
+      wrong.check(key, origin);
       try {
-        signatures.verify(request, claim, key.secret(), origin.hosts());
-        return key.holder();
+        check.accept(key);
+        uses.note(key, origin);
+        return key;
       } catch (TernException mismatch) {
         refusal = mismatch;
       }
     }
-    throw refusal;
+    keys.forEach(key -> wrong.note(key, origin));
+    throw refusal == null ? new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID) : refusal;
   }
 
-  /** The key of a session whose role is still there, and has not called its sessions back. */
-  private List<KnownKey> temporary(SessionClaims claims) {
-    RoleSession session = claims.session();
-    long revokedBefore =
-        directory
-            .roleAttributes(session.account(), session.role())
-            .map(said -> Long.parseLong(said.getOrDefault(AccessNames.REVOKED, "0")))
-            .orElse(Long.MAX_VALUE);
-    return claims.issuedSeconds() < revokedBefore
-        ? List.of()
-        : directory
-            .role(session.account(), session.role())
-            .map(holder ->
-                List.of(
-                    new KnownKey(
-                        claims.accessKey(), tokens.join().secret(claims.accessKey()), holder)))
-            .orElse(List.of());
-  }
-
-  private Optional<SessionClaims> open(String token) {
-    SessionTokens known = token.isEmpty() ? null : tokens.getNow(null);
-    return known == null ? Optional.empty() : known.open(token);
-  }
-
-  private static PolicyDocument policy(SessionClaims claims) {
-    return PolicyReader.read("", claims.policy(), PolicyReader.Owner.IDENTITY);
-  }
-
-  /** What stands in for a service of AWS says for which resource it acts. */
-  private static Map<String, String> sources(WireRequest request) {
+  /**
+   * What stands in for a service of AWS says for which resource it acts, in headers that it signs.
+   */
+  private static Map<String, String> sources(WireRequest request, SignatureClaim claim) {
+    HeaderNames signed = HeaderNames.of(claim.signedHeaders());
     return Map.of(
-        "aws:sourcearn", request.header(SOURCE_ARN),
-        "aws:sourceaccount", request.header(SOURCE_ACCOUNT));
+        "aws:sourcearn",
+        signed.has(SOURCE_ARN) ? request.header(SOURCE_ARN) : "",
+        "aws:sourceaccount",
+        signed.has(SOURCE_ACCOUNT) ? request.header(SOURCE_ACCOUNT) : "");
   }
 }

@@ -1,13 +1,11 @@
 package io.tern.node.access;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.raft.RaftFailure;
 import io.tern.protocols.TernException;
-import io.tern.protocols.policy.AccessRules;
-import io.tern.protocols.policy.Policies;
-import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
-import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
@@ -15,8 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 
 /**
  * Finds out whether a web identity token is true, and whether its owner may take a role: so pods
@@ -32,107 +29,104 @@ public final class WebIdentities {
     CompletableFuture<String> fetch(String issuer);
   }
 
-  private record Fetched(KeySet keys, long nanos) {}
-
   private final AccessDirectory directory;
-  private final KeySource source;
+  private final Gate gate;
+  private final AccessNotes notes;
+  private final ProviderKeys published;
   private final WallClock clock;
-  private final Map<String, Fetched> byIssuer = new ConcurrentHashMap<>();
 
-  public WebIdentities(AccessDirectory directory, KeySource source, WallClock clock) {
+  public WebIdentities(
+      AccessDirectory directory, Gate gate, AccessNotes notes, KeySource source, WallClock clock) {
     this.directory = directory;
-    this.source = source;
+    this.gate = gate;
+    this.notes = notes;
+    this.published = new ProviderKeys(source, clock);
     this.clock = clock;
   }
 
-  /** What the token says, when it is true and the role may be taken with it. */
-  public CompletableFuture<WebToken> prove(String text, RoleSession session) {
-    WebToken token = WebToken.read(text);
-    if (directory.mode() != AccessMode.CLOSED) {
-      return CompletableFuture.completedFuture(token);
-    }
+  /**
+   * Whether the token is true and the role may be taken with it; in a closed cluster anything else
+   * is a failure.
+   */
+  public CompletableFuture<Boolean> prove(Identity caller, WebToken token, RoleSession session) {
+    return CompletableFuture.completedFuture(token)
+        .thenCompose(_ -> check(caller, token, session))
+        .handle((_, failure) -> {
+          AccessMode mode = directory.mode();
+          if (failure != null && mode == AccessMode.CLOSED) {
+            throw new CompletionException(RaftFailure.causeOf(failure));
+          }
+          if (failure != null
+              && mode == AccessMode.LOG
+              && RaftFailure.causeOf(failure) instanceof TernException refusal) {
+            notes.unproven(token.subject(), caller.origin(), refusal, false);
+          }
+          return failure == null;
+        });
+  }
+
+  private CompletableFuture<Void> check(Identity caller, WebToken token, RoleSession session) {
     ResourceDefinition provider =
         directory
             .provider(token.issuer())
             .orElseThrow(
                 () -> refused("No OpenIDConnect provider found in your account for ", token));
     long now = clock.wallMillis() / 1_000;
-    if (token.endsSeconds() + AccessLimits.TOKEN_SKEW_SECONDS < now) {
+    if (token.endsSeconds() < now - AccessLimits.TOKEN_SKEW_SECONDS) {
       throw new TernException(ErrorCode.EXPIRED_TOKEN);
     }
-    List<String> audiences =
-        AccessNames.list(provider.attributes().getOrDefault(AccessNames.AUDIENCES, ""));
-    if (token.notBeforeSeconds() > now + AccessLimits.TOKEN_SKEW_SECONDS
-        || token.audiences().stream().noneMatch(audiences::contains)) {
-      throw refused("Incorrect token audience of ", token);
+    if (token.notBeforeSeconds() > now + AccessLimits.TOKEN_SKEW_SECONDS) {
+      throw refused("The time has not come for this token of ", token);
     }
-    return keys(provider, token)
-        .thenApply(keys -> {
-          if (!keys.signed(token)) {
-            throw refused("The signature is not one of ", token);
-          }
-          checkTrust(provider.key().name(), token, session);
-          return token;
-        });
+    List<String> ours =
+        AccessNames.list(provider.attributes().getOrDefault(AccessNames.AUDIENCES, ""));
+    String audience =
+        token.audiences().stream()
+            .filter(ours::contains)
+            .findFirst()
+            .orElseThrow(() -> refused("Incorrect token audience of ", token));
+    String given = provider.attributes().getOrDefault(AccessNames.KEYS, "");
+    CompletableFuture<KeySet> keys =
+        given.isEmpty()
+            ? published.of(token.issuer(), token.keyId())
+            : CompletableFuture.completedFuture(KeySet.read(given));
+    return keys.thenAccept(found -> {
+      if (!found.signed(token)) {
+        throw refused("The signature is not one of ", token);
+      }
+      checkTrust(caller, provider.key().name(), token, audience, session);
+    });
   }
 
   private static TernException refused(String why, WebToken token) {
     return new TernException(ErrorCode.INVALID_IDENTITY_TOKEN, why + token.issuer());
   }
 
-  /** New keys are looked for when a token names one, at most once a minute. */
-  private CompletableFuture<KeySet> keys(ResourceDefinition provider, WebToken token) {
-    String given = provider.attributes().getOrDefault(AccessNames.KEYS, "");
-    if (!given.isEmpty()) {
-      return CompletableFuture.completedFuture(KeySet.read(given));
-    }
-    Fetched known = byIssuer.get(token.issuer());
-    long now = clock.monotonicNanos();
-    if (known != null
-        && (known.keys().has(token.keyId())
-            || now - known.nanos()
-                < TimeUnit.MILLISECONDS.toNanos(AccessLimits.KEY_SET_PAUSE_MILLIS))) {
-      return CompletableFuture.completedFuture(known.keys());
-    }
-    return source
-        .fetch(token.issuer())
-        .thenApply(text -> {
-          KeySet keys = KeySet.read(text);
-          byIssuer.put(token.issuer(), new Fetched(keys, now));
-          return keys;
-        });
-  }
-
   /** The role's own policy names the provider, and mostly the subject. */
-  private void checkTrust(String provider, WebToken token, RoleSession session) {
-    String named = token.issuer().replaceFirst("^https?://", "").toLowerCase(Locale.ROOT);
-    Question question =
-        new Question(
-            new Principal.Federated(provider, token.subject()),
-            ACTION,
-            session.principal().namedArn(),
-            session.account(),
-            Map.of(
-                named + ":sub", List.of(token.subject()),
-                named + ":aud", List.of(token.audience())));
-    String trust =
-        directory
-            .roleAttributes(session.account(), session.role())
-            .map(said -> said.getOrDefault(AccessNames.TRUST, ""))
-            .orElse("");
+  private void checkTrust(
+      Identity caller, String provider, WebToken token, String audience, RoleSession session) {
+    String place = token.issuer().replaceFirst("^https?://", "");
+    String key = place.toLowerCase(Locale.ROOT);
+    Principal vouched =
+        new Principal.Federated(
+            provider,
+            Arn.of("iam", "", session.account(), "oidc-provider/" + place),
+            token.subject());
+    Wish wish =
+        Wish.of(ACTION, session, directory)
+            .with(
+                Map.of(
+                    key + ":sub",
+                    List.of(token.subject()),
+                    key + ":aud",
+                    List.of(audience),
+                    "sts:rolesessionname",
+                    List.of(session.name())));
     Verdict verdict =
-        AccessRules.decide(
-            question,
-            new Policies(
-                List.of(),
-                null,
-                null,
-                trust.isEmpty()
-                    ? null
-                    : PolicyReader.read("", trust, PolicyReader.Owner.RESOURCE)));
+        gate.ask(vouched, Identity.Proof.NONE, wish, caller.origin(), caller.region()).verdict();
     if (!verdict.isAllowed()) {
       throw new TernException(
-          ErrorCode.ACCESS_DENIED, "Not authorized to perform " + ACTION, verdict.decidedBy());
+          ErrorCode.ACCESS_DENIED, "Not authorized to perform " + ACTION, verdict.cause());
     }
   }
 }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
-import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param issuer who gave it
  * @param audience whom it is for; of several the first
  * @param audiences all of them
+ * @param endsSeconds 0 for one that names no end, and so is good for nothing
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record WebToken(
@@ -39,7 +39,7 @@ public record WebToken(
    *
    * @throws TernException INVALID_IDENTITY_TOKEN
    */
-  static WebToken read(String token) {
+  public static WebToken read(String token) {
     String[] parts = token.split("\\.", -1);
     try {
       if (parts.length == PARTS) {
@@ -53,8 +53,8 @@ public record WebToken(
             audiences,
             text(header, "alg"),
             text(header, "kid"),
-            seconds(claims, "nbf", 0),
-            seconds(claims, "exp", Long.MAX_VALUE),
+            seconds(claims, "nbf"),
+            seconds(claims, "exp"),
             token.substring(0, token.lastIndexOf('.')).getBytes(US_ASCII),
             Base64.getUrlDecoder().decode(parts[2]));
       }
@@ -87,9 +87,9 @@ public record WebToken(
         .toList();
   }
 
-  private static long seconds(Map<String, JsonValue> members, String name, long otherwise) {
+  private static long seconds(Map<String, JsonValue> members, String name) {
     return members.get(name) instanceof JsonValue.Literal number
-        ? new BigDecimal(number.text()).longValue()
-        : otherwise;
+        ? (long) Double.parseDouble(number.text())
+        : 0;
   }
 }

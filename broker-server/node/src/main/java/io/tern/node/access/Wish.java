@@ -1,5 +1,10 @@
 package io.tern.node.access;
 
+import io.tern.state.Arn;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.QueueAttributes;
+import io.tern.state.limits.TopicAttributes;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +16,56 @@ import org.jspecify.annotations.Nullable;
  * @param resource its ARN, or an asterisk for what has none
  * @param owner the account of the resource
  * @param policy that of the resource, as it is stored; null when it has none
- * @param facts what conditions compare of the resource and the request, by key in lower case
+ * @param tags those of the resource
+ * @param facts what conditions compare of the request, by key in lower case
  */
 public record Wish(
     String action,
     String resource,
     String owner,
     @Nullable String policy,
-    Map<String, List<String>> facts) {}
+    Map<String, String> tags,
+    Map<String, List<String>> facts) {
+  /** About what has neither a policy nor tags. */
+  public static Wish of(String action, String resource, String owner) {
+    return new Wish(action, resource, owner, null, Map.of(), Map.of());
+  }
+
+  /** About a queue, as callers of that region see it. */
+  public static Wish of(String action, String region, QueueDefinition queue) {
+    return new Wish(
+        action,
+        Arn.of(region, queue.name()),
+        queue.name().account(),
+        queue.attributes().get(QueueAttributes.POLICY),
+        queue.tags(),
+        Map.of());
+  }
+
+  /** About a topic. */
+  public static Wish of(String action, TopicDefinition topic) {
+    return new Wish(
+        action,
+        Arn.of(topic.name()),
+        topic.name().account(),
+        topic.attributes().get(TopicAttributes.POLICY),
+        topic.tags(),
+        Map.of());
+  }
+
+  /** About a role, which is taken by those whom its own policy names. */
+  public static Wish of(String action, RoleSession role, AccessDirectory directory) {
+    return new Wish(
+        action,
+        role.principal().namedArn(),
+        role.account(),
+        directory.trust(role),
+        Map.of(),
+        Map.of());
+  }
+
+  /** With what is known of the request. */
+  public Wish with(Map<String, List<String>> known) {
+    return known.isEmpty() ? this : new Wish(action, resource, owner, policy, tags, known);
+  }
+}

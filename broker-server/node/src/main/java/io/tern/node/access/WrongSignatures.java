@@ -4,53 +4,49 @@ import io.tern.node.config.WallClock;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts the wrong signatures of a key from an address, second by second: whoever tries many
- * secrets is refused without any being tried. Others behind the same address are not.
+ * Keeps callers from finding a short secret by trying: after some wrong signatures of a key from an
+ * address, none is looked at for the rest of the second. Long secrets need no such care, so that
+ * nobody can shut out who shares his address.
  */
 final class WrongSignatures {
-  private record Count(long second, int signatures) {}
+  private record Trier(String key, String address) {}
+
+  private record Count(long second, int signatures) {
+    Count and(Count next) {
+      return second == next.second ? new Count(second, signatures + next.signatures) : next;
+    }
+  }
 
   private final WallClock clock;
-
-  /** Those that were wrong last come last. */
-  private final Map<String, Count> byCaller = new LinkedHashMap<>();
+  private final Map<Trier, Count> counts = new ConcurrentHashMap<>();
 
   WrongSignatures(WallClock clock) {
     this.clock = clock;
   }
 
-  /**
-   * Refuses a caller who was wrong too often in this second.
-   *
-   * @throws TernException INVALID_CLIENT_TOKEN_ID
-   */
-  void check(String caller) {
-    synchronized (byCaller) {
-      Count count = byCaller.get(caller);
-      if (count != null
-          && count.second() == second()
-          && count.signatures() >= AccessLimits.WRONG_SIGNATURES) {
-        throw new TernException(
-            ErrorCode.INVALID_CLIENT_TOKEN_ID,
-            "Too many requests with this key were signed wrongly. Please try again in a second.");
-      }
+  /** Refuses a caller who was wrong too often in this second. */
+  void check(KnownKey key, Origin origin) {
+    Count count = counts.isEmpty() ? null : counts.get(new Trier(key.id(), origin.address()));
+    if (count != null
+        && count.second() == second()
+        && count.signatures() >= AccessLimits.WRONG_SIGNATURES) {
+      throw new TernException(
+          ErrorCode.SIGNATURE_DOES_NOT_MATCH,
+          "Too many requests with this key were signed wrongly. Please try again in a second.");
     }
   }
 
-  void note(String caller) {
-    synchronized (byCaller) {
-      Count count = byCaller.remove(caller);
-      long second = second();
-      boolean isSame = count != null && count.second() == second;
-      byCaller.put(caller, new Count(second, isSame ? count.signatures() + 1 : 1));
-      if (byCaller.size() > AccessLimits.WATCHED_CALLERS) {
-        byCaller.remove(byCaller.keySet().iterator().next());
+  void note(KnownKey key, Origin origin) {
+    if (key.secret().length() < AccessLimits.STRONG_SECRET_CHARACTERS) {
+      if (counts.size() >= AccessLimits.WATCHED_CALLERS) {
+        counts.clear();
       }
+      counts.merge(new Trier(key.id(), origin.address()), new Count(second(), 1), Count::and);
     }
   }
 

@@ -2,192 +2,236 @@ package io.tern.node.api;
 
 import com.google.protobuf.Message;
 import io.tern.node.access.AccessDirectory;
-import io.tern.node.access.AccessNames;
 import io.tern.node.access.RoleSession;
+import io.tern.node.access.Wish;
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.proto.sqs.GetQueueUrlRequest;
+import io.tern.proto.sqs.StartMessageMoveTaskRequest;
 import io.tern.protocols.Needs.Right;
-import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
-import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.limits.QueueAttributes;
-import io.tern.state.limits.TopicAttributes;
-import io.tern.topics.policy.ArnChecks;
-import io.tern.topics.policy.Checked;
-import java.util.Map;
-import java.util.Optional;
+import io.tern.topics.envelope.SubscriptionArn;
+import io.tern.topics.policy.Protocol;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Finds what a request is about, by the field that names it: the same thing that the operation will
- * find. For {@link RequestGate}.
+ * find. What the mirror lacks may have been made elsewhere a moment ago, with a policy: a miss
+ * passes a barrier. For {@link RequestGate}.
  */
-public final class AskedThings {
+final class AskedThings {
   private static final String ALL = "*";
+  private static final CompletableFuture<List<Wish>> NOTHING =
+      CompletableFuture.completedFuture(List.of());
 
   private final QueueDirectory queues;
   private final CatalogueMirror mirror;
   private final AccessDirectory access;
 
-  public AskedThings(QueueDirectory queues, AccessDirectory access) {
+  AskedThings(QueueDirectory queues, AccessDirectory access) {
     this.queues = queues;
     this.mirror = queues.mirror();
     this.access = access;
   }
 
-  /** The account, or the cluster, as a whole. */
-  AskedThing everything(Caller caller, String action) {
+  /** The caller's account as a whole, or the cluster, which belongs to one account alone. */
+  Wish everything(Caller caller, String action) {
     return action.startsWith("tern:")
-        // No other account's owner may do anything with it.
-        ? new AskedThing(action, Arn.CLUSTER, queues.ownAccount(), null, Map.of())
-        : new AskedThing(action, ALL, caller.account(), null, Map.of());
+        ? Wish.of(action, Arn.CLUSTER, queues.ownAccount())
+        : Wish.of(action, ALL, caller.account());
   }
 
   /**
-   * What the right is asked for; empty when the request names nothing that could be had by it.
-   * Fails as the operation would where there is no such queue.
+   * What the right is asked for. Nothing where the field names nothing: the operation reads it in
+   * the same way, and refuses it. Fails as the operation would where there is no such queue.
    */
-  CompletableFuture<Optional<AskedThing>> find(Right right, Caller caller, Message request) {
-    String text = RequestFacts.text(request, right.of());
-    return switch (right.of().substring(right.of().lastIndexOf('.') + 1)) {
-      case "queue_url" -> queue(right, caller, queues.named(caller, text));
-      case "queue_name" -> namedQueue(right, caller, request, text);
-      case "source_arn", "destination_arn" -> queueArn(right, caller, text);
+  CompletableFuture<List<Wish>> find(Right right, Caller caller, Message request) {
+    String action = right.action();
+    String text = right.named(request);
+    return switch (right.field()) {
+      case "queue_url" -> queue(action, caller, queues.named(caller, text));
+      case "queue_name" -> namedQueue(action, caller, request, text);
+      case "source_arn" -> moved(action, caller, text, "SourceArn");
+      case "destination_arn" ->
+          text.isEmpty() && request instanceof StartMessageMoveTaskRequest start
+              ? origins(action, caller, start.getSourceArn())
+              : moved(action, caller, text, "DestinationArn");
       case "task_handle" ->
-          queueArn(right, caller, text.isEmpty() ? text : TaskHandle.parse(text).sourceArn());
-      case "endpoint" -> endpoint(right, caller, request, text);
-      case "topic_arn", "resource_arn" -> found(topic(right, good(topic(right, caller, text))));
+          text.isEmpty()
+              ? NOTHING
+              : moved(action, caller, TaskHandle.parse(text).sourceArn(), "SourceArn");
+      case "attributes", "attribute_value" ->
+          RequestFacts.deadLetterQueue(request)
+              .map(name -> target(action, caller, name))
+              .orElse(NOTHING);
+      case "endpoint" -> endpoint(action, caller, text);
+      case "topic_arn", "resource_arn" ->
+          Arn.topic(text).map(name -> topic(action, caller, name)).orElse(NOTHING);
       case "target_arn" ->
-          found(
-              Arn.topic(text)
-                  .map(name -> topic(right, name))
-                  .orElseGet(() -> plain(right, caller, text)));
+          Arn.topic(text)
+              .map(name -> topic(action, caller, name))
+              .orElseGet(() -> device(action, text));
       case "subscription_arn" ->
-          found(topic(right, good(ArnChecks.subscription("SubscriptionArn", text)).topic()));
-      case "name" -> found(topic(right, new TopicName(caller.region(), caller.account(), text)));
-      case "phone_number" -> found(plain(right, caller, text));
-      case "role_arn" -> found(role(right, caller, text));
-      case "" -> found(everything(caller, right.action()));
-      default -> throw new IllegalStateException("nobody knows what " + right.of() + " names");
+          SubscriptionArn.parse(text).map(arn -> subscription(action, caller, arn)).orElse(NOTHING);
+      case "name" -> found(known(action, new TopicName(caller.region(), caller.account(), text)));
+      // Policies cannot name these, but each belongs to an account.
+      case "platform_application_arn", "endpoint_arn" ->
+          Arn.split(text).map(arn -> found(Wish.of(action, ALL, arn.account()))).orElse(NOTHING);
+      case "phone_number" -> found(Wish.of(action, text, caller.account()));
+      case "role_arn" ->
+          RoleSession.of(text, "")
+              .map(role -> found(Wish.of(action, role, access)))
+              .orElse(NOTHING);
+      case "" -> found(everything(caller, action));
+      default -> throw new IllegalStateException("nobody knows what " + right.field() + " names");
     };
   }
 
-  /** The queue as policies see it. */
-  public static AskedThing of(Caller caller, QueueDefinition queue) {
-    return new AskedThing(
-        "",
-        QueueDirectory.arn(caller, queue.name()),
-        queue.name().account(),
-        queue.attributes().get(QueueAttributes.POLICY),
-        queue.tags());
+  /**
+   * What somebody needs who follows a link: nothing, where the link went to the owner of an
+   * endpoint who had to confirm. Other subscriptions were made with a key alone, and whoever may
+   * list them knows their links.
+   */
+  CompletableFuture<List<Wish>> ofLink(Right right, Caller caller, Message request) {
+    return SubscriptionArn.parse(right.named(request))
+        .map(arn -> queues.upToDate(caller).thenApply(_ -> ofLink(right.action(), arn)))
+        .orElse(NOTHING);
   }
 
-  private CompletableFuture<Optional<AskedThing>> queue(
-      Right right, Caller caller, QueueName name) {
+  private List<Wish> ofLink(String action, SubscriptionArn arn) {
+    return mirror
+        .subscription(arn.id())
+        .flatMap(found -> Protocol.of(found.protocol()))
+        .filter(Protocol::confirmedAtOnce)
+        .map(_ -> List.of(known(action, arn.topic())))
+        .orElse(List.of());
+  }
+
+  private CompletableFuture<List<Wish>> queue(String action, Caller caller, QueueName name) {
     return queues
         .find(caller, name)
-        .thenApply(queue -> Optional.of(of(caller, queue).with(right.action())));
+        .thenApply(queue -> List.of(Wish.of(action, caller.region(), queue)));
   }
 
-  /** One that is to be made, or one that must be there. */
-  private CompletableFuture<Optional<AskedThing>> namedQueue(
-      Right right, Caller caller, Message request, String text) {
-    String owner = RequestFacts.text(request, "queue_owner_aws_account_id");
-    QueueName name = new QueueName(owner.isEmpty() ? caller.account() : owner, text);
-    if (right.action().equals("sqs:GetQueueUrl")) {
+  /** One that must be there, or one that is to be made. */
+  private CompletableFuture<List<Wish>> namedQueue(
+      String action, Caller caller, Message request, String text) {
+    if (request instanceof GetQueueUrlRequest get) {
       Replies.require(text, "QueueName");
-      return queue(right, caller, name);
+      String owner = get.getQueueOwnerAwsAccountId();
+      return queue(action, caller, new QueueName(owner.isEmpty() ? caller.account() : owner, text));
     }
-    return found(
-        mirror
-            .find(name)
-            .map(queue -> of(caller, queue).with(right.action()))
-            .orElseGet(() ->
-                new AskedThing(
-                    right.action(),
-                    QueueDirectory.arn(caller, name),
-                    name.account(),
-                    null,
-                    Map.of())));
+    return found(known(action, caller, new QueueName(caller.account(), text)));
   }
 
-  /** What names no queue is refused by the operation, which reads it in the same way. */
-  private CompletableFuture<Optional<AskedThing>> queueArn(
-      Right right, Caller caller, String text) {
-    Optional<QueueName> arn = Arn.queue(text);
-    return arn.isEmpty()
-        ? CompletableFuture.completedFuture(Optional.empty())
+  private CompletableFuture<List<Wish>> moved(
+      String action, Caller caller, String arn, String parameter) {
+    QueueName name = Arn.queue(arn).orElse(null);
+    return name == null
+        ? NOTHING
+        : look(
+            caller,
+            mirror.find(name).isPresent(),
+            () ->
+                Wish.of(
+                    action,
+                    caller.region(),
+                    mirror.find(name).orElseThrow(() -> MoveTaskApi.noResource(parameter))));
+  }
+
+  /** A task without a destination sends to the queues that the dead letters came from. */
+  private CompletableFuture<List<Wish>> origins(String action, Caller caller, String arn) {
+    QueueName name = Arn.queue(arn).orElse(null);
+    return name == null
+        ? NOTHING
         : queues
             .upToDate(caller)
             .thenApply(_ ->
-                Optional.of(
-                    mirror
-                        .find(arn.get())
-                        .map(queue -> of(caller, queue).with(right.action()))
-                        .orElseThrow(() ->
-                            MoveTaskApi.noResource(
-                                right.of().equals("destination_arn")
-                                    ? "DestinationArn"
-                                    : "SourceArn"))));
+                mirror.deadLetterSources(name, "", mirror.queues()).stream()
+                    .map(source -> known(action, caller, source))
+                    .toList());
   }
 
-  /** Whoever has a queue subscribed sends to it; other endpoints are no things of ours. */
-  private CompletableFuture<Optional<AskedThing>> endpoint(
-      Right right, Caller caller, Message request, String text) {
-    Optional<AskedThing> queue =
-        RequestFacts.text(request, "protocol").equals("sqs")
-            ? Arn.queue(text)
-                .flatMap(mirror::find)
-                .map(found -> of(caller, found).with(right.action()))
-            : Optional.empty();
-    return CompletableFuture.completedFuture(queue);
+  /**
+   * Whoever has a queue or a device subscribed sends to it; other endpoints are no things of ours.
+   */
+  private CompletableFuture<List<Wish>> endpoint(String action, Caller caller, String text) {
+    return action.startsWith("sqs:")
+        ? Arn.queue(text).map(name -> target(action, caller, name)).orElse(NOTHING)
+        : device(action, text);
   }
 
-  private static Checked<TopicName> topic(Right right, Caller caller, String text) {
-    return ArnChecks.topic(
-        right.of().equals("topic_arn") ? "TopicArn" : "ResourceArn", text, caller.region());
+  /** A queue that will get messages, also if it is made only later. */
+  private CompletableFuture<List<Wish>> target(String action, Caller caller, QueueName name) {
+    return look(
+        caller,
+        mirror.find(name).isPresent(),
+        () ->
+            // To an account that is not there nothing is delivered; his own has its say all the
+            // same.
+            mirror.find(name).isPresent() || queues.isAccount(name.account())
+                ? known(action, caller, name)
+                : Wish.of(action, QueueDirectory.arn(caller, name), caller.account()));
   }
 
-  private AskedThing topic(Right right, TopicName name) {
+  private static CompletableFuture<List<Wish>> device(String action, String text) {
+    return Arn.split(text)
+        .filter(arn -> arn.service().equals("sns"))
+        .map(arn ->
+            found(
+                Wish.of(
+                    action,
+                    Arn.of("sns", arn.region(), arn.account(), arn.resource()),
+                    arn.account())))
+        .orElse(NOTHING);
+  }
+
+  private CompletableFuture<List<Wish>> topic(String action, Caller caller, TopicName name) {
+    return look(caller, mirror.topic(name).isPresent(), () -> known(action, name));
+  }
+
+  /** A subscription to the topic of another account is the subscriber's too. */
+  private CompletableFuture<List<Wish>> subscription(
+      String action, Caller caller, SubscriptionArn arn) {
+    return look(
+        caller,
+        mirror.subscription(arn.id()).isPresent(),
+        () -> {
+          boolean isHis =
+              mirror
+                  .subscription(arn.id())
+                  .filter(found -> found.owner().equals(caller.account()))
+                  .isPresent();
+          return isHis && !arn.topic().account().equals(caller.account())
+              ? Wish.of(action, Arn.of(arn.topic()), caller.account())
+              : known(action, arn.topic());
+        });
+  }
+
+  private Wish known(String action, Caller caller, QueueName name) {
+    return mirror
+        .find(name)
+        .map(queue -> Wish.of(action, caller.region(), queue))
+        .orElseGet(() -> Wish.of(action, QueueDirectory.arn(caller, name), name.account()));
+  }
+
+  private Wish known(String action, TopicName name) {
     return mirror
         .topic(name)
-        .map(topic ->
-            new AskedThing(
-                right.action(),
-                Arn.of(name),
-                name.account(),
-                topic.attributes().get(TopicAttributes.POLICY),
-                topic.tags()))
-        .orElseGet(
-            () -> new AskedThing(right.action(), Arn.of(name), name.account(), null, Map.of()));
+        .map(topic -> Wish.of(action, topic))
+        .orElseGet(() -> Wish.of(action, Arn.of(name), name.account()));
   }
 
-  private static AskedThing plain(Right right, Caller caller, String name) {
-    return new AskedThing(right.action(), name, caller.account(), null, Map.of());
+  private CompletableFuture<List<Wish>> look(Caller caller, boolean isKnown, Supplier<Wish> wish) {
+    return isKnown
+        ? found(wish.get())
+        : queues.upToDate(caller).thenApply(_ -> List.of(wish.get()));
   }
 
-  /** A role is taken by those whom its own policy names. */
-  private AskedThing role(Right right, Caller caller, String arn) {
-    Optional<RoleSession> role = RoleSession.of(arn, "");
-    return role.map(named ->
-            new AskedThing(
-                right.action(),
-                arn,
-                named.account(),
-                access
-                    .roleAttributes(named.account(), named.role())
-                    .map(said -> said.get(AccessNames.TRUST))
-                    .orElse(null),
-                Map.of()))
-        .orElseGet(() -> plain(right, caller, arn));
-  }
-
-  private static CompletableFuture<Optional<AskedThing>> found(AskedThing thing) {
-    return CompletableFuture.completedFuture(Optional.of(thing));
-  }
-
-  private static <T> T good(Checked<T> checked) {
-    return checked.orThrow(refusal -> new TernException(refusal.code(), refusal.text()));
+  private static CompletableFuture<List<Wish>> found(Wish wish) {
+    return CompletableFuture.completedFuture(List.of(wish));
   }
 }

@@ -2,15 +2,14 @@ package io.tern.node.api;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.tern.proto.cluster.ClusterGrpc;
-import io.tern.protocols.OperationTable;
+import io.tern.proto.cluster.BackupStep;
+import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
+import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.limits.Limits;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,70 +24,57 @@ public final class AuditLog {
   /** Whether calls are told that only send, receive or look; see {@code --audit-data}. */
   private static final Logger DATA = LoggerFactory.getLogger("audit.data");
 
-  /** Everything that changes something, but for the daily work with single messages. */
-  private static final Pattern CHANGE =
-      Pattern.compile(
-          "(?!DeleteMessage|ChangeMessage)(Create|Delete|Set|Put|Purge|Tag|Untag|Add|Remove|Start"
-              + "|Cancel|Subscribe|Unsubscribe|Confirm|OptIn|Verify|Change|Drain)\\w*");
-
-  private static final Set<String> AUDITED =
-      Stream.of(
-              OperationTable.sqs().grpc(),
-              OperationTable.sns().grpc(),
-              ClusterGrpc.getServiceDescriptor())
-          .flatMap(service -> service.getMethods().stream())
-          .map(method -> String.valueOf(method.getBareMethodName()))
-          .filter(CHANGE.asMatchPredicate())
-          .collect(Collectors.toUnmodifiableSet());
-
-  /** Fields that say what a call is about; the first one counts that a request has. */
-  private static final List<String> TARGETS =
-      List.of(
-          "queue_url",
-          "queue_name",
-          "subscription_arn",
-          "topic_arn",
-          "resource_arn",
-          "source_arn",
-          "endpoint_arn",
-          "platform_application_arn",
-          "name",
-          "node_id");
+  /** Fields that say what a call is about whose rights name none. */
+  private static final List<String> TARGETS = List.of("name", "node_id", "mode", "role_arn");
 
   private AuditLog() {}
 
   /**
    * A call was answered.
    *
+   * @param requestId that the caller was told; empty over gRPC
    * @param error null when it did what it should
    */
   public static void answered(
-      String operation, Caller caller, Message request, @Nullable TernException error) {
-    if (isAudited(operation) || DATA.isInfoEnabled()) {
+      Caller caller, Message request, String requestId, @Nullable TernException error) {
+    AuditedCall call = AuditedCall.of(request);
+    if (call.isChange() || DATA.isInfoEnabled()) {
       String result = error == null ? "done" : error.code().shape();
       LOG.info(
           "operation={} target={} caller={} result={}",
-          operation,
+          call.operation(),
           target(request),
-          caller.senderId(),
+          inLine(caller.senderId()),
           result,
-          new AuditRecord(operation, caller, request, error));
+          new AuditRecord(call, caller, request, requestId, error));
     }
+  }
+
+  /** One user, key, role or policy is another now; the call that did it may change many. */
+  public static void accessChanged(Caller caller, String change, ResourceKey key) {
+    LOG.info(
+        "access={} kind={} account={} name={} caller={}",
+        change,
+        key.kind(),
+        key.account(),
+        key.name(),
+        inLine(caller.senderId()));
   }
 
   /**
    * A backup changes nothing, but takes every message with it.
    *
    * @param node that it copies from
-   * @param caller as {@link Caller#senderId} names him
    */
-  public static void backupBegun(String node, String caller) {
+  public static void backupBegun(String node, Caller caller) {
+    BackupStep request = BackupStep.getDefaultInstance();
     LOG.info(
-        "operation={} target={} caller={} result={}", "BackUpPartition", node, caller, "begun");
-  }
-
-  static boolean isAudited(String operation) {
-    return AUDITED.contains(operation);
+        "operation={} target={} caller={} result={}",
+        "BackUpPartition",
+        node,
+        inLine(caller.senderId()),
+        "begun",
+        new AuditRecord(AuditedCall.of(request), caller, request, "", null));
   }
 
   /**
@@ -96,6 +82,11 @@ public final class AuditLog {
    * sets instead, without the values: some are secret.
    */
   static String target(Message request) {
+    Optional<Needs.Right> right =
+        AuditedCall.of(request).right(request).filter(first -> !first.of().isEmpty());
+    if (right.isPresent()) {
+      return inLine(right.get().named(request));
+    }
     for (String name : TARGETS) {
       FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
       if (field != null) {

@@ -2,29 +2,61 @@ package io.tern.node.api;
 
 import com.google.protobuf.Message;
 import io.tern.node.access.AuditEvent;
+import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
+import io.tern.state.TopicName;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One call that was answered. */
-record AuditRecord(String operation, Caller caller, Message request, @Nullable TernException error)
+record AuditRecord(
+    AuditedCall call,
+    Caller caller,
+    Message request,
+    String requestId,
+    @Nullable TernException error)
     implements AuditEvent {
   @Override
   public Map<String, Object> members() {
-    Map<String, Object> members = AuditEvent.of(caller.identity(), service(), operation);
+    Map<String, Object> members =
+        AuditEvent.of(caller.identity(), call.service(), call.operation());
+    if (!requestId.isEmpty()) {
+      members.put("requestID", requestId);
+    }
     if (error != null) {
       members.put("errorCode", error.code().queryCode());
-      members.put("errorMessage", AuditLog.inLine(error.detail()));
+      // Other errors repeat what the caller sent: receipt handles, passwords in URLs.
+      members.put(
+          "errorMessage",
+          error.decidedBy().isEmpty() ? error.code().text() : AuditLog.inLine(error.detail()));
       members.put("decidedBy", error.decidedBy());
     }
     members.put("requestParameters", Map.of("target", AuditLog.target(request)));
-    members.put("readOnly", Boolean.toString(!AuditLog.isAudited(operation)));
+    call.right(request)
+        .ifPresent(right -> {
+          members.put("action", right.action());
+          members.put("resources", AuditEvent.resources(resource(right)));
+        });
+    members.put("readOnly", call.isReadOnly());
+    members.put("managementEvent", !call.isData());
+    members.put("eventCategory", call.isData() ? "Data" : "Management");
     return members;
   }
 
-  /** By the package that its messages are in. */
-  private String service() {
-    String name = request.getDescriptorForType().getFile().getPackage();
-    return name.substring(name.lastIndexOf('.') + 1);
+  private String resource(Needs.Right right) {
+    String text = right.named(request);
+    try {
+      return switch (right.field()) {
+        case "queue_url", "queue_name" ->
+            QueueDirectory.arn(caller, QueueAddress.parse(text, caller.account()));
+        case "name" -> Arn.of(new TopicName(caller.region(), caller.account(), text));
+        case "task_handle" -> TaskHandle.parse(text).sourceArn();
+        case "" -> call.service().equals("tern") ? Arn.CLUSTER : "";
+        default -> text;
+      };
+    } catch (TernException namesNothing) {
+      return "";
+    }
   }
 }

@@ -117,8 +117,8 @@ public final class Consuming {
 
   /** The queue; fails with QUEUE_DOES_NOT_EXIST where there is none, or when he may not receive. */
   public CompletableFuture<QueueDefinition> find(Caller caller, Wishes wishes) {
-    return directory
-        .find(caller, wishes.queue)
+    return gate.informed(caller)
+        .thenCompose(_ -> directory.find(caller, wishes.queue))
         .thenApply(queue -> {
           checkStill(caller, queue);
           return queue;
@@ -131,12 +131,12 @@ public final class Consuming {
    * @throws TernException when he may not, or his key was withdrawn
    */
   public void checkStill(Caller caller, QueueDefinition queue) {
-    gate.checkQueue(NEEDS, caller, AskedThings.of(caller, queue));
+    gate.checkQueue(NEEDS, caller, directory.mirror().find(queue.name()).orElse(queue));
   }
 
   /** The same, certain to see every definition acknowledged before now on any node. */
   public CompletableFuture<QueueDefinition> fresh(Caller caller, Wishes wishes) {
-    return directory.fresh(caller, wishes.queue);
+    return directory.upToDate(caller).thenCompose(_ -> find(caller, wishes));
   }
 
   /** The queue's maxReceiveCount as it is now; the greatest number where it has none. */
@@ -154,7 +154,12 @@ public final class Consuming {
    * future ends on any thread.
    */
   public CompletableFuture<ReceivedMessages> receive(
-      QueueDefinition queue, Wishes wishes, int most, long waitMillis) {
+      Caller caller, QueueDefinition queue, Wishes wishes, int most, long waitMillis) {
+    try {
+      gate.count(NEEDS, caller, OpenConsume.getDefaultInstance());
+    } catch (TernException refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
     return queues.receive(
         queue,
         new ReceiveRequest(queue.queue(), most, wishes.visibilityMillis(queue), waitMillis, ""));

@@ -3,6 +3,7 @@ package io.tern.node.api;
 import io.tern.node.routing.QueueRouter;
 import io.tern.proto.messaging.MessageError;
 import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.messaging.ProduceRequest;
 import io.tern.proto.messaging.ProduceResult;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
 import io.tern.protocols.Needs;
@@ -54,10 +55,10 @@ public final class Producing {
 
   /** The queue that the URL names, which must be there, and which the caller may send to. */
   public CompletableFuture<QueueName> open(Caller caller, String queueUrl) {
-    return directory
-        .find(caller, directory.named(caller, queueUrl))
+    return gate.informed(caller)
+        .thenCompose(_ -> directory.find(caller, directory.named(caller, queueUrl)))
         .thenApply(queue -> {
-          gate.checkQueue(NEEDS, caller, AskedThings.of(caller, queue));
+          gate.checkQueue(NEEDS, caller, queue);
           return queue.name();
         });
   }
@@ -71,14 +72,15 @@ public final class Producing {
    * Sends the messages. Mistakes in one are its result; the future fails when the batch is too
    * large, when the queue is gone, or for a fault of ours.
    */
-  public CompletableFuture<Sent> send(
-      Caller caller, QueueName queue, List<SendMessageBatchRequestEntry> messages) {
+  public CompletableFuture<Sent> send(Caller caller, QueueName queue, ProduceRequest batch) {
+    List<SendMessageBatchRequestEntry> messages = batch.getMessagesList();
     check(messages);
+    gate.count(NEEDS, caller, batch);
     return directory.use(
         caller,
         queue,
         found -> {
-          gate.checkQueue(NEEDS, caller, AskedThings.of(caller, found));
+          gate.checkQueue(NEEDS, caller, found);
           return new Batch(caller, found, messages).send();
         });
   }

@@ -1,5 +1,6 @@
 package io.tern.node.api;
 
+import io.tern.node.access.AccessNames;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.routing.CatalogueMirror;
@@ -8,6 +9,7 @@ import io.tern.state.Arn;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.Optional;
@@ -44,6 +46,12 @@ public final class QueueDirectory {
     return identity.account();
   }
 
+  /** Whether it is the cluster's own account, or one that is declared. */
+  boolean isAccount(String account) {
+    return account.equals(ownAccount())
+        || mirror.resource(AccessNames.global(ResourceKind.ACCOUNT, account)).isPresent();
+  }
+
   CatalogueMirror mirror() {
     return mirror;
   }
@@ -61,7 +69,7 @@ public final class QueueDirectory {
   /**
    * The queue named by the request's QueueUrl, which the codec takes from the path if need be. URLs
    * that were made by another broker have another account, or a word, before the name: where that
-   * owns no such queue, the name decides.
+   * is no account of this cluster and owns no such queue, the name decides.
    *
    * @throws TernException if it names none
    */
@@ -70,7 +78,9 @@ public final class QueueDirectory {
       throw Replies.missing("QueueUrl");
     }
     QueueName named = QueueAddress.parse(queueUrl, caller.account());
-    return named.account().equals(caller.account()) || mirror.find(named).isPresent()
+    return named.account().equals(caller.account())
+            || mirror.find(named).isPresent()
+            || isAccount(named.account())
         ? named
         : new QueueName(caller.account(), named.name());
   }

@@ -1,22 +1,31 @@
 package io.tern.node.api;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.ProtocolStringList;
 import io.tern.proto.sns.CreateTopicRequest;
+import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.Tag;
 import io.tern.proto.sns.TagResourceRequest;
 import io.tern.proto.sns.UntagResourceRequest;
 import io.tern.proto.sqs.CreateQueueRequest;
+import io.tern.proto.sqs.SetQueueAttributesRequest;
 import io.tern.proto.sqs.TagQueueRequest;
 import io.tern.proto.sqs.UntagQueueRequest;
 import io.tern.proto.sts.AssumeRoleRequest;
+import io.tern.protocols.JsonValue;
+import io.tern.protocols.TernException;
+import io.tern.state.Arn;
+import io.tern.state.QueueName;
+import io.tern.state.limits.AccessLimits;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.QueueAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** What conditions of policies may compare of a request and of what it is about. */
 final class RequestFacts {
@@ -36,25 +45,9 @@ final class RequestFacts {
           Map.of(
               "sns:protocol", List.of(subscribe.getProtocol()),
               "sns:endpoint", List.of(subscribe.getEndpoint()));
-      case AssumeRoleRequest assume ->
-          assume.hasExternalId()
-              ? Map.of(
-                  "sts:rolesessionname", List.of(assume.getRoleSessionName()),
-                  "sts:externalid", List.of(assume.getExternalId()))
-              : Map.of("sts:rolesessionname", List.of(assume.getRoleSessionName()));
+      case AssumeRoleRequest assume -> session(assume);
       default -> Map.of();
     };
-  }
-
-  /** With the tags that the resource has already. */
-  static Map<String, List<String>> together(
-      Map<String, String> resourceTags, Map<String, List<String>> facts) {
-    if (resourceTags.isEmpty()) {
-      return facts;
-    }
-    Map<String, List<String>> all = new HashMap<>(facts);
-    resourceTags.forEach((name, value) -> all.put(named("aws:resourcetag/", name), List.of(value)));
-    return all;
   }
 
   private static Map<String, List<String>> tags(List<Tag> tags) {
@@ -81,17 +74,36 @@ final class RequestFacts {
     return kind + tag.toLowerCase(Locale.ROOT);
   }
 
-  /** The text of a field, or of one in a message of the request; empty when it is absent. */
-  static String text(Message request, String name) {
-    int dot = name.indexOf('.');
-    if (dot > 0) {
-      FieldDescriptor outer =
-          request.getDescriptorForType().findFieldByName(name.substring(0, dot));
-      return outer != null && request.getField(outer) instanceof Message inner
-          ? text(inner, name.substring(dot + 1))
-          : "";
+  /** The dead-letter queue that the request sets for a queue or a subscription. */
+  static Optional<QueueName> deadLetterQueue(Message request) {
+    String name = QueueAttributes.REDRIVE_POLICY;
+    String policy =
+        switch (request) {
+          case CreateQueueRequest create -> create.getAttributesOrDefault(name, "");
+          case SetQueueAttributesRequest set -> set.getAttributesOrDefault(name, "");
+          case SubscribeRequest subscribe -> subscribe.getAttributesOrDefault(name, "");
+          case SetSubscriptionAttributesRequest set ->
+              set.getAttributeName().equals(name) ? set.getAttributeValue() : "";
+          default -> "";
+        };
+    if (policy.length() > AccessLimits.POLICY_CHARACTERS) {
+      throw new TernException(ErrorCode.INVALID_PARAMETER_VALUE, "The " + name + " is too long.");
     }
-    FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
-    return field != null && request.getField(field) instanceof String text ? text : "";
+    return JsonValue.parseStored(policy).members().get("deadLetterTargetArn")
+            instanceof JsonValue.Text arn
+        ? Arn.redriveQueue(arn.text())
+        : Optional.empty();
+  }
+
+  private static Map<String, List<String>> session(AssumeRoleRequest assume) {
+    Map<String, List<String>> facts = new HashMap<>();
+    facts.put("sts:rolesessionname", List.of(assume.getRoleSessionName()));
+    if (assume.hasExternalId()) {
+      facts.put("sts:externalid", List.of(assume.getExternalId()));
+    }
+    if (assume.hasSourceIdentity()) {
+      facts.put("sts:sourceidentity", List.of(assume.getSourceIdentity()));
+    }
+    return facts;
   }
 }

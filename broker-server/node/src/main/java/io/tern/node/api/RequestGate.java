@@ -1,16 +1,19 @@
 package io.tern.node.api;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.tern.node.access.AccessDirectory;
+import io.tern.node.access.AccessMode;
 import io.tern.node.access.Gate;
+import io.tern.node.access.RoleSession;
 import io.tern.node.access.Wish;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Needs.Right;
 import io.tern.protocols.TernException;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.ErrorCode;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * Lets requests pass whose callers may do what they ask for. What an operation needs is said in its
@@ -21,11 +24,23 @@ public final class RequestGate {
   public static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
   private final Gate gate;
+  private final AccessDirectory access;
+  private final QueueDirectory queues;
   private final AskedThings things;
 
-  public RequestGate(Gate gate, AskedThings things) {
+  public RequestGate(Gate gate, QueueDirectory queues, AccessDirectory access) {
     this.gate = gate;
-    this.things = things;
+    this.access = access;
+    this.queues = queues;
+    this.things = new AskedThings(queues, access);
+  }
+
+  /**
+   * Ends when the node knows who may do what: one that has just started may have missed that the
+   * cluster was closed.
+   */
+  CompletableFuture<Void> informed(Caller caller) {
+    return access.isCaughtUp() ? PASSED : queues.upToDate(caller).thenRun(access::caughtUp);
   }
 
   /**
@@ -34,39 +49,90 @@ public final class RequestGate {
    * @param needs of the operation
    */
   public CompletableFuture<Void> admit(Needs needs, Caller caller, Message request) {
-    if (gate.isOpen() || (needs.isFree() && (needs.rights().isEmpty() || !caller.signed()))) {
+    if (!access.isCaughtUp()) {
+      return informed(caller).thenCompose(_ -> admit(needs, caller, request));
+    }
+    AccessMode mode = access.mode();
+    if (mode == AccessMode.OPEN || (needs.isFree() && needs.rights().isEmpty())) {
       return PASSED;
     }
+    CompletableFuture<Void> leave;
     try {
-      Map<String, List<String>> facts = RequestFacts.of(request);
-      CompletableFuture<Void> all = PASSED;
-      boolean isAsked = false;
-      for (Right right : needs.rights()) {
-        if (right.when().isEmpty() || isSaid(request, right.when())) {
-          isAsked = true;
-          CompletableFuture<Void> one = admit(right, caller, request, facts);
-          all = all == PASSED ? one : all.thenCombine(one, (_, _) -> null);
-        }
-      }
-      if (!isAsked) {
-        // The operation will refuse it, but nobody gets there for nothing.
-        check(caller, things.everything(caller, needs.rights().getFirst().action()), facts);
-      }
-      return all;
+      leave = ask(needs, caller, request);
     } catch (TernException refusal) {
-      return CompletableFuture.failedFuture(refusal);
+      leave = CompletableFuture.failedFuture(refusal);
     }
+    // A cluster that only logs leaves every answer to the operation.
+    return mode == AccessMode.LOG && leave != PASSED ? leave.exceptionally(_ -> null) : leave;
+  }
+
+  private CompletableFuture<Void> ask(Needs needs, Caller caller, Message request) {
+    Right first = needs.rights().getFirst();
+    if (!caller.signed() && needs.isFree()) {
+      return check(things.ofLink(first, caller, request), first, caller, request);
+    }
+    if (!caller.signed() && !first.action().startsWith("sqs:")) {
+      gate.check(caller.identity(), things.everything(caller, first.action()));
+    }
+    count(needs, caller, request);
+    CompletableFuture<Void> all = PASSED;
+    boolean isAsked = false;
+    for (Right right : needs.rights()) {
+      if (right.isNeeded(request)) {
+        isAsked = true;
+        all =
+            all == PASSED
+                ? check(things.find(right, caller, request), right, caller, request)
+                : all.thenCompose(
+                    _ -> check(things.find(right, caller, request), right, caller, request));
+      }
+    }
+    if (!isAsked) {
+      // The operation will refuse it, but nobody gets there for nothing.
+      gate.check(caller.identity(), things.everything(caller, first.action()));
+    }
+    return all;
+  }
+
+  private CompletableFuture<Void> check(
+      CompletableFuture<List<Wish>> found, Right right, Caller caller, Message request) {
+    if (found.state() != Future.State.SUCCESS) {
+      return found.thenCompose(_ -> check(found, right, caller, request));
+    }
+    for (Wish wish : found.resultNow()) {
+      gate.check(caller.identity(), wish.with(RequestFacts.of(request)), right.isImplied());
+    }
+    return PASSED;
+  }
+
+  /** Whether a closed cluster would give the caller that role, whatever the mode is. */
+  public boolean wouldTrust(Needs needs, Caller caller, Message request, RoleSession role) {
+    return needs.rights().stream()
+        .filter(right -> right.isNeeded(request))
+        .allMatch(right ->
+            gate.wouldAllow(
+                caller.identity(),
+                Wish.of(right.action(), role, access).with(RequestFacts.of(request))));
   }
 
   /**
-   * The same for a queue that a stream of messages is for; asked at its start and while it lasts.
+   * Counts a call, or a batch of a stream.
+   *
+   * @throws TernException when the caller calls for too much
+   */
+  void count(Needs needs, Caller caller, Message request) {
+    gate.count(caller.identity(), needs.rights().getFirst().action(), request);
+  }
+
+  /**
+   * Asked for the queue of a stream of messages, at its start and while it lasts.
    *
    * @throws TernException when the caller may not, or may no more
    */
-  public void checkQueue(Needs needs, Caller caller, AskedThing queue) {
+  void checkQueue(Needs needs, Caller caller, QueueDefinition queue) {
     if (!gate.isOpen()) {
       for (Right right : needs.rights()) {
-        gate.checkAgain(caller.identity(), wish(queue.with(right.action()), Map.of()));
+        gate.check(caller.identity(), Wish.of(right.action(), caller.region(), queue));
       }
     }
   }
@@ -77,41 +143,12 @@ public final class RequestGate {
    * @throws TernException when the caller may not
    */
   public void checkCluster(Needs needs, Caller caller) {
+    if (!access.isCaughtUp()) {
+      throw new TernException(
+          ErrorCode.SERVICE_UNAVAILABLE, "The node does not know all keys yet.");
+    }
     for (Right right : needs.rights()) {
-      check(caller, things.everything(caller, right.action()), Map.of());
+      gate.check(caller.identity(), things.everything(caller, right.action()));
     }
-  }
-
-  private CompletableFuture<Void> admit(
-      Right right, Caller caller, Message request, Map<String, List<String>> facts) {
-    CompletableFuture<Optional<AskedThing>> found = things.find(right, caller, request);
-    if (found.isDone() && !found.isCompletedExceptionally()) {
-      found.join().ifPresent(thing -> check(caller, thing, facts));
-      return PASSED;
-    }
-    return found.thenAccept(thing -> thing.ifPresent(known -> check(caller, known, facts)));
-  }
-
-  private void check(Caller caller, AskedThing thing, Map<String, List<String>> facts) {
-    gate.check(caller.identity(), wish(thing, facts));
-  }
-
-  private static Wish wish(AskedThing thing, Map<String, List<String>> facts) {
-    return new Wish(
-        thing.action(),
-        thing.arn(),
-        thing.owner(),
-        thing.policy(),
-        RequestFacts.together(thing.tags(), facts));
-  }
-
-  private static boolean isSaid(Message request, String name) {
-    FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
-    if (field == null) {
-      throw new IllegalStateException(name + " is no field of " + request.getClass());
-    }
-    return field.isRepeated()
-        ? request.getRepeatedFieldCount(field) > 0
-        : request.hasField(field) && !"".equals(request.getField(field));
   }
 }

@@ -8,7 +8,6 @@ import io.tern.node.access.Wish;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +15,6 @@ import org.jspecify.annotations.Nullable;
  * cannot sign, as Prometheus, give key and secret as user and password.
  */
 public final class PageGate {
-
-  /** What somebody needs to see a page; every page but those of health is here. */
-  static final Map<String, String> ACTIONS =
-      Map.of("/metrics", "tern:ReadMetrics", "/replicas", "tern:DescribeCluster");
 
   private final Verifier verifier;
   private final Gate gate;
@@ -36,8 +31,9 @@ public final class PageGate {
 
   /** Answers who may not see the page that he asks for; false for everybody else. */
   boolean refuses(HttpServerRequest request, Origin origin) {
-    String action = ACTIONS.get(String.valueOf(request.path()));
-    if (action == null || gate.isOpen()) {
+    // Whatever else a page shows, it is about the cluster.
+    String action = "/metrics".equals(request.path()) ? "tern:ReadMetrics" : "tern:DescribeCluster";
+    if (gate.isOpen()) {
       return false;
     }
     @Nullable String given = request.getHeader("authorization");
@@ -46,7 +42,7 @@ public final class PageGate {
           given != null && given.regionMatches(true, 0, "Basic ", 0, 6)
               ? verifier.basic(given, origin)
               : verifier.identify(Refusals.head(request), origin);
-      gate.check(who, new Wish(action, Arn.CLUSTER, ownAccount, null, Map.of()));
+      gate.check(who, Wish.of(action, Arn.CLUSTER, ownAccount));
       return false;
     } catch (TernException refusal) {
       boolean isUnknown = given == null;
@@ -56,7 +52,7 @@ public final class PageGate {
       var _ =
           request
               .response()
-              .setStatusCode(isUnknown ? 401 : 403)
+              .setStatusCode(isUnknown ? 401 : refusal.code().httpStatus())
               .end(String.valueOf(refusal.getMessage()) + "\n");
       return true;
     }

@@ -18,6 +18,8 @@ import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireProtocol;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
+import io.tern.state.limits.ErrorCode;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * wrong is answered in the protocol of the request. Runs on the event loop and never blocks.
  */
 final class RequestHandler {
+  /** In a second, as older SDKs and newer ones read it. */
+  private static final List<WireResponse.Header> COME_BACK =
+      List.of(
+          new WireResponse.Header("Retry-After", "1"),
+          new WireResponse.Header("x-amz-retry-after", "1000"));
+
   private final WireCodec codec;
   private final ApiTable operations;
   private final Verifier verifier;
@@ -64,7 +72,7 @@ final class RequestHandler {
     try {
       identity = verifier.identify(request, origin);
       decoded = codec.decode(request);
-      verifier.checkUse(identity, decoded.operation().service(), request.body().length);
+      verifier.checkService(identity, decoded.operation().service());
     } catch (TernException mistake) {
       metrics.done("unknown", mistake.code(), clock.monotonicNanos() - started);
       answer.accept(renderError(request, mistake, requestId));
@@ -91,7 +99,7 @@ final class RequestHandler {
                   error == null ? null : error.code(),
                   clock.monotonicNanos() - started,
                   caller.trace());
-              AuditLog.answered(decoded.operation().name(), caller, decoded.request(), error);
+              AuditLog.answered(caller, decoded.request(), requestId, error);
               answer.accept(
                   error == null
                       ? answered(decoded, page, message, requestId)
@@ -106,9 +114,11 @@ final class RequestHandler {
 
   private WireResponse refused(
       Decoded decoded, @Nullable LinkPage page, TernException error, String requestId) {
-    return page == null
-        ? codec.renderError(decoded.protocol(), error, requestId)
-        : page.failed(error);
+    WireResponse refusal =
+        page == null ? codec.renderError(decoded.protocol(), error, requestId) : page.failed(error);
+    boolean isThrottled =
+        error.code() == ErrorCode.REQUEST_THROTTLED || error.code() == ErrorCode.THROTTLING;
+    return isThrottled && !verifier.isOpen() ? refusal.with(COME_BACK) : refusal;
   }
 
   private Caller caller(

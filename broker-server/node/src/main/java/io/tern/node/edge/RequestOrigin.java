@@ -4,9 +4,8 @@ import io.tern.node.access.Origin;
 import io.tern.node.config.TernConfig;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Where a request comes from, and where its caller reaches this cluster: from the connection, or
@@ -52,7 +51,7 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
    * and the usual port is left out by some.
    */
   private List<String> hosts() {
-    Set<String> hosts = new LinkedHashSet<>();
+    List<String> hosts = new ArrayList<>(2);
     addHost(hosts, host());
     String known = first(forwarded("x-forwarded-host"));
     if (!known.isEmpty()) {
@@ -62,10 +61,10 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
         hosts.add(known + ":" + port);
       }
     }
-    return List.copyOf(hosts);
+    return known.isEmpty() ? hosts : hosts.stream().distinct().toList();
   }
 
-  private void addHost(Set<String> hosts, String host) {
+  private void addHost(List<String> hosts, String host) {
     hosts.add(host);
     String usual = isSecure() ? ":443" : ":80";
     if (host.endsWith(usual)) {

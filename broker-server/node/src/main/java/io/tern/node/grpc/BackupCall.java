@@ -14,6 +14,7 @@ import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupStep;
 import io.tern.proto.cluster.StepDone;
+import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
@@ -47,6 +48,10 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
 
   private final BackupCalls node;
   private final ServerCallStreamObserver<BackupAnswer> client;
+
+  /** Throws when the caller may not go on. */
+  private final Runnable check;
+
   private final BlockingQueue<BackupStep> steps = new ArrayBlockingQueue<>(STEPS);
   private final Object ready = new Object();
   private volatile boolean over;
@@ -60,7 +65,8 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
   private @Nullable PinnedCheckpoint pinned;
   private List<CheckpointManifest.FileMark> files = List.of();
 
-  BackupCall(BackupCalls node, ServerCallStreamObserver<BackupAnswer> client) {
+  BackupCall(BackupCalls node, ServerCallStreamObserver<BackupAnswer> client, Runnable check) {
+    this.check = check;
     this.node = node;
     this.client = client;
     client.setOnReadyHandler(this::wake);
@@ -112,6 +118,7 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
   void run() {
     try {
       for (BackupStep step = next(); !over; step = next()) {
+        check.run();
         take(step);
       }
       if (complete) {
@@ -121,6 +128,11 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
       }
     } catch (StatusRuntimeException refusal) {
       fail(refusal);
+    } catch (TernException refusal) {
+      fail(
+          GrpcErrors.status(refusal.code())
+              .withDescription(refusal.getMessage())
+              .asRuntimeException());
     } catch (IOException | RuntimeException failure) {
       if (!over) {
         LOG.warn("backup failed partition={}", partition.number(), failure);
@@ -251,6 +263,7 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
     try (InputStream in = Files.newInputStream(kept.folder().resolve(name))) {
       for (byte[] data = read(in); data.length > 0; data = read(in)) {
         awaitReady();
+        check.run();
         client.onNext(
             BackupAnswer.newBuilder().setData(UnsafeByteOperations.unsafeWrap(data)).build());
       }

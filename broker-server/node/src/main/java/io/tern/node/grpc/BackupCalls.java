@@ -68,15 +68,16 @@ public final class BackupCalls {
     return (call, headers) -> {
       Caller asking =
           ports.callers().caller(call, headers, Runnable::run, new CompletableFuture<>());
+      Runnable check = () -> ports.gate().checkCluster(NEEDS, asking);
       try {
-        ports.gate().checkCluster(NEEDS, asking);
+        check.run();
       } catch (TernException refusal) {
         GrpcErrors.close(call, refusal);
         return new ServerCall.Listener<>() {};
       }
-      String caller = asking.senderId();
+
       return ServerCalls.<BackupStep, BackupAnswer>asyncBidiStreamingCall(
-              answers -> begin(node, caller, streams, answers))
+              answers -> begin(node, asking, check, streams, answers))
           .startCall(call, headers);
     };
   }
@@ -85,18 +86,23 @@ public final class BackupCalls {
    * Each call has a thread of its own: its steps take long, wait for the disk and for the client.
    */
   private StreamObserver<BackupStep> begin(
-      String node, String caller, OpenStreams streams, StreamObserver<BackupAnswer> answers) {
+      String node,
+      Caller asking,
+      Runnable check,
+      OpenStreams streams,
+      StreamObserver<BackupAnswer> answers) {
     if (!(answers instanceof ServerCallStreamObserver<BackupAnswer> client)) {
       throw new IllegalStateException("a server's stream of another kind");
     }
-    BackupCall call = new BackupCall(this, client);
+    String caller = asking.senderId();
+    BackupCall call = new BackupCall(this, client, check);
     if (open.incrementAndGet() > ClusterLimits.BACKUP_CALLS) {
       open.decrementAndGet();
       call.refuse(Status.RESOURCE_EXHAUSTED.withDescription("too many backups are under way"));
       return call;
     }
     if (callers.begins(caller)) {
-      AuditLog.backupBegun(node, caller);
+      AuditLog.backupBegun(node, asking);
     }
     streams.opened(call);
     Thread.ofVirtual()

@@ -87,7 +87,7 @@ final class GrpcCallers {
                 headers(headers),
                 NO_BODY),
             origin);
-    verifier.checkUse(identity, SERVICE, 0);
+    verifier.checkService(identity, SERVICE);
     return identity;
   }
 
@@ -101,7 +101,14 @@ final class GrpcCallers {
 
   /** The metadata of a call as headers of a request. */
   static WireRequest.Headers headers(Metadata metadata) {
-    return name -> metadata.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
+    return name -> {
+      try {
+        return metadata.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
+      } catch (IllegalArgumentException noName) {
+        // A signature may list any names.
+        return null;
+      }
+    };
   }
 
   private static String remoteAddress(ServerCall<?, ?> call) {

@@ -152,7 +152,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceRequest>
 
   private CompletableFuture<Producing.Sent> sent(QueueName target, Batch batch) {
     try {
-      return producing.send(batch.caller(), target, batch.request().getMessagesList());
+      return producing.send(batch.caller(), target, batch.request());
     } catch (RuntimeException mistake) {
       return CompletableFuture.failedFuture(mistake);
     }
@@ -167,7 +167,8 @@ final class ProduceStream extends ServerCall.Listener<ProduceRequest>
       answer(batch, sent.results(), sent.lost());
     } else {
       TernException told = Failures.told(problem == null ? new IllegalStateException() : problem);
-      if (told.code() == ErrorCode.SERVICE_UNAVAILABLE) {
+      if (told.code() == ErrorCode.SERVICE_UNAVAILABLE
+          || told.code() == ErrorCode.REQUEST_THROTTLED) {
         answer(batch, batch.errors(told), told);
       } else {
         count(batch, told);

@@ -125,7 +125,7 @@ final class ReceivePump {
     asked += most;
     longPolls |= waits;
     CompletableFuture<ReceivedMessages> receive =
-        consuming.receive(from, wishes, most, waits ? Limits.WAIT_MILLIS : 0);
+        consuming.receive(caller, from, wishes, most, waits ? Limits.WAIT_MILLIS : 0);
     long number = ++lastReceive;
     underWay.put(number, receive);
     var _ =

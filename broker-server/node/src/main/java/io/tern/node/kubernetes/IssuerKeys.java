@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
  * Fetches the keys of identity providers: those of Kubernetes from its API, with the token of this
@@ -19,22 +18,15 @@ public final class IssuerKeys implements WebIdentities.KeySource {
   private static final String KEYS = "/openid/v1/jwks";
   private static final String DISCOVERY = "/.well-known/openid-configuration";
 
-  private final Executor work;
-
-  /**
-   * @param work where a fetch may take its time
-   */
-  public IssuerKeys(Executor work) {
-    this.work = work;
-  }
-
   @Override
   public CompletableFuture<String> fetch(String issuer) {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
             URI url = URI.create(issuer);
-            if (String.valueOf(url.getHost()).startsWith(KUBERNETES)) {
+            // The pod's token goes only to whom the authority of its cluster vouches for.
+            if ("https".equals(url.getScheme())
+                && String.valueOf(url.getHost()).startsWith(KUBERNETES)) {
               return new ApiServer(url, ACCOUNT).page(KEYS);
             }
             String says = Pages.read(URI.create(issuer.replaceFirst("/$", "") + DISCOVERY));
@@ -49,6 +41,7 @@ public final class IssuerKeys implements WebIdentities.KeySource {
             throw new UncheckedIOException(failure);
           }
         },
-        work);
+        // It may take long, and must keep no pool from its work.
+        fetch -> Thread.ofVirtual().name("issuer-keys").start(fetch));
   }
 }

@@ -22,6 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * {@link CatalogueMirror}. One thread writes, any thread reads.
  */
 public final class ResourceMirror {
+  /** Begins the names of the settings that say when a key was used; they change no rights. */
+  public static final String KEY_USE = "used/";
+
   private final ConcurrentSkipListMap<ResourceKey, ResourceDefinition> resources =
       new ConcurrentSkipListMap<>();
 
@@ -93,14 +96,18 @@ public final class ResourceMirror {
 
   void define(ResourceDefinition resource) {
     ResourceDefinition before = resources.put(resource.key(), resource);
-    if (resource.key().kind().isOfAccess() && !resource.equals(before)) {
+    if (isOfRights(resource.key()) && !resource.equals(before)) {
       accessObjects.addAndGet(before == null ? 1 : 0);
       accessChanges.incrementAndGet();
     }
   }
 
+  private static boolean isOfRights(ResourceKey key) {
+    return key.kind().isOfAccess() && !key.name().startsWith(KEY_USE);
+  }
+
   void undefine(ResourceKey key) {
-    if (resources.remove(key) != null && key.kind().isOfAccess()) {
+    if (resources.remove(key) != null && isOfRights(key)) {
       accessObjects.decrementAndGet();
       accessChanges.incrementAndGet();
     }

@@ -46,7 +46,8 @@ record TargetRoutes(long queueChanges, long rightChanges, List<TargetRoute> byIn
               null));
     }
     QueueDefinition queue = find(mirror, subscriber.queue());
-    QueueDefinition deadLetter = find(mirror, subscriber.deadLetter());
+    QueueDefinition named = find(mirror, subscriber.deadLetter());
+    QueueDefinition deadLetter = named != null && rights.mayDeliver(topic, named) ? named : null;
     TargetRoute.Way instead =
         deadLetter == null ? null : TargetRoute.way(subscriber, deadLetter, null);
     if (queue != null && !rights.mayDeliver(topic, queue)) {

@@ -60,7 +60,9 @@ final class ConfirmationApi {
     TopicName name =
         Arn.topic(request.getTopicArn())
             .filter(topic -> !caller.signed() || topic.region().equals(caller.region()))
-            .filter(topic -> topic.account().equals(caller.account()))
+            .filter(topic ->
+                topic.account().equals(caller.account())
+                    || directory.mirror().topic(topic).isPresent())
             .orElseThrow(() -> invalid("Topic"));
     if (!ConfirmationTokens.isToken(request.getToken())) {
       throw plain("Invalid token");

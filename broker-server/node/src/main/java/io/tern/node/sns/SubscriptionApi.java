@@ -98,7 +98,8 @@ final class SubscriptionApi {
                   endpoint,
                   caller.account(),
                   attributes,
-                  Endpoints.confirmedAtOnce(name, protocol, endpoint));
+                  Endpoints.confirmedAtOnce(name, protocol, endpoint)
+                      || isQueueHere(caller, endpoint));
           return checkReplay(caller, AttributeCall.CREATE, topic, attributes)
               .thenCompose(_ -> catalogue.run(caller, command))
               .thenCompose(reply ->
@@ -141,6 +142,17 @@ final class SubscriptionApi {
         .queueSubscription(topic, queue.get())
         .map(SubscriptionDefinition::endpoint)
         .orElse(endpoint);
+  }
+
+  /**
+   * Whoever may send to a queue of another account than the topic's needs nobody's word; its policy
+   * decides what is delivered.
+   */
+  private boolean isQueueHere(Caller caller, String endpoint) {
+    return Arn.queue(endpoint)
+        .filter(queue ->
+            queue.account().equals(caller.account()) || directory.mirror().find(queue).isPresent())
+        .isPresent();
   }
 
   /** A device must be there; that of another region cannot be. */

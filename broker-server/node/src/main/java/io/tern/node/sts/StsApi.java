@@ -1,13 +1,16 @@
 package io.tern.node.sts;
 
 import io.tern.node.access.AccessDirectory;
+import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.SessionClaims;
 import io.tern.node.access.SessionTokens;
 import io.tern.node.access.WebIdentities;
+import io.tern.node.access.WebToken;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.RequestGate;
 import io.tern.node.config.WallClock;
 import io.tern.proto.sts.AssumeRoleRequest;
 import io.tern.proto.sts.AssumeRoleResult;
@@ -17,15 +20,17 @@ import io.tern.proto.sts.AssumedRoleUser;
 import io.tern.proto.sts.Credentials;
 import io.tern.proto.sts.GetCallerIdentityRequest;
 import io.tern.proto.sts.GetCallerIdentityResult;
+import io.tern.proto.sts.StsGrpc;
+import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
-import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
 import io.tern.state.Bytes;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -37,10 +42,12 @@ public final class StsApi {
   private static final Pattern SESSION_NAME = Pattern.compile("[\\w+=,.@-]*");
   private static final String KEY_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
   private static final int KEY_CHARACTERS = 16;
+  private static final Needs ASSUMING = Needs.of(StsGrpc.getAssumeRoleMethod());
 
   private final SessionTokens tokens;
   private final AccessDirectory directory;
   private final WebIdentities identities;
+  private final RequestGate gate;
   private final WallClock clock;
   private final SecureRandom random;
 
@@ -48,11 +55,13 @@ public final class StsApi {
       SessionTokens tokens,
       AccessDirectory directory,
       WebIdentities identities,
+      RequestGate gate,
       WallClock clock,
       SecureRandom random) {
     this.tokens = tokens;
     this.directory = directory;
     this.identities = identities;
+    this.gate = gate;
     this.clock = clock;
     this.random = random;
   }
@@ -63,9 +72,14 @@ public final class StsApi {
    * @param sealingKey the cluster's: what one node gave out, every other knows
    */
   public static ApiTable table(
-      Bytes sealingKey, AccessDirectory directory, WebIdentities identities, WallClock clock) {
+      Bytes sealingKey,
+      AccessDirectory directory,
+      WebIdentities identities,
+      RequestGate gate,
+      WallClock clock) {
     StsApi api =
-        new StsApi(new SessionTokens(sealingKey), directory, identities, clock, new SecureRandom());
+        new StsApi(
+            new SessionTokens(sealingKey), directory, identities, gate, clock, new SecureRandom());
     ApiTable table = new ApiTable(OperationTable.STS);
     table.add("AssumeRole", AssumeRoleRequest.class, api::assumeRole);
     table.add(
@@ -106,11 +120,18 @@ public final class StsApi {
           "The requested DurationSeconds exceeds the 1 hour session limit for roles assumed by role"
               + " chaining");
     }
+    SessionTerms terms =
+        new SessionTerms(
+            seconds,
+            request.getSourceIdentity(),
+            request.getPolicy(),
+            request.getPolicyArnsList(),
+            request.getTagsCount() > 0);
     return CompletableFuture.completedFuture(
         result
             .setAssumedRoleUser(user(session))
             .setCredentials(
-                credentials(session, seconds, request.getSourceIdentity(), request.getPolicy()))
+                credentials(session, terms, gate.wouldTrust(ASSUMING, caller, request, session)))
             .build());
   }
 
@@ -129,15 +150,18 @@ public final class StsApi {
           "Member must have length less than or equal to " + AccessLimits.WEB_TOKEN_CHARACTERS);
     }
     checkLongest(session, seconds);
+    WebToken token = WebToken.read(request.getWebIdentityToken());
+    SessionTerms terms =
+        new SessionTerms(seconds, "", request.getPolicy(), request.getPolicyArnsList(), false);
     return caller
-        .bringHome(identities.prove(request.getWebIdentityToken(), session))
-        .thenApply(token ->
+        .bringHome(identities.prove(caller.identity(), token, session))
+        .thenApply(isTrusted ->
             AssumeRoleWithWebIdentityResult.newBuilder()
                 .setSubjectFromWebIdentityToken(token.subject())
                 .setAudience(token.audience())
                 .setProvider(token.issuer())
                 .setAssumedRoleUser(user(session))
-                .setCredentials(credentials(session, seconds, "", request.getPolicy()))
+                .setCredentials(credentials(session, terms, isTrusted))
                 .build());
   }
 
@@ -215,40 +239,37 @@ public final class StsApi {
         .build();
   }
 
-  private Credentials credentials(
-      RoleSession session, int seconds, String sourceIdentity, String policy) {
-    if (!policy.isEmpty()) {
-      checkPolicy(policy);
-    }
+  private Credentials credentials(RoleSession session, SessionTerms terms, boolean isTrusted) {
     StringBuilder key = new StringBuilder("TERS");
     for (int i = 0; i < KEY_CHARACTERS; i++) {
       key.append(KEY_LETTERS.charAt(random.nextInt(KEY_LETTERS.length())));
     }
     long now = clock.wallMillis() / 1_000;
-    String token =
-        tokens.make(
-            new SessionClaims(session, key.toString(), now, now + seconds, sourceIdentity, policy));
+    String token = tokens.make(claims(session, key.toString(), now, terms, isTrusted));
     return Credentials.newBuilder()
         .setAccessKeyId(key.toString())
         .setSecretAccessKey(tokens.secret(key.toString()))
         .setSessionToken(token)
-        .setExpiration(Instant.ofEpochSecond(now + seconds).toString())
+        .setExpiration(Instant.ofEpochSecond(now + terms.seconds()).toString())
         .build();
   }
 
-  private static void checkPolicy(String policy) {
-    if (policy.length() > AccessLimits.SESSION_POLICY_CHARACTERS) {
-      throw new TernException(
-          ErrorCode.VALIDATION_ERROR,
-          "The session policy is longer than "
-              + AccessLimits.SESSION_POLICY_CHARACTERS
-              + " characters");
+  /**
+   * What only an open cluster gives out says who one is, and opens nothing after it has been
+   * closed.
+   */
+  private SessionClaims claims(
+      RoleSession session, String key, long now, SessionTerms terms, boolean isTrusted) {
+    if (isTrusted) {
+      try {
+        return terms.claims(session, key, now, directory);
+      } catch (TernException refusal) {
+        if (directory.mode() == AccessMode.CLOSED) {
+          throw refusal;
+        }
+      }
     }
-    try {
-      var _ = PolicyReader.read("", policy, PolicyReader.Owner.IDENTITY);
-    } catch (IllegalArgumentException unusable) {
-      throw new TernException(ErrorCode.VALIDATION_ERROR, String.valueOf(unusable.getMessage()));
-    }
+    return new SessionClaims(session, "", now, now + terms.seconds(), "", "", List.of());
   }
 
   private static String quoted(String value) {

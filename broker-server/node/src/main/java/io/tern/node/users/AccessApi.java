@@ -3,7 +3,9 @@ package io.tern.node.users;
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNames;
+import io.tern.node.access.Gate;
 import io.tern.node.access.RoleSession;
+import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
 import io.tern.node.config.WallClock;
 import io.tern.node.leader.CommandSender;
@@ -34,15 +36,16 @@ import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +74,7 @@ public final class AccessApi {
       Supplier<CompletableFuture<Void>> barrier,
       CommandSender sender,
       AccessDirectory directory,
+      Gate gate,
       Vault vault,
       WallClock clock,
       String ownAccount) {
@@ -81,7 +85,7 @@ public final class AccessApi {
     this.vault = vault;
     this.clock = clock;
     this.ownAccount = ownAccount;
-    this.questions = new AccessQuestions(directory, mirror, ownAccount);
+    this.questions = new AccessQuestions(directory, gate, mirror, ownAccount);
   }
 
   /** All that is declared, and what is wrong with it. */
@@ -100,47 +104,46 @@ public final class AccessApi {
     List<Wanted> wanted = Declarations.read(request.getDeclaration(), ownAccount);
     return upToDate(caller)
         .thenCompose(_ -> {
-          References.check(wanted, mirror);
+          References references = new References(mirror, ownAccount);
+          List<ResourceKey> old = request.getWhole() ? references.unnamed(wanted) : List.of();
+          references.check(wanted, old);
           ApplyAccessResult.Builder result = ApplyAccessResult.newBuilder();
           wanted.forEach(each ->
               result.addAllWarnings(
                   PolicyWarnings.advice(
                       each.key().name(),
                       each.attributes().getOrDefault(AccessNames.DOCUMENT, ""))));
-          List<ResourceKey> old = request.getWhole() ? unnamed(wanted) : List.of();
-          return inTurns(wanted, each -> make(caller, each, request, result))
-              .thenCompose(
-                  _ -> inTurns(old, each -> remove(caller, each, request.getDryRun(), result)))
+
+          return inTurns(wanted, Wanted::kind, each -> make(caller, each, request, result))
+              .thenCompose(_ ->
+                  inTurns(
+                      old,
+                      ResourceKey::kind,
+                      each -> remove(caller, each, request.getDryRun(), result)))
               .thenCompose(_ -> upToDate(caller))
               .thenApply(_ -> result.build());
         });
   }
 
-  /** Does something for each, several at a time; all on the caller's own executor. */
+  /**
+   * Does something for each, several of a kind at a time: nobody names a policy that is not there,
+   * even for a moment. All on the caller's own executor.
+   */
   private static <T> CompletableFuture<Void> inTurns(
-      List<T> all, Function<T, CompletableFuture<Void>> step) {
+      List<T> all, Function<T, ?> kind, Function<T, CompletableFuture<Void>> step) {
     CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-    for (int from = 0; from < all.size(); from += AT_ONCE) {
-      List<T> turn = all.subList(from, Math.min(all.size(), from + AT_ONCE));
-      done =
-          done.thenCompose(_ ->
-              CompletableFuture.allOf(
-                  turn.stream().map(step).toArray(CompletableFuture<?>[]::new)));
+    for (List<T> alike :
+        all.stream()
+            .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()))
+            .values()) {
+      for (List<T> turn : alike.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
+        done =
+            done.thenCompose(_ ->
+                CompletableFuture.allOf(
+                    turn.stream().map(step).toArray(CompletableFuture<?>[]::new)));
+      }
     }
     return done;
-  }
-
-  /** What a file made once, and now does not name; the last made goes first. */
-  private List<ResourceKey> unnamed(List<Wanted> wanted) {
-    Set<ResourceKey> named = new HashSet<>();
-    wanted.forEach(each -> named.add(each.key()));
-    return mirror.resources().ofAccess().stream()
-        .filter(known ->
-            AccessNames.FILE.equals(known.attributes().get(AccessNames.OWNER))
-                && !named.contains(known.key()))
-        .map(ResourceDefinition::key)
-        .toList()
-        .reversed();
   }
 
   private CompletableFuture<Void> make(
@@ -171,6 +174,7 @@ public final class AccessApi {
     long revision = known.map(ResourceDefinition::revision).orElse(0L);
     return run(caller, new PutResource(each.key(), revision, attributes))
         .thenRun(() -> {
+          AuditLog.accessChanged(caller, known.isEmpty() ? "created" : "changed", each.key());
           if (!made.isEmpty()) {
             result.addMade(
                 AccessKey.newBuilder()
@@ -219,20 +223,19 @@ public final class AccessApi {
 
   /** Removes one object; of a user his keys too. */
   public CompletableFuture<RemoveAccessResult> remove(Caller caller, RemoveAccessRequest request) {
-    ResourceKey key = key(request.getObject());
+    ResourceKey key = AccessObjects.key(request.getObject(), ownAccount);
     return upToDate(caller)
         .thenCompose(_ -> {
           if (mirror.resource(key).isEmpty()) {
             throw new TernException(
-                ErrorCode.RESOURCE_NOT_FOUND, "There is no " + name(request.getObject()) + ".");
+                ErrorCode.RESOURCE_NOT_FOUND,
+                "There is no " + AccessObjects.name(request.getObject()) + ".");
           }
-          References.checkUnused(key, mirror);
+          References references = new References(mirror, ownAccount);
+          List<ResourceKey> old = references.withKeys(Set.of(key), Set.of());
+          references.check(List.of(), old);
           ApplyAccessResult.Builder result = ApplyAccessResult.newBuilder();
-          CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-          for (ResourceKey each : References.keysOf(key, mirror)) {
-            all = all.thenCompose(_ -> remove(caller, each, false, result));
-          }
-          return all.thenCompose(_ -> remove(caller, key, false, result))
+          return inTurns(old, ResourceKey::kind, each -> remove(caller, each, false, result))
               .thenCompose(_ -> upToDate(caller))
               .thenApply(_ ->
                   RemoveAccessResult.newBuilder().addAllChanges(result.getChangesList()).build());
@@ -245,11 +248,19 @@ public final class AccessApi {
         change(
             Change.REMOVED,
             AccessObject.newBuilder()
-                .setKind(kind(key.kind()))
+                .setKind(AccessObjects.kind(key.kind()))
                 .setAccount(key.account().equals(ownAccount) ? "" : key.account())
                 .setName(key.name())
                 .build()));
-    return dryRun ? CompletableFuture.completedFuture(null) : run(caller, new RemoveResource(key));
+    if (dryRun) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> removed =
+        run(caller, new RemoveResource(key))
+            .thenRun(() -> AuditLog.accessChanged(caller, "removed", key));
+    return key.kind() == ResourceKind.ACCESS_KEY
+        ? removed.thenCompose(_ -> run(caller, new RemoveResource(AccessNames.useOf(key.name()))))
+        : removed;
   }
 
   /** Opens or closes the cluster. */
@@ -319,44 +330,6 @@ public final class AccessApi {
 
   private CompletableFuture<Void> upToDate(Caller caller) {
     return caller.bringHome(barrier.get());
-  }
-
-  private ResourceKey key(AccessObject object) {
-    ResourceKind kind =
-        switch (object.getKind()) {
-          case ACCOUNT -> ResourceKind.ACCOUNT;
-          case POLICY -> ResourceKind.ACCESS_POLICY;
-          case GROUP -> ResourceKind.GROUP;
-          case USER -> ResourceKind.USER;
-          case ROLE -> ResourceKind.ROLE;
-          case PROVIDER -> ResourceKind.IDENTITY_PROVIDER;
-          case KEY -> ResourceKind.ACCESS_KEY;
-          case ACCESS_KIND_UNSPECIFIED, UNRECOGNIZED ->
-              throw Declarations.wrong("say of what kind the object is");
-        };
-    boolean isGlobal =
-        kind == ResourceKind.ACCOUNT
-            || kind == ResourceKind.IDENTITY_PROVIDER
-            || kind == ResourceKind.ACCESS_KEY;
-    String account = object.getAccount().isEmpty() ? ownAccount : object.getAccount();
-    return AccessNames.of(kind, isGlobal ? "" : account, object.getName());
-  }
-
-  private static AccessKind kind(ResourceKind kind) {
-    return switch (kind) {
-      case ACCOUNT -> AccessKind.ACCOUNT;
-      case ACCESS_POLICY -> AccessKind.POLICY;
-      case GROUP -> AccessKind.GROUP;
-      case USER -> AccessKind.USER;
-      case ROLE -> AccessKind.ROLE;
-      case IDENTITY_PROVIDER -> AccessKind.PROVIDER;
-      case ACCESS_KEY -> AccessKind.KEY;
-      default -> AccessKind.ACCESS_KIND_UNSPECIFIED;
-    };
-  }
-
-  private static String name(AccessObject object) {
-    return object.getKind().name().toLowerCase(Locale.ROOT) + " '" + object.getName() + "'";
   }
 
   private static AccessChange change(Change change, AccessObject object) {

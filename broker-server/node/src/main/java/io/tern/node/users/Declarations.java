@@ -4,6 +4,8 @@ import static io.tern.node.access.AccessNames.global;
 import static io.tern.node.access.AccessNames.of;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.access.BuiltInPolicies;
+import io.tern.node.access.KeySet;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.AccessKind;
 import io.tern.proto.access.Account;
@@ -29,7 +31,8 @@ import java.util.regex.Pattern;
 /** Reads what is declared, and refuses what makes no sense, naming it. For {@link AccessApi}. */
 final class Declarations {
   /** As IAM has them, but for the comma: we write lists with it. */
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_+=.@-]{1,128}");
+  private static final Pattern NAME =
+      Pattern.compile("[A-Za-z0-9_+=.@-]{1," + AccessLimits.ACCESS_NAME_CHARACTERS + "}");
 
   private static final Pattern KEY_ID = Pattern.compile("[A-Za-z0-9_]{4,128}");
   private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
@@ -49,6 +52,9 @@ final class Declarations {
    */
   static List<Wanted> read(Declaration declaration, String ownAccount) {
     Declarations read = new Declarations(ownAccount);
+    if (declaration.getProvidersCount() > AccessLimits.IDENTITY_PROVIDERS) {
+      throw wrong("there may be " + AccessLimits.IDENTITY_PROVIDERS + " providers at most");
+    }
     declaration.getAccountsList().forEach(read::account);
     declaration.getPoliciesList().forEach(read::policy);
     declaration.getGroupsList().forEach(read::group);
@@ -69,6 +75,9 @@ final class Declarations {
 
   private void policy(Policy policy) {
     String name = name("policy", policy.getName());
+    if (BuiltInPolicies.documents().containsKey(name)) {
+      throw wrong("every cluster has the policy " + name + "; give yours another name");
+    }
     compile("the policy " + name, policy.getDocument(), Owner.IDENTITY);
     add(
         AccessKind.POLICY,
@@ -131,6 +140,14 @@ final class Declarations {
     if (provider.getIssuer().isEmpty() || provider.getAudiencesCount() == 0) {
       throw wrong("the provider " + provider.getName() + " needs an issuer and an audience");
     }
+    if (!provider.getKeys().isEmpty()) {
+      try {
+        var _ = KeySet.read(provider.getKeys());
+      } catch (IllegalArgumentException unusable) {
+        throw wrong(
+            "the keys of the provider " + provider.getName() + ": " + unusable.getMessage());
+      }
+    }
     add(
         AccessKind.PROVIDER,
         "",
@@ -155,6 +172,8 @@ final class Declarations {
             new Attributes()
                 .with(AccessNames.ACCOUNT, account)
                 .with(AccessNames.USER, key.getUser())
+                .with(AccessNames.CALLS, number(key.getCallsPerSecond()))
+                .with(AccessNames.BYTES, number(key.getBytesPerSecond()))
                 .with(AccessNames.DISABLED, key.getDisabled() ? "true" : "")
                 .all,
             key.getSecret()));
@@ -196,6 +215,9 @@ final class Declarations {
   }
 
   private static String number(long number) {
+    if (number < 0) {
+      throw wrong("a limit or a time is too large");
+    }
     return number == 0 ? "" : Long.toString(number);
   }
 

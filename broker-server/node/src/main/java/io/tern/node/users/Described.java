@@ -3,7 +3,9 @@ package io.tern.node.users;
 import static io.tern.node.access.AccessNames.list;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.access.KeyUses;
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.routing.ResourceMirror;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;
@@ -18,14 +20,16 @@ import java.util.Map;
 /** What the catalogue says of access, as it could be declared; secrets stay where they are. */
 final class Described {
   private final String ownAccount;
+  private final ResourceMirror resources;
   private final Declaration.Builder all = Declaration.newBuilder();
 
-  private Described(String ownAccount) {
+  private Described(ResourceMirror resources, String ownAccount) {
+    this.resources = resources;
     this.ownAccount = ownAccount;
   }
 
   static Declaration all(CatalogueMirror mirror, String ownAccount) {
-    Described described = new Described(ownAccount);
+    Described described = new Described(mirror.resources(), ownAccount);
     mirror.resources().ofAccess().forEach(described::add);
     return described.all.build();
   }
@@ -65,6 +69,9 @@ final class Described {
                   .setAccount(shown(text(said, AccessNames.ACCOUNT)))
                   .setUser(text(said, AccessNames.USER))
                   .setDisabled(said.containsKey(AccessNames.DISABLED))
+                  .setCallsPerSecond((int) number(said, AccessNames.CALLS))
+                  .setBytesPerSecond(number(said, AccessNames.BYTES))
+                  .setLastUsed(KeyUses.lastSeconds(resources, name))
                   .setMade(number(said, AccessNames.MADE)));
       case ACCESS_SETTINGS,
           CLUSTER_KEY,

@@ -29,13 +29,23 @@ final class PolicyWarnings {
         all.addAll(advice(each.key().name(), document));
       }
     }
+    for (QueueDefinition queue : mirror.allQueues()) {
+      String policy = queue.attributes().get(QueueAttributes.POLICY);
+      if (policy != null && all.size() < MOST) {
+        all.addAll(advice("of the queue " + queue.name().name(), policy, Owner.RESOURCE));
+      }
+    }
     return all;
   }
 
   /** What an author of a policy should know; nothing when it cannot be read. */
   static List<String> advice(String name, String document) {
+    return advice(name, document, Owner.IDENTITY);
+  }
+
+  private static List<String> advice(String name, String document, Owner owner) {
     try {
-      return PolicyAdvice.of(PolicyReader.read(name, document, Owner.IDENTITY)).stream()
+      return PolicyAdvice.of(PolicyReader.read(name, document, owner)).stream()
           .map(sentence -> "the policy " + name + ": " + sentence)
           .toList();
     } catch (IllegalArgumentException unusable) {

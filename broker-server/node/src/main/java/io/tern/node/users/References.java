@@ -9,61 +9,87 @@ import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sees to it that users and roles name only policies and groups that are there. */
-final class References {
-  private References() {}
+/**
+ * Sees to it that everything that users, keys and roles name is there, before anything is changed.
+ */
+record References(CatalogueMirror mirror, String ownAccount) {
+  /** What a file made once, and now does not name, in an order in which it can go. */
+  List<ResourceKey> unnamed(List<Wanted> wanted) {
+    Set<ResourceKey> declared = wanted.stream().map(Wanted::key).collect(Collectors.toSet());
+    return withKeys(
+        mirror.resources().ofAccess().stream()
+            .filter(known -> AccessNames.FILE.equals(known.attributes().get(AccessNames.OWNER)))
+            .map(ResourceDefinition::key)
+            .filter(key -> !declared.contains(key))
+            .collect(Collectors.toSet()),
+        declared);
+  }
 
   /**
-   * Checks what is declared against itself and against what is there.
-   *
-   * @throws TernException naming the first thing that is missing
+   * With the keys of the users among them, which a later user of the name must not inherit; keys
+   * first.
    */
-  static void check(List<Wanted> wanted, CatalogueMirror mirror) {
+  List<ResourceKey> withKeys(Set<ResourceKey> going, Set<ResourceKey> staying) {
+    return mirror.resources().ofAccess().stream()
+        .filter(each ->
+            going.contains(each.key())
+                || named(each.key(), each.attributes()).stream()
+                    .anyMatch(user -> user.kind() == ResourceKind.USER && going.contains(user)))
+        .map(ResourceDefinition::key)
+        .filter(key -> !staying.contains(key))
+        .sorted(
+            Comparator.comparing(key -> AccessObjects.kind(key.kind()), Comparator.reverseOrder()))
+        .toList();
+  }
+
+  /**
+   * Checks what there will be.
+   *
+   * @throws TernException naming the first thing that would be missing
+   */
+  void check(List<Wanted> wanted, List<ResourceKey> old) {
+    Set<ResourceKey> going = Set.copyOf(old);
     Set<ResourceKey> declared = new HashSet<>();
-    wanted.forEach(each -> declared.add(each.key()));
+    for (Wanted each : wanted) {
+      if (!declared.add(each.key())) {
+        throw Declarations.wrong("the " + AccessObjects.name(each.object()) + " is declared twice");
+      }
+    }
     for (Wanted each : wanted) {
       for (ResourceKey named : named(each.key(), each.attributes())) {
-        if (!declared.contains(named) && mirror.resource(named).isEmpty()) {
+        if (!declared.contains(named)
+            && (going.contains(named) || mirror.resource(named).isEmpty())) {
           throw Declarations.wrong(
               each.key().name() + " names " + named.name() + ", which is not declared");
         }
       }
     }
+    if (!going.isEmpty()) {
+      checkUnused(going, declared);
+    }
   }
 
-  /**
-   * Makes sure that nobody needs what is to go.
-   *
-   * @throws TernException naming one who does
-   */
-  static void checkUnused(ResourceKey key, CatalogueMirror mirror) {
-    if (key.kind() == ResourceKind.USER) {
-      return;
-    }
+  private void checkUnused(Set<ResourceKey> going, Set<ResourceKey> declared) {
     for (ResourceDefinition each : mirror.resources().ofAccess()) {
-      if (named(each.key(), each.attributes()).contains(key)) {
-        throw Declarations.wrong(each.key().name() + " still names " + key.name());
+      if (!going.contains(each.key()) && !declared.contains(each.key())) {
+        for (ResourceKey named : named(each.key(), each.attributes())) {
+          if (going.contains(named)) {
+            throw Declarations.wrong(each.key().name() + " still names " + named.name());
+          }
+        }
       }
     }
   }
 
-  /** The access keys of a user. */
-  static List<ResourceKey> keysOf(ResourceKey user, CatalogueMirror mirror) {
-    return user.kind() != ResourceKind.USER
-        ? List.of()
-        : mirror.resources().ofAccess().stream()
-            .filter(each -> named(each.key(), each.attributes()).contains(user))
-            .map(ResourceDefinition::key)
-            .toList();
-  }
-
-  private static Set<ResourceKey> named(ResourceKey key, Map<String, String> said) {
+  private Set<ResourceKey> named(ResourceKey key, Map<String, String> said) {
     Set<ResourceKey> named = new HashSet<>();
     Stream.concat(
             list(said.getOrDefault(AccessNames.POLICIES, "")).stream(),
@@ -77,6 +103,10 @@ final class References {
     if (!user.isEmpty()) {
       named.add(
           AccessNames.of(ResourceKind.USER, said.getOrDefault(AccessNames.ACCOUNT, ""), user));
+    }
+    String account = said.getOrDefault(AccessNames.ACCOUNT, key.account());
+    if (!account.isEmpty() && !account.equals(ownAccount)) {
+      named.add(AccessNames.global(ResourceKind.ACCOUNT, account));
     }
     return named;
   }

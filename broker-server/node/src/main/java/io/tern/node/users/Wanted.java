@@ -22,4 +22,10 @@ record Wanted(
   AccessObject object() {
     return AccessObject.newBuilder().setKind(kind).setAccount(account).setName(key.name()).build();
   }
+
+  /** Without the secret. */
+  @Override
+  public String toString() {
+    return key.toString();
+  }
 }

@@ -3,16 +3,25 @@ package io.tern.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.config.AccessConfig;
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.policy.Principal;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.ErrorCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who proves who he is in a closed cluster, and what he may do then. */
 class ClosedClusterTest {
@@ -51,7 +60,7 @@ class ClosedClusterTest {
     assertThat(refusal(signed("shop", "secret-shop", "v2.x")))
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
     Identity shop = verifier.identify(signed("shop", "secret-shop", ""), ORIGIN);
-    assertThatThrownBy(() -> verifier.checkUse(shop, "sns", 0))
+    assertThatThrownBy(() -> verifier.checkService(shop, "sns"))
         .hasMessage("Credential should be scoped to correct service: 'sns'. ");
   }
 
@@ -62,7 +71,7 @@ class ClosedClusterTest {
     access.remove(AccessNames.global(ResourceKind.ACCESS_KEY, "second"));
     assertThat(refusal(signed("second", "secret-second", "")))
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
-    assertThatThrownBy(() -> gate.checkAgain(before, wish("sqs:SendMessage", null)))
+    assertThatThrownBy(() -> gate.check(before, wish("sqs:SendMessage", null)))
         .isInstanceOf(TernException.class);
     // The other one is as good as before.
     assertThat(verifier.identify(signed("shop", "secret-shop", ""), ORIGIN).signed()).isTrue();
@@ -77,11 +86,9 @@ class ClosedClusterTest {
     gate.check(anybody, wish("sqs:SendMessage", policy));
     assertThatThrownBy(() -> gate.check(anybody, wish("sqs:ReceiveMessage", policy)))
         .hasMessageStartingWith("User: anonymous is not authorized to perform: sqs:receivemessage");
-    assertThatThrownBy(
-            () -> gate.check(anybody, new Wish("sqs:ListQueues", "*", "0", null, Map.of())))
+    assertThatThrownBy(() -> gate.check(anybody, Wish.of("sqs:ListQueues", "*", "0")))
         .hasMessage("Access to the resource http://localhost:9324/ is denied.");
-    assertThatThrownBy(
-            () -> gate.check(anybody, new Wish("sns:ListTopics", "*", "0", null, Map.of())))
+    assertThatThrownBy(() -> gate.check(anybody, Wish.of("sns:ListTopics", "*", "0")))
         .hasMessage("Request is missing Authentication Token");
   }
 
@@ -93,7 +100,7 @@ class ClosedClusterTest {
     SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY);
     long now = System.currentTimeMillis() / 1_000;
     RoleSession role = new RoleSession(TestAccess.ACCOUNT, "/", "worker", "tea");
-    String token = tokens.make(new SessionClaims(role, "TERS1", now, now + 900, "", ""));
+    String token = tokens.make(new SessionClaims(role, "TERS1", now, now + 900, "", "", List.of()));
     Identity worker = verifier.identify(signed("TERS1", tokens.secret("TERS1"), token), ORIGIN);
     assertThat(worker.principal()).isInstanceOf(Principal.Session.class);
     gate.check(worker, wish("sqs:SendMessage", null));
@@ -102,9 +109,131 @@ class ClosedClusterTest {
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
     assertThat(refusal(signed("TERS2", tokens.secret("TERS2"), token)))
         .isEqualTo(ErrorCode.INVALID_CLIENT_TOKEN_ID);
-    String over = tokens.make(new SessionClaims(role, "TERS1", now - 900, now - 1, "", ""));
+    String over =
+        tokens.make(new SessionClaims(role, "TERS1", now - 900, now - 1, "", "", List.of()));
     assertThat(refusal(signed("TERS1", tokens.secret("TERS1"), over)))
         .isEqualTo(ErrorCode.EXPIRED_TOKEN);
+  }
+
+  @Test
+  void whoCameWhileItWasOpenMustHaveHadTheSecret() {
+    access.mode(AccessMode.OPEN);
+    Identity right = verifier.identify(signed("shop", "secret-shop", ""), ORIGIN);
+    List<Identity> others =
+        List.of(
+            verifier.identify(signed("shop", "guess", ""), ORIGIN), verifier.named("shop", ORIGIN));
+    access.clock().pass(Duration.ofHours(5));
+    access.mode(AccessMode.CLOSED);
+    gate.check(right, wish("sqs:SendMessage", null));
+    assertThatThrownBy(() -> gate.check(right, wish("sqs:PurgeQueue", null)))
+        .hasMessageContaining("user/shop");
+    for (Identity other : others) {
+      assertThatThrownBy(() -> gate.check(other, wish("sqs:SendMessage", null)))
+          .isInstanceOf(TernException.class);
+    }
+  }
+
+  @Test
+  void aClusterThatLogsRefusesNobody() {
+    access.mode(AccessMode.LOG);
+    verifier.checkService(verifier.identify(signed("shop", "secret-shop", ""), ORIGIN), "sns");
+    gate.check(verifier.basic("Basic %", ORIGIN), wish("tern:ReadMetrics", null));
+    gate.check(
+        verifier.identify(signed("shop", "guess", ""), ORIGIN), wish("sqs:PurgeQueue", null));
+  }
+
+  @Test
+  void strangersAreNotOfTheOrganization() {
+    Wish ofMembers =
+        wish(
+            "sqs:ReceiveMessage",
+"""
+{"Statement": {"Effect": "Allow", "Principal": "*", "Action": "sqs:*",
+  "Condition": {"StringEquals": {"aws:PrincipalOrgID": "o-1"}}}}
+""");
+    gate.check(TestIdentities.of(access, "shop"), ofMembers);
+    assertThatThrownBy(() -> gate.check(TestIdentities.of(access, ""), ofMembers))
+        .hasMessageContaining("anonymous");
+  }
+
+  @Test
+  void aQueueIsForbiddenInEveryRegion() {
+    Wish forbidden =
+        wish(
+            "sqs:SendMessage",
+"""
+{"Statement": {"Effect": "Deny", "Principal": "*", "Action": "sqs:*",
+  "Resource": "arn:aws-cn:sqs:cn-north-1:000000000000:orders"}}
+""");
+    assertThatThrownBy(() -> gate.check(TestIdentities.of(access, "shop"), forbidden))
+        .hasMessageContaining("explicit deny");
+    access.user(
+        "others",
+        SENDS.replace("\"Resource\":\"*", "\"NotResource\":\"arn:aws:sqs:eu-west-1:*:orders"));
+    assertThat(gate.wouldAllow(TestIdentities.of(access, "others"), wish("sqs:SendMessage", null)))
+        .isFalse();
+  }
+
+  @Test
+  void aPolicyWhoseLastStatementWasRemovedForbidsNothing() {
+    gate.check(TestIdentities.of(access, "shop"), wish("sqs:SendMessage", "{\"Statement\":[]}"));
+  }
+
+  @Test
+  void onlyShortSecretsAreKeptFromBeingTried() {
+    access.key("ofFullLength", "shop");
+    for (int i = 0; i < 20; i++) {
+      for (String key : List.of("shop", "ofFullLength")) {
+        assertThat(refusal(signed(key, "guess", ""))).isEqualTo(ErrorCode.SIGNATURE_DOES_NOT_MATCH);
+      }
+    }
+    assertThat(
+            verifier.identify(signed("ofFullLength", "secret-ofFullLength", ""), ORIGIN).signed())
+        .isTrue();
+    assertThatThrownBy(() -> verifier.identify(signed("shop", "secret-shop", ""), ORIGIN))
+        .hasMessageContaining("Too many");
+    access.clock().pass(Duration.ofSeconds(1));
+    assertThat(verifier.identify(signed("shop", "secret-shop", ""), ORIGIN).signed()).isTrue();
+  }
+
+  @Test
+  void theKeysOfAUserShareHisCalls() {
+    access
+        .key("second", "shop")
+        .put(
+            AccessNames.of(ResourceKind.USER, TestAccess.ACCOUNT, "shop"),
+            Map.of(AccessNames.CALLS, "1"));
+    Consumer<String> call =
+        key ->
+            gate.count(
+                TestIdentities.of(access, key),
+                "sqs:SendMessage",
+                SendMessageRequest.getDefaultInstance());
+    call.accept("shop");
+    call.accept("second");
+    assertThatThrownBy(() -> call.accept("shop")).hasMessageContaining("throttled");
+    access.clock().pass(Duration.ofSeconds(1));
+    call.accept("shop");
+  }
+
+  @Test
+  void theRootKeyFollowsItsFileAndTheOneBeforeLastsAnHour(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("secret"), "\uFEFFone\r\n");
+    RootKeys roots =
+        new RootKeys(
+            new AccessConfig("closed", "OWNER", "", file, "", false),
+            TestAccess.ACCOUNT,
+            access.clock());
+    Files.writeString(file, "");
+    roots.refresh();
+    Files.writeString(file, "two\r\n", StandardCharsets.UTF_16);
+    roots.refresh();
+    assertThat(roots.find("OWNER")).extracting(KnownKey::secret).containsExactly("two", "one");
+    long changes = roots.changes();
+    access.clock().pass(Duration.ofHours(1));
+    roots.refresh();
+    assertThat(roots.find("OWNER")).extracting(KnownKey::secret).containsExactly("two");
+    assertThat(roots.changes()).isNotEqualTo(changes);
   }
 
   private ErrorCode refusal(WireRequest request) {
@@ -117,7 +246,7 @@ class ClosedClusterTest {
   }
 
   private static Wish wish(String action, @org.jspecify.annotations.Nullable String policy) {
-    return new Wish(action, ORDERS, TestAccess.ACCOUNT, policy, Map.of());
+    return new Wish(action, ORDERS, TestAccess.ACCOUNT, policy, Map.of(), Map.of());
   }
 
   private static WireRequest signed(String key, String secret, String token) {

@@ -1,6 +1,6 @@
 package io.tern.node.access;
 
-import io.tern.node.api.AskedThings;
+import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.config.AccessConfig;
@@ -8,11 +8,16 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Vault;
+import io.tern.node.sts.StsApi;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionChange.ResourceDefined;
 import io.tern.state.TopicDefinitionChange.ResourceUndefined;
+import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -33,6 +38,7 @@ public final class TestAccess {
   private final TernConfig.Identity node;
   private final Vault vault = new Vault();
   private final AccessDirectory directory;
+  private final StillClock clock = new StillClock();
   private final AccessNotes notes = new AccessNotes(WallClock.system());
 
   private TestAccess(CatalogueMirror mirror, TernConfig.Identity node, AccessMode start) {
@@ -53,13 +59,23 @@ public final class TestAccess {
   /** Everybody may do everything. */
   public static TestAccess open(TernConfig.Identity node) {
     return new TestAccess(
-        new CatalogueMirror(_ -> number -> new UUID(0, number)), node, AccessMode.OPEN);
+            new CatalogueMirror(_ -> number -> new UUID(0, number)), node, AccessMode.OPEN)
+        .caughtUp();
   }
 
   /** A closed cluster in which nobody is declared yet. */
   public static TestAccess closed(CatalogueMirror mirror) {
-    return new TestAccess(
-        mirror, new TernConfig.Identity(ACCOUNT, "us-east-1", "", false), AccessMode.CLOSED);
+    return starting(mirror, AccessMode.CLOSED).caughtUp();
+  }
+
+  private TestAccess caughtUp() {
+    directory.caughtUp();
+    return this;
+  }
+
+  /** A node that knew this mode when it stopped, and has not heard of the others yet. */
+  static TestAccess starting(CatalogueMirror mirror, AccessMode known) {
+    return new TestAccess(mirror, new TernConfig.Identity(ACCOUNT, "us-east-1", "", false), known);
   }
 
   public CatalogueMirror mirror() {
@@ -80,17 +96,59 @@ public final class TestAccess {
         directory,
         CompletableFuture.completedFuture(new SessionTokens(SEALING_KEY)),
         notes,
-        new Pace(WallClock.system(), () -> 1),
-        WallClock.system());
+        new KeyUses(mirror.resources(), notes, clock),
+        clock);
   }
 
   public Gate gate() {
-    return new Gate(directory, notes, WallClock.system(), "");
+    return new Gate(directory, notes, clock, "o-1", () -> 1);
+  }
+
+  StillClock clock() {
+    return clock;
+  }
+
+  void mode(AccessMode mode) {
+    put(AccessNames.SETTINGS, Map.of(AccessNames.MODE, mode.text()));
+  }
+
+  /** STS behind its gate. */
+  public ApiTable sts(WebIdentities.KeySource keys) {
+    RequestGate requests = requests(() -> {});
+    return StsApi.table(
+            SEALING_KEY,
+            directory,
+            new WebIdentities(directory, gate(), notes, keys, clock),
+            requests,
+            clock)
+        .guarded(requests::admit);
+  }
+
+  /** What operations ask, on a node that learns this at a barrier. */
+  RequestGate requests(Runnable news) {
+    return gate(
+        new QueueDirectory(mirror, () -> CompletableFuture.runAsync(news, Runnable::run), node));
+  }
+
+  /** Defines the queue orders. */
+  void orders(Map<String, String> attributes) {
+    apply(new Change.ClusterInitialized(SEALING_KEY, 1));
+    apply(
+        new Change.QueueDefined(
+            new QueueDefinition(
+                new QueueId(1),
+                new QueueName(ACCOUNT, "orders"),
+                1,
+                List.of(new PartitionId(1)),
+                new TreeMap<>(attributes),
+                new TreeMap<>(),
+                0,
+                0)));
   }
 
   /** What operations ask. */
   public RequestGate gate(QueueDirectory queues) {
-    return new RequestGate(gate(), new AskedThings(queues, directory));
+    return new RequestGate(gate(), queues, directory);
   }
 
   /** Says something of an object, as commands to the catalogue would. */

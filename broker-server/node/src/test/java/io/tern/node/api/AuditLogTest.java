@@ -2,9 +2,13 @@ package io.tern.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.cluster.ChangeSettingsRequest;
+import io.tern.proto.cluster.DrainNodeRequest;
+import io.tern.proto.messaging.PeekRequest;
 import io.tern.proto.sqs.DeleteQueueRequest;
-import java.util.List;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,28 +18,30 @@ class AuditLogTest {
   @Test
   void callsThatChangeDefinitionsAreToldAndThoseWithMessagesAreNot() {
     assertThat(
-            Stream.of(
-                "CreateQueue",
-                "DeleteQueue",
-                "SetQueueAttributes",
-                "PurgeQueue",
-                "Subscribe",
-                "Unsubscribe",
-                "RemoveNode",
-                "ChangeSettings",
-                "DrainNode"))
-        .allMatch(AuditLog::isAudited);
-    assertThat(
-            List.of(
-                "SendMessage",
-                "ReceiveMessage",
-                "DeleteMessage",
-                "DeleteMessageBatch",
-                "ChangeMessageVisibility",
-                "ListQueues",
-                "Publish",
-                "Settle"))
-        .noneMatch(AuditLog::isAudited);
+            Stream.of(OperationTable.sqs(), OperationTable.sns(), OperationTable.sts())
+                .flatMap(table -> table.operations().stream())
+                .filter(operation -> AuditedCall.of(operation.requestPrototype()).isChange())
+                .map(Operation::name))
+        .contains(
+            "CreateQueue",
+            "DeleteQueue",
+            "SetQueueAttributes",
+            "PurgeQueue",
+            "Subscribe",
+            "Unsubscribe",
+            "AssumeRoleWithWebIdentity")
+        .doesNotContain(
+            "SendMessage",
+            "ReceiveMessage",
+            "DeleteMessage",
+            "DeleteMessageBatch",
+            "ChangeMessageVisibility",
+            "ListQueues",
+            "Publish",
+            "GetCallerIdentity");
+    assertThat(AuditedCall.of(DrainNodeRequest.getDefaultInstance()).isChange()).isTrue();
+    assertThat(AuditedCall.of(ApplyAccessRequest.getDefaultInstance()).isChange()).isTrue();
+    assertThat(AuditedCall.of(PeekRequest.getDefaultInstance()).isChange()).isFalse();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tern.node.api;
 
+import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
 import io.tern.node.access.TestAccess;
 import io.tern.node.access.Verifier;
@@ -30,13 +31,16 @@ public final class TestCaller {
   }
 
   static Caller of(String accessKey, @Nullable String trace, Executor home) {
+    return of(VERIFIER.named(accessKey, Origin.of("127.0.0.1")), trace, home);
+  }
+
+  /** Whom a verifier has named. */
+  public static Caller of(Identity who) {
+    return of(who, null, Runnable::run);
+  }
+
+  private static Caller of(Identity who, @Nullable String trace, Executor home) {
     return new Caller(
-        VERIFIER.named(accessKey, Origin.of("127.0.0.1")),
-        "http://localhost",
-        trace,
-        RequestTrace.NONE,
-        false,
-        home,
-        new CompletableFuture<>());
+        who, "http://localhost", trace, RequestTrace.NONE, false, home, new CompletableFuture<>());
   }
 }

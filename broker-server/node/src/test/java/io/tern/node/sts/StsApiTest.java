@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
-import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.SessionClaims;
 import io.tern.node.access.SessionTokens;
 import io.tern.node.access.TestAccess;
-import io.tern.node.access.WebIdentities;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.TestCaller;
 import io.tern.node.config.TernConfig;
-import io.tern.node.config.WallClock;
 import io.tern.proto.sts.AssumeRoleRequest;
 import io.tern.proto.sts.AssumeRoleResult;
 import io.tern.proto.sts.AssumeRoleWithWebIdentityRequest;
@@ -23,6 +20,7 @@ import io.tern.state.Bytes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -33,17 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StsApiTest {
   private static final String ROLE = "arn:aws:iam::000000000000:role/worker";
 
-  private final AccessDirectory directory =
-      TestAccess.open(new TernConfig.Identity("000000000000", "us-east-1", "", false)).directory();
   private final ApiTable table =
-      StsApi.table(
-          Bytes.of(new byte[32]),
-          directory,
-          new WebIdentities(
-              directory,
-              _ -> CompletableFuture.failedFuture(new IOException("no keys")),
-              WallClock.system()),
-          WallClock.system());
+      TestAccess.open(new TernConfig.Identity("000000000000", "us-east-1", "", false))
+          .sts(_ -> CompletableFuture.failedFuture(new IOException("no keys")));
 
   @Test
   void everyOperationIsAnswered() {
@@ -67,7 +57,13 @@ class StsApiTest {
     SessionTokens tokens = new SessionTokens(Bytes.of(new byte[32]));
     SessionClaims session =
         new SessionClaims(
-            RoleSession.of(ROLE, "tea").orElseThrow(), "TERS1", 5, 6, "", "{\"a\":\n1}");
+            RoleSession.of(ROLE, "tea").orElseThrow(),
+            "TERS1",
+            5,
+            6,
+            "",
+            "{\"a\":\n1}",
+            List.of("a", "b"));
     assertThat(tokens.open(tokens.make(session))).contains(session);
     assertThat(tokens.open(other.make(session))).isEmpty();
     assertThat(tokens.open("v1.%")).isEmpty();

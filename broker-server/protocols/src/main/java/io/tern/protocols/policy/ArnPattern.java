@@ -42,14 +42,18 @@ final class ArnPattern {
   }
 
   /** Whether the resource of the question fits; what has no ARN fits an asterisk only. */
-  boolean matchesResource(Asked asked) {
+  boolean matchesResource(Asked asked, boolean inAnyRegion) {
     Arn arn = asked.resourceArn();
-    return arn == null ? text.source().equals("*") : matches(arn, asked);
+    return arn == null ? text.source().equals("*") : matches(arn, asked, inAnyRegion);
   }
 
   boolean matches(Arn arn, Asked asked) {
+    return matches(arn, asked, false);
+  }
+
+  private boolean matches(Arn arn, Asked asked, boolean inAnyRegion) {
     List<TextPattern> parts = parts(asked);
-    return parts != null && parts.size() == Arn.PARTS && matches(parts, arn);
+    return parts != null && parts.size() == Arn.PARTS && matches(parts, arn, inAnyRegion);
   }
 
   private @Nullable List<TextPattern> parts(Asked asked) {
@@ -61,9 +65,10 @@ final class ArnPattern {
   }
 
   /** Compares the last part, which differs most often, first. */
-  private static boolean matches(List<TextPattern> parts, Arn arn) {
+  private static boolean matches(List<TextPattern> parts, Arn arn, boolean inAnyRegion) {
     for (int i = Arn.PARTS - 1; i >= 0; i--) {
-      if (!parts.get(i).matches(arn.text(), arn.start(i), arn.end(i))) {
+      boolean counts = !inAnyRegion || (i != Arn.REGION && i != Arn.PARTITION);
+      if (counts && !parts.get(i).matches(arn.text(), arn.start(i), arn.end(i))) {
         return false;
       }
     }

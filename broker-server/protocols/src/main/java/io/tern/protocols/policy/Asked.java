@@ -37,6 +37,10 @@ final class Asked {
     return arn;
   }
 
+  boolean isInEveryRegion() {
+    return question.isInEveryRegion();
+  }
+
   boolean isBounded() {
     return isBounded;
   }
@@ -58,8 +62,6 @@ final class Asked {
   /** The values of a key, whose name is in lower case; empty when nothing is known. */
   List<String> fact(String key) {
     String ofPrincipal = question.principal().fact(key);
-    return ofPrincipal == null
-        ? question.facts().getOrDefault(key, List.of())
-        : List.of(ofPrincipal);
+    return ofPrincipal == null ? question.facts().apply(key) : List.of(ofPrincipal);
   }
 }

@@ -3,6 +3,7 @@ package io.tern.protocols.policy;
 import static io.tern.protocols.JsonValue.each;
 
 import io.tern.protocols.JsonValue;
+import io.tern.protocols.JsonValue.Items;
 import io.tern.protocols.JsonValue.Literal;
 import io.tern.protocols.JsonValue.Members;
 import io.tern.protocols.JsonValue.Text;
@@ -87,7 +88,9 @@ public final class PolicyReader {
       }
       statements.add(statement);
     }
-    if (statements.isEmpty()) {
+    // RemovePermission may take the last statement of a topic.
+    boolean mayBeEmpty = owner == Owner.RESOURCE && members.get("Statement") instanceof Items;
+    if (statements.isEmpty() && !mayBeEmpty) {
       throw wrong("it has no Statement");
     }
     return new PolicyDocument(name, List.copyOf(statements));

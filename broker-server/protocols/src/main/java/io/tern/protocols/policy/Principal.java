@@ -77,9 +77,10 @@ public sealed interface Principal {
   /**
    * Somebody for whom an identity provider vouches, until he has a role.
    *
-   * @param provider as policies name it
+   * @param provider its name in the cluster
+   * @param providerArn what AWS would call it; policies may say either
    */
-  record Federated(String provider, String subject) implements Principal {
+  record Federated(String provider, String providerArn, String subject) implements Principal {
     @Override
     public String account() {
       return "";

@@ -31,8 +31,7 @@ record Principals(boolean everyone, Set<String> accounts, Set<String> named, Set
       case Principal.Anonymous _ -> Grant.NOTHING;
       case Principal.Service service ->
           services.contains(service.name()) ? Grant.WHOLE : Grant.NOTHING;
-      case Principal.Federated federated ->
-          named.contains(federated.provider()) ? Grant.WHOLE : Grant.NOTHING;
+      case Principal.Federated federated -> isProvider(federated) ? Grant.WHOLE : Grant.NOTHING;
       case Principal.Root root -> accounts.contains(root.account()) ? Grant.WHOLE : Grant.NOTHING;
       case Principal.User user -> isNamed(asked) ? Grant.WHOLE : toAccount(user.account());
       case Principal.Session session ->
@@ -51,6 +50,10 @@ record Principals(boolean everyone, Set<String> accounts, Set<String> named, Set
         && (named.contains(asked.arn()) || named.contains(asked.principal().userId()));
   }
 
+  private boolean isProvider(Principal.Federated federated) {
+    return named.contains(federated.provider()) || named.contains(federated.providerArn());
+  }
+
   private boolean isRole(Principal.Session session) {
     return !named.isEmpty()
         && (named.contains(session.namedArn()) || named.contains(session.roleId()));
@@ -67,7 +70,7 @@ record Principals(boolean everyone, Set<String> accounts, Set<String> named, Set
     return switch (asked.principal()) {
       case Principal.Anonymous _ -> false;
       case Principal.Service service -> services.contains(service.name());
-      case Principal.Federated federated -> named.contains(federated.provider());
+      case Principal.Federated federated -> isProvider(federated);
       case Principal.Root root -> accounts.contains(root.account());
       case Principal.User user -> accounts.contains(user.account()) && isNamed(asked);
       case Principal.Session session ->

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * What somebody wants to do, and all that is known about it. What is not known is absent: no policy
@@ -12,14 +13,28 @@ import java.util.Set;
  * @param action as {@code sqs:SendMessage}
  * @param resource its ARN, or an asterisk for what has none
  * @param owner the account of the resource
- * @param facts what conditions compare besides the principal, by key in lower case
+ * @param facts what conditions compare besides the principal, by key in lower case; asked only for
+ *     what a policy names
+ * @param isInEveryRegion whether the resource is the same whatever region its ARN names, as a queue
+ *     is: what keeps callers from it in one region does so in all
  */
 public record Question(
     Principal principal,
     String action,
     String resource,
     String owner,
-    Map<String, List<String>> facts) {
+    Function<String, List<String>> facts,
+    boolean isInEveryRegion) {
+  /** About a resource of one region, with all facts at hand. */
+  public Question(
+      Principal principal,
+      String action,
+      String resource,
+      String owner,
+      Map<String, List<String>> facts) {
+    this(principal, action, resource, owner, key -> facts.getOrDefault(key, List.of()), false);
+  }
+
   /** Keys that may have any number of values. */
   private static final Set<String> LISTS = Set.of("aws:tagkeys");
 

@@ -58,8 +58,9 @@ record Statement(
     if (asked.resource().length() > AccessLimits.COMPARED_CHARACTERS) {
       return !allows;
     }
+    boolean keepsAway = allows == allButResources;
     for (ArnPattern resource : resources) {
-      if (resource.matchesResource(asked)) {
+      if (resource.matchesResource(asked, keepsAway && asked.isInEveryRegion())) {
         return !allButResources;
       }
     }

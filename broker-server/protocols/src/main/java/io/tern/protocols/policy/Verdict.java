@@ -37,6 +37,11 @@ public record Verdict(Reason reason, String decidedBy) {
     return reason == Reason.ALLOWED;
   }
 
+  /** For the log: the statement that forbids, or else which kind of policy refuses. */
+  public String cause() {
+    return decidedBy.isEmpty() ? reason.name() : decidedBy;
+  }
+
   /** Whether a policy forbids it, which no other can make good. */
   public boolean isForbidden() {
     return switch (reason) {

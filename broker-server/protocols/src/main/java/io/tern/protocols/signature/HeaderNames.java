@@ -23,7 +23,7 @@ public record HeaderNames(String text, List<String> names, List<String> begunLin
     return new HeaderNames(String.join(";", sorted), List.copyOf(sorted), List.copyOf(lines));
   }
 
-  boolean has(String name) {
+  public boolean has(String name) {
     return names.contains(name);
   }
 }

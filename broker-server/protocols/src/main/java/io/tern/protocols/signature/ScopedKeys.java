@@ -12,7 +12,12 @@ final class ScopedKeys {
   record Owner(String accessKey, SignatureScope scope) {}
 
   /** The secret tells whether the access key has another one by now. */
-  record Derived(Owner owner, String secretKey, SigningKey key, boolean isKept) {}
+  record Derived(Owner owner, String secretKey, SigningKey key, boolean isKept) {
+    @Override
+    public String toString() {
+      return owner.toString();
+    }
+  }
 
   private final Map<Owner, Derived> known = new ConcurrentHashMap<>();
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ class PolicyScriptTest {
 
   static Stream<String> lines() throws IOException {
     return Files.readAllLines(SCRIPT).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"));
+        .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.contains(" calls "));
   }
 
   @ParameterizedTest
@@ -49,6 +50,13 @@ class PolicyScriptTest {
             .orElse(Verdict.ALLOWED);
     String said = verdict.isAllowed() ? "yes" : verdict.isForbidden() ? "NO" : "no";
     assertThat(said).as(line + ": " + verdict).isEqualTo(parts[3]);
+  }
+
+  @Test
+  void noCaseIsLeftOut() throws IOException {
+    String script = Files.readString(SCRIPT);
+    assertThat(IntStream.rangeClosed(1, 85))
+        .allMatch(number -> script.contains("\n" + number + " | "));
   }
 
   /** Terraform and others look for these words. */

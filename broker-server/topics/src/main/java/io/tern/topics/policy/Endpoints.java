@@ -79,8 +79,8 @@ public final class Endpoints {
   }
 
   /**
-   * Whether a subscription needs nobody's word: another account's queue would have to confirm, and
-   * there are none, so that it stays pending instead of losing its messages in silence.
+   * Whether a subscription needs nobody's word: a queue of another account may be nowhere, and then
+   * stays pending instead of losing its messages in silence.
    */
   public static boolean confirmedAtOnce(TopicName topic, Protocol protocol, String endpoint) {
     return protocol.confirmedAtOnce()

@@ -80,5 +80,29 @@ public final class AccessLimits {
   /** Characters of a name of one of them. */
   public static final int ACCESS_NAME_CHARACTERS = 128;
 
+  /** Characters of a secret that nobody finds by trying: its signatures are always looked at. */
+  public static final int STRONG_SECRET_CHARACTERS = 16;
+
+  /** Declared policies that may narrow one session. */
+  public static final int SESSION_POLICIES = 10;
+
+  /** Characters of the session tokens that are kept opened. */
+  public static final int READY_TOKEN_CHARACTERS = 2_097_152;
+
+  /** How long fetched keys of an identity provider count, which may withdraw one. */
+  public static final long KEY_SET_MILLIS = 3_600_000;
+
+  /** How long an identity provider that did not answer is left alone. */
+  public static final long KEY_SET_RETRY_MILLIS = 2_000;
+
+  /** How exactly the cluster knows when a key was used last. */
+  public static final int KEY_USE_SECONDS = 600;
+
+  /** Uses of keys that a node tells the catalogue in a second. */
+  public static final int KEY_USES = 64;
+
+  /** Characters of a name in a refusal that is told and remembered. */
+  public static final int TOLD_CHARACTERS = 400;
+
   private AccessLimits() {}
 }

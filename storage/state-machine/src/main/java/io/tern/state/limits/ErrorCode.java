@@ -323,6 +323,14 @@ public enum ErrorCode {
 
   INVALID_IDENTITY_TOKEN(FRAMEWORK, "InvalidIdentityToken", 400, "The ID Token is no valid JWT."),
 
+  /** The keys of an identity provider cannot be fetched; SDKs try again. */
+  IDP_COMMUNICATION_ERROR(
+      FRAMEWORK, "IDPCommunicationError", 400, "The identity provider cannot be reached."),
+
+  /** A policy that is to narrow a session cannot be used. */
+  MALFORMED_POLICY_DOCUMENT(
+      FRAMEWORK, "MalformedPolicyDocument", 400, "The policy cannot be used."),
+
   /** More requests than SNS serves; SQS says REQUEST_THROTTLED. */
   THROTTLING(FRAMEWORK, "ThrottlingException", "Throttling", 400, "Rate exceeded"),
 

@@ -1,0 +1,24 @@
+package io.tern.command.access;
+
+import io.tern.command.output.CommandFailure;
+import io.tern.command.values.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A file that holds the secret of an access key. */
+final class SecretFile {
+  private SecretFile() {}
+
+  /** The secret. An empty file is a mistake: the cluster would make a secret that no client has. */
+  static String read(Path file) throws IOException {
+    if (!Files.isReadable(file) || Files.isDirectory(file)) {
+      throw CommandFailure.refused("the file " + file + " with a secret cannot be read");
+    }
+    String secret = TextFile.read(file).strip();
+    if (secret.isEmpty()) {
+      throw CommandFailure.refused("the file " + file + " has no secret in it");
+    }
+    return secret;
+  }
+}

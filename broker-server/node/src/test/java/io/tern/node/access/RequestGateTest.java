@@ -1,0 +1,117 @@
+package io.tern.node.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.node.api.Failures;
+import io.tern.node.api.TestCaller;
+import io.tern.node.routing.CatalogueMirror;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireCodec;
+import io.tern.state.limits.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whole requests at the gate of a node, whose mirror may be behind. */
+class RequestGateTest {
+  private static final Path SCRIPT = Path.of("../protocols/src/test/resources/policies.txt");
+  private static final WireCodec CODEC = new WireCodec(OperationTable.sqs(), OperationTable.sns());
+  private static final String POLICY =
+      "{\"Statement\":{\"Effect\":\"%s\",\"Action\":\"%s\",\"Resource\":\"*\"}}";
+  private static final String SUBSCRIBE =
+      "Action=Subscribe&Protocol=sqs&TopicArn=arn:aws:sns:us-east-1:000000000000:news"
+          + "&Endpoint=arn:aws:sqs:us-east-1:000000000000:orders";
+
+  private final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
+  private TestAccess access = TestAccess.closed(mirror);
+
+  /** What the node learns at a barrier. */
+  private Runnable news = () -> {};
+
+  static Stream<String> lines() throws IOException {
+    return Files.readAllLines(SCRIPT).stream().filter(line -> line.contains(" calls "));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lines")
+  void theAnswerIsThatOfTheScript(String line) {
+    String[] parts = line.split(" ?\\| ?", -1);
+    String[] words = parts[1].split(" ", -1);
+    access.orders(Map.of());
+    access.user(
+        "ann",
+        switch (parts[2]) {
+          case "" -> POLICY.formatted("Allow", "none:None");
+          case "I + *" -> POLICY.formatted("Allow", "*");
+          case "I - *" -> POLICY.formatted("Deny", "*");
+          default -> POLICY.formatted("Perhaps", "*");
+        });
+    assertThat(answer(words[0], words[2], words[3])).isEqualTo(parts[3]);
+  }
+
+  @Test
+  void aQueueThatIsNotThereYetIsSubscribedOnlyByWhoMaySendToIt() {
+    access
+        .user("ann", POLICY.formatted("Allow", "sns:*"))
+        .user("bob", POLICY.formatted("Allow", "*"));
+    assertThat(answer("ann", "sns", SUBSCRIBE)).isEqualTo("AccessDenied");
+    assertThat(answer("bob", "sns", SUBSCRIBE)).isEqualTo("yes");
+    news =
+        () ->
+            access.orders(
+                Map.of("Policy", POLICY.formatted("Deny", "*").replace("Resource", "Principal")));
+    assertThat(answer("bob", "sns", SUBSCRIBE)).isEqualTo("AccessDenied");
+  }
+
+  @Test
+  void aTopicThatTheMirrorLacksIsNotTakenForOneWithoutAPolicy() {
+    access.user("ann", POLICY.formatted("Allow", "*"));
+    news = RequestGateTest::cutOff;
+    assertThat(
+            answer("ann", "sns", "Action=Publish&TopicArn=arn:aws:sns:us-east-1:000000000000:news"))
+        .isEqualTo("ServiceUnavailable");
+  }
+
+  @Test
+  void aNodeThatMissedTheClosingLetsNobodyIn() {
+    access = TestAccess.starting(mirror, AccessMode.OPEN);
+    news = RequestGateTest::cutOff;
+    assertThat(answer("stranger", "sqs", "Action=ListQueues")).isEqualTo("ServiceUnavailable");
+    news = () -> access.mode(AccessMode.CLOSED);
+    assertThat(answer("stranger", "sqs", "Action=ListQueues")).isEqualTo("InvalidClientTokenId");
+  }
+
+  @Test
+  void aNodeThatMayHaveMissedAKeyHasItsOwnerTryAgain() {
+    access = TestAccess.starting(mirror, AccessMode.CLOSED);
+    assertThat(answer("ann", "sqs", "Action=ListQueues")).isEqualTo("ServiceUnavailable");
+  }
+
+  private static void cutOff() {
+    throw new TernException(ErrorCode.SERVICE_UNAVAILABLE);
+  }
+
+  private String answer(String key, String service, String form) {
+    Decoded call = CODEC.decode(SignedRequests.query(service, form, key, "secret-" + key, ""));
+    try {
+      access
+          .requests(news)
+          .admit(
+              call.operation().needs(),
+              TestCaller.of(TestIdentities.of(access, key)),
+              call.request())
+          .join();
+      return "yes";
+    } catch (RuntimeException failure) {
+      return Failures.told(failure).code().queryCode();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.tern.access;
+
+import static org.awaitility.Awaitility.await;
+
+import io.grpc.Channel;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeAddress;
+import io.tern.chaos.TernCluster;
+import io.tern.command.TernCommands;
+import io.tern.command.output.Console;
+import io.tern.conformance.sns.WebReceiver;
+import io.tern.proto.access.AccessGrpc;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A closed node with two accounts, an identity provider and a web server around it. */
+final class ClosedNode implements AutoCloseable {
+  static final Duration WITHIN = Duration.ofSeconds(60);
+  static final String A = "000000000000";
+  static final String B = "111111111111";
+  static final String ROLES = "arn:aws:iam::" + A + ":role/";
+
+  final WebReceiver web = WebReceiver.start();
+  final Issuer issuer = new Issuer();
+  final Visitor owner = with("OWNER");
+  final Visitor nobody = with("");
+
+  private final TernCluster cluster;
+  private final ManagedChannel channel;
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  ClosedNode(String name) throws IOException, GeneralSecurityException {
+    cluster =
+        TernCluster.start(
+            ClusterSpec.ofNodes(name, 1)
+                .deliversToLoopback()
+                .leavesAtOnce()
+                .withFlags(
+                    "--access",
+                    "closed",
+                    "--root-access-key",
+                    owner.key(),
+                    "--root-secret-key",
+                    owner.secret(),
+                    "--log-format=json",
+                    "--sms-url=" + web.url("/sms")));
+    channel = Grpc.newChannelBuilder(address().grpc(), InsecureChannelCredentials.create()).build();
+    try {
+      // A new cluster takes users a moment after it is ready.
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(() ->
+              declare(
+                  "accounts { id: '%s' } providers { name: 'pods' issuer: '%s' audiences: 'tern' }"
+                      .formatted(B, issuer.url())));
+    } catch (RuntimeException failure) {
+      close();
+      throw failure;
+    }
+  }
+
+  NodeAddress address() {
+    return cluster.node(0).address();
+  }
+
+  Path log() {
+    return cluster.node(0).log();
+  }
+
+  Channel channel() {
+    return channel;
+  }
+
+  Visitor with(String key) {
+    return new Visitor(this, key, "the-long-secret-of-" + key, "");
+  }
+
+  /** A Declaration in Protobuf's text format. */
+  void declare(String declaration) {
+    owner.grpc(AccessGrpc.getApplyAccessMethod(), "declaration {" + declaration + "}").done();
+  }
+
+  void mode(String mode) {
+    owner.grpc(AccessGrpc.getSetAccessModeMethod(), "mode: " + mode).done();
+  }
+
+  /** A user who may do just this; his key and his policy have his name. */
+  Visitor user(String account, String name, String resource, List<String> actions) {
+    String allowed =
+        actions.stream().map(action -> ",\"" + action + "\"").collect(Collectors.joining());
+    declare(
+"""
+policies { account: '%1$s' name: '%2$s'
+  document: '{"Statement":{"Effect":"Allow","Action":["none:None"%3$s],"Resource":"%4$s"}}' }
+users { account: '%1$s' name: '%2$s' policies: '%2$s' }
+keys { account: '%1$s' id: '%2$s' user: '%2$s' secret: '%5$s' }
+"""
+            .formatted(account, name, allowed, resource, with(name).secret()));
+    return with(name);
+  }
+
+  /** A role that may do everything, for those who are named; its ARN. */
+  String role(String name, String whom) {
+    declare(
+        "roles { name: '%s' policies: 'TernFullAccess' trust: '%s' }"
+            .formatted(name, policy("Allow", "sts:*", whom)));
+    return ROLES + name;
+  }
+
+  /**
+   * The policy of a resource; apostrophes stand for quotes, and conditions may follow the
+   * principal.
+   */
+  static String policy(String effect, String action, String whom) {
+    return "{'Statement':{'Effect':'%s','Action':'%s','Resource':'*','Principal':%s}}"
+        .formatted(effect, action, whom)
+        .replace('\'', '"');
+  }
+
+  HttpResponse<String> send(HttpRequest.Builder request) {
+    return http.sendAsync(request.timeout(WITHIN).build(), HttpResponse.BodyHandlers.ofString())
+        .join();
+  }
+
+  /** What the command tern prints when the owner runs it, errors too. */
+  String tern(String... words) throws IOException {
+    Path key =
+        Files.writeString(
+            log().resolveSibling("owner"),
+            "AWS_ACCESS_KEY_ID=" + owner.key() + "\nAWS_SECRET_ACCESS_KEY=" + owner.secret());
+    return command(
+        Stream.concat(
+                Stream.of(words),
+                Stream.of("--endpoint", address().grpc(), "--credentials", key.toString()))
+            .toArray(String[]::new));
+  }
+
+  static String command(String... words) {
+    StringWriter printed = new StringWriter();
+    PrintWriter out = new PrintWriter(printed, true);
+    var _ =
+        new TernCommands(
+                new Console(out, out, InputStream.nullInputStream(), () -> false),
+                List.of(),
+                List.of())
+            .execute(words);
+    return printed.toString();
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    http.shutdownNow();
+    cluster.close();
+    issuer.close();
+    web.close();
+  }
+}
