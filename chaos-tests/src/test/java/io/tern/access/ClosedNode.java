@@ -1,5 +1,8 @@
 package io.tern.access;
 
+import java.util.Base64;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Channel;
@@ -46,7 +49,8 @@ final class ClosedNode implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   ClosedNode(String name) throws IOException, GeneralSecurityException {
-    cluster =
+    Path master = Files.writeString(Files.createTempFile(Path.of("target"), "master", ".key"), Base64.getEncoder().encodeToString("a master key of thirty-two bytes".getBytes(UTF_8)));
+cluster =
         TernCluster.start(
             ClusterSpec.ofNodes(name, 1)
                 .deliversToLoopback()
@@ -58,18 +62,15 @@ final class ClosedNode implements AutoCloseable {
                     owner.key(),
                     "--root-secret-key",
                     owner.secret(),
-                    "--log-format=json",
+                    "--log-format=json", "--master-key-file=" + master.toAbsolutePath(),
                     "--sms-url=" + web.url("/sms")));
     channel = Grpc.newChannelBuilder(address().grpc(), InsecureChannelCredentials.create()).build();
     try {
-      // A new cluster takes users a moment after it is ready.
-      await()
-          .atMost(WITHIN)
-          .untilAsserted(() ->
+      
               declare(
                   "accounts { id: '%s' } providers { name: 'pods' issuer: '%s' audiences: 'tern' }"
-                      .formatted(B, issuer.url())));
-    } catch (RuntimeException failure) {
+                      .formatted(B, issuer.url()));
+    } catch (RuntimeException | AssertionError failure) {
       close();
       throw failure;
     }

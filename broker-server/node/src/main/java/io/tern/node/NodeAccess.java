@@ -1,5 +1,9 @@
 package io.tern.node;
 
+import io.tern.state.limits.ErrorCode;
+import io.tern.node.routing.PatientBarrier;
+import io.tern.protocols.TernException;
+
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNotes;
@@ -24,8 +28,8 @@ import io.tern.node.leader.CommandSender;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.secrets.Vault;
 import io.tern.node.sts.StsApi;
+import io.tern.node.secrets.Keyring;
 import io.tern.node.users.AccessApi;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
@@ -48,7 +52,7 @@ final class NodeAccess {
   private final TernConfig config;
   private final NodeFolder folder;
   private final CatalogueMirror mirror;
-  private final Vault vault;
+  private final Keyring keyring;
   private final WallClock clock;
 
   /**
@@ -58,7 +62,7 @@ final class NodeAccess {
       TernConfig config,
       NodeFolder folder,
       CatalogueMirror mirror,
-      Vault vault,
+      
       NodeMetrics metrics,
       WallClock clock)
       throws IOException {
@@ -66,13 +70,13 @@ final class NodeAccess {
     this.config = config;
     this.folder = folder;
     this.mirror = mirror;
-    this.vault = vault;
+    this.keyring = mirror.keyring();
     this.clock = clock;
     this.account = config.identity().account();
     this.roots = new RootKeys(access, account, clock);
     this.directory =
         new AccessDirectory(
-            mirror, vault, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
+            mirror, keyring, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
     metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().ordinal());
     AccessNotes notes = new AccessNotes(clock);
     this.gate = new Gate(directory, notes, clock, access.organization(), () -> nodes(mirror));
@@ -82,7 +86,7 @@ final class NodeAccess {
         new Verifier(
             config.identity(),
             directory,
-            mirror.sealingKey().thenApply(SessionTokens::new),
+            mirror.sealingKey().thenApply(key -> new SessionTokens(key, mirror.keyring())),
             notes,
             uses,
             clock);
@@ -139,12 +143,15 @@ final class NodeAccess {
    * @param barrier ends when the mirror has all that was acknowledged before
    */
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
-    return new AccessApi(mirror, barrier, sender, directory, gate, vault, clock, account);
-  }
+    PatientBarrier begun = new PatientBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
+return new AccessApi(mirror, begun, sender, directory, gate, keyring, clock, account); }
+
+/** A new cluster is ready a moment before it can store users. */
+private void requireLogic() { if (mirror.cluster().logic() == 0) { throw new TernException(ErrorCode.SERVICE_UNAVAILABLE, "The cluster waits to hear which versions its nodes have."); } }
 
   /** What sees to the first key and the mode. */
   FirstAccess first(CommandSender sender, BooleanSupplier isLeader) {
-    return new FirstAccess(config, folder, mirror, this, vault, sender, isLeader);
+    return new FirstAccess(config, folder, mirror, this, keyring, sender, isLeader);
   }
 
   RequestGate gate(QueueDirectory queues) {

@@ -75,7 +75,13 @@ final class NodeTopics implements AutoCloseable {
 
   TopicPorts ports(Supplier<MessageReader> reader) {
     return new TopicPorts(
-        new ReaderBodies(reader), matcher, matching, notifications, matcher, metrics::dropped);
+        new ReaderBodies(reader),
+        matcher,
+        matching,
+        notifications,
+        matcher,
+        metrics::dropped,
+        mirror.keyring());
   }
 
   ApiTable operations(PartitionRouter router, QuestionSender questions, Bytes sealingKey) {
@@ -98,7 +104,7 @@ final class NodeTopics implements AutoCloseable {
       return chosen;
     }
     String host = config.self().host();
-    return "http://"
+    return config.security().tls().scheme()
         + (Member.isWildcard(host) ? "localhost" : host)
         + ":"
         + config.listen().port();

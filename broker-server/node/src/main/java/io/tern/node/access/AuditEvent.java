@@ -5,6 +5,7 @@ import io.tern.state.Arn;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLSession;
 
 /**
  * Something as AWS's CloudTrail would record it, for logs in JSON. It goes with a line of the audit
@@ -23,6 +24,18 @@ public interface AuditEvent {
 
     members.put("userIdentity", identity(who));
     members.put("recipientAccountId", who.account());
+    SSLSession tls = who.origin().tls();
+    if (tls != null) {
+      members.put(
+          "tlsDetails",
+          Map.of(
+              "tlsVersion",
+              tls.getProtocol(),
+              "cipherSuite",
+              tls.getCipherSuite(),
+              "clientProvidedHostHeader",
+              AccessNotes.inLine(who.origin().hosts().getFirst())));
+    }
     return members;
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sessions {
   /** A token of this cluster. */
-  record Opened(SessionClaims claims, String secret, List<PolicyDocument> policy) {
+  record Opened(SessionClaims claims, String secret, List<PolicyDocument> policy, int generation) {
     @Override
     public String toString() {
       return claims.accessKey();
@@ -40,18 +40,18 @@ final class Sessions {
       return Optional.empty();
     }
     Opened known = ready.find(token);
-    return known != null
-        ? Optional.of(known)
-        : ours.open(token).map(claims -> ready.keep(token, opened(ours, claims)));
+    // A thorough change of the data key ends sessions.
+return known != null && known.claims().endsSeconds() <= directory.keyring().sessionsEndSeconds(known.generation()) ? Optional.of(known)
+        : ours.open(token).map(claims -> ready.keep(token, opened(ours, token, claims)));
   }
 
-  private static Opened opened(SessionTokens ours, SessionClaims claims) {
+  private static Opened opened(SessionTokens ours, String token, SessionClaims claims) {
     return new Opened(
         claims,
-        ours.secret(claims.accessKey()),
+        ours.secret(claims.accessKey(), token),
         claims.policy().isEmpty()
             ? List.of()
-            : List.of(PolicyReader.read("", claims.policy(), PolicyReader.Owner.IDENTITY)));
+            : List.of(PolicyReader.read("", claims.policy(), PolicyReader.Owner.IDENTITY)), SessionTokens.generation(token));
   }
 
   /** The session that a request is signed in; null for a key that lasts. */

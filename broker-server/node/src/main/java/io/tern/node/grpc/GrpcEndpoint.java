@@ -20,6 +20,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.edge.BodyBudget;
 import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.users.AccessApi;
 import io.tern.proto.access.AccessGrpc;
@@ -67,6 +68,7 @@ public final class GrpcEndpoint {
       SqsApi sqs,
       ClusterView cluster,
       ClusterOperations changes,
+      KeyKeeper keys,
       Departures departures,
       BackupCalls backups,
       Verifier verifier,
@@ -104,7 +106,8 @@ public final class GrpcEndpoint {
             clock);
     List<ServerServiceDefinition> ours = definitions();
     this.services = ours.stream().map(service -> service.getServiceDescriptor().getName()).toList();
-    this.server = server(ours, room, new SlowMessages(budget, loops));
+    NettyServerBuilder plain = server(ours, room, new SlowMessages(budget, loops));
+    this.server = TlsOnly.asConfigured(plain, config.security().tls().clients()).build();
   }
 
   /** Starts to listen. */
@@ -147,7 +150,7 @@ public final class GrpcEndpoint {
     loops.close();
   }
 
-  private Server server(
+  private NettyServerBuilder server(
       List<ServerServiceDefinition> ours, ConnectionRoom room, SlowMessages slow) {
     TernConfig.Listen listen = config.listen();
     return loops
@@ -170,8 +173,7 @@ public final class GrpcEndpoint {
         .intercept(slow)
         .addServices(ours)
         .addService(health.getHealthService())
-        .addService(ProtoReflectionServiceV1.newInstance())
-        .build();
+        .addService(ProtoReflectionServiceV1.newInstance());
   }
 
   private List<ServerServiceDefinition> definitions() {
@@ -240,6 +242,9 @@ public final class GrpcEndpoint {
         ClusterGrpc.getDescribeClusterMethod(),
         unary,
         (_, host, _) -> apis.cluster().describe(host));
+    KeyKeeper keys = apis.keys();
+    add(service, ClusterGrpc.getDescribeEncryptionMethod(), unary, (_, _, _) -> keys.describe());
+    add(service, ClusterGrpc.getRotateDataKeyMethod(), unary, (_, _, r) -> keys.rotate(r));
     ClusterOperations changes = apis.changes();
     add(service, ClusterGrpc.getRemoveNodeMethod(), unary, (_, _, r) -> changes.removeNode(r));
     add(service, ClusterGrpc.getAddNodeMethod(), unary, (_, _, r) -> changes.addNode(r));

@@ -7,6 +7,7 @@ package io.tern.node.metrics;
 public enum MeterName {
   REQUESTS("tern_requests", "Requests of the AWS protocols"),
   REQUEST_BYTES_HELD("tern_request_bytes_held", "Bytes of request bodies held by this node"),
+  CERTIFICATE_EXPIRY("tern_certificate_expiry_seconds", "Until a certificate in use for TLS ends"),
   CONNECTIONS("tern_connections", "Connections open on the ports of clients and operators"),
   CONNECTIONS_DISPLACED(
       "tern_connections_displaced", "Connections closed or refused because there was no room"),
@@ -15,6 +16,9 @@ public enum MeterName {
   ACCESS_MODE(
       "tern_access_mode", "What is done with callers: 0 all may do everything, 1 logged, 2 closed"),
   GRPC_STREAMS("tern_grpc_streams", "Streams of messages open on this node"),
+  DATA_KEY_GENERATION(
+      "tern_data_key_generation",
+      "The data key that this node seals with; 0 while it seals nothing"),
   QUEUES("tern_queues", "Queues the catalogue defines"),
   PARTITIONS_DEFINED("tern_partitions_defined", "Partitions there are, the catalogue too"),
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),

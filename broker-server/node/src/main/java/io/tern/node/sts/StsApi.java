@@ -79,7 +79,7 @@ public final class StsApi {
       WallClock clock) {
     StsApi api =
         new StsApi(
-            new SessionTokens(sealingKey), directory, identities, gate, clock, new SecureRandom());
+            new SessionTokens(sealingKey, directory.keyring()), directory, identities, gate, clock, new SecureRandom());
     ApiTable table = new ApiTable(OperationTable.STS);
     table.add("AssumeRole", AssumeRoleRequest.class, api::assumeRole);
     table.add(
@@ -248,7 +248,7 @@ public final class StsApi {
     String token = tokens.make(claims(session, key.toString(), now, terms, isTrusted));
     return Credentials.newBuilder()
         .setAccessKeyId(key.toString())
-        .setSecretAccessKey(tokens.secret(key.toString()))
+        .setSecretAccessKey(tokens.secret(key.toString(), token))
         .setSessionToken(token)
         .setExpiration(Instant.ofEpochSecond(now + terms.seconds()).toString())
         .build();

@@ -1,5 +1,7 @@
 package io.tern.node.users;
 
+import io.tern.node.secrets.Keyring;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -54,7 +56,7 @@ class GoldenAccessTest {
 
   @Test
   void sessionsGoOn() throws IOException {
-    SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY);
+    SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY, new Keyring());
     assertThat(tokens.open(lines("token ").getFirst()))
         .contains(
             new SessionClaims(
@@ -65,7 +67,7 @@ class GoldenAccessTest {
                 "ann",
                 "{}",
                 List.of("sends")));
-    assertThat(lines("secret ")).containsExactly(tokens.secret("TERS1"));
+    assertThat(lines("secret ")).containsExactly(tokens.secret("TERS1", lines("token ").getFirst()));
   }
 
   private static List<String> lines(String kind) throws IOException {
