@@ -1,9 +1,6 @@
 package io.tern.access;
 
-import java.util.Base64;
 import static java.nio.charset.StandardCharsets.UTF_8;
-
-import static org.awaitility.Awaitility.await;
 
 import io.grpc.Channel;
 import io.grpc.Grpc;
@@ -27,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,8 +47,11 @@ final class ClosedNode implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   ClosedNode(String name) throws IOException, GeneralSecurityException {
-    Path master = Files.writeString(Files.createTempFile(Path.of("target"), "master", ".key"), Base64.getEncoder().encodeToString("a master key of thirty-two bytes".getBytes(UTF_8)));
-cluster =
+    Path master =
+        Files.writeString(
+            Files.createTempFile(Path.of("target"), "master", ".key"),
+            Base64.getEncoder().encodeToString("a master key of thirty-two bytes".getBytes(UTF_8)));
+    cluster =
         TernCluster.start(
             ClusterSpec.ofNodes(name, 1)
                 .deliversToLoopback()
@@ -62,14 +63,15 @@ cluster =
                     owner.key(),
                     "--root-secret-key",
                     owner.secret(),
-                    "--log-format=json", "--master-key-file=" + master.toAbsolutePath(),
+                    "--log-format=json",
+                    "--master-key-file=" + master.toAbsolutePath(),
                     "--sms-url=" + web.url("/sms")));
     channel = Grpc.newChannelBuilder(address().grpc(), InsecureChannelCredentials.create()).build();
     try {
-      
-              declare(
-                  "accounts { id: '%s' } providers { name: 'pods' issuer: '%s' audiences: 'tern' }"
-                      .formatted(B, issuer.url()));
+
+      declare(
+          "accounts { id: '%s' } providers { name: 'pods' issuer: '%s' audiences: 'tern' }"
+              .formatted(B, issuer.url()));
     } catch (RuntimeException | AssertionError failure) {
       close();
       throw failure;

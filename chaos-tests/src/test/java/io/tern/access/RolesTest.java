@@ -1,12 +1,11 @@
 package io.tern.access;
 
-import io.tern.proto.cluster.ClusterGrpc;
-import static org.awaitility.Awaitility.await;
-
 import static io.tern.access.ClosedNode.A;
 import static io.tern.access.ClosedNode.policy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -124,15 +123,25 @@ class RolesTest {
     session.call("sqs ListQueues").is("InvalidClientTokenId");
   }
 
-  @Test void aThoroughChangeOfTheDataKeyEndsSessionsThatAreInUse() {
-Things things = new Things(node.owner, "swept"); Visitor session = node.owner.in(things.call("sts AssumeRole RoleArn={role} RoleSessionName=tea"));
-try (Talk<?, ?> stream = session.talk(MessagingGrpc.getConsumeMethod())) {
-stream.say(things.fill("open { queue_url: '{filled-queue}' }"), "credit { messages: 1 }").done();
-await().atMost(WITHIN).untilAsserted(() -> node.owner.grpc(ClusterGrpc.getRotateDataKeyMethod(), "thorough: true").done());
-stream.say().is("InvalidClientTokenId"); }
-session.call("sqs ListQueues").is("InvalidClientTokenId"); }
+  @Test
+  void aThoroughChangeOfTheDataKeyEndsSessionsThatAreInUse() {
+    Things things = new Things(node.owner, "swept");
+    Visitor session =
+        node.owner.in(things.call("sts AssumeRole RoleArn={role} RoleSessionName=tea"));
+    try (Talk<?, ?> stream = session.talk(MessagingGrpc.getConsumeMethod())) {
+      stream
+          .say(things.fill("open { queue_url: '{filled-queue}' }"), "credit { messages: 1 }")
+          .done();
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(
+              () -> node.owner.grpc(ClusterGrpc.getRotateDataKeyMethod(), "thorough: true").done());
+      stream.say().is("InvalidClientTokenId");
+    }
+    session.call("sqs ListQueues").is("InvalidClientTokenId");
+  }
 
-/** The trust policy is written as for AWS. */
+  /** The trust policy is written as for AWS. */
   private Told signIn(String token) {
     String role =
         node.role(

@@ -1,9 +1,5 @@
 package io.tern.node;
 
-import io.tern.state.limits.ErrorCode;
-import io.tern.node.routing.PatientBarrier;
-import io.tern.protocols.TernException;
-
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNotes;
@@ -28,11 +24,14 @@ import io.tern.node.leader.CommandSender;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.sts.StsApi;
+import io.tern.node.routing.PatientBarrier;
 import io.tern.node.secrets.Keyring;
+import io.tern.node.sts.StsApi;
 import io.tern.node.users.AccessApi;
+import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.ErrorCode;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,7 +61,6 @@ final class NodeAccess {
       TernConfig config,
       NodeFolder folder,
       CatalogueMirror mirror,
-      
       NodeMetrics metrics,
       WallClock clock)
       throws IOException {
@@ -143,11 +141,19 @@ final class NodeAccess {
    * @param barrier ends when the mirror has all that was acknowledged before
    */
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
-    PatientBarrier begun = new PatientBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
-return new AccessApi(mirror, begun, sender, directory, gate, keyring, clock, account); }
+    PatientBarrier begun =
+        new PatientBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
+    return new AccessApi(mirror, begun, sender, directory, gate, keyring, clock, account);
+  }
 
-/** A new cluster is ready a moment before it can store users. */
-private void requireLogic() { if (mirror.cluster().logic() == 0) { throw new TernException(ErrorCode.SERVICE_UNAVAILABLE, "The cluster waits to hear which versions its nodes have."); } }
+  /** A new cluster is ready a moment before it can store users. */
+  private void requireLogic() {
+    if (mirror.cluster().logic() == 0) {
+      throw new TernException(
+          ErrorCode.SERVICE_UNAVAILABLE,
+          "The cluster waits to hear which versions its nodes have.");
+    }
+  }
 
   /** What sees to the first key and the mode. */
   FirstAccess first(CommandSender sender, BooleanSupplier isLeader) {

@@ -51,7 +51,6 @@ import io.tern.node.routing.PeerServers;
 import io.tern.node.routing.PeerService;
 import io.tern.node.routing.QueueRouter;
 import io.tern.node.routing.Whereabouts;
-import io.tern.node.sts.StsApi;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;

@@ -1,13 +1,9 @@
 package io.tern.node.access;
 
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.state.Arn;
-import io.tern.node.secrets.Keyring;
-import io.tern.protocols.policy.AccessRules;
-import io.tern.protocols.policy.Policies;
-import io.tern.protocols.policy.Question;
-import io.tern.protocols.policy.Verdict;
 import io.tern.state.Logic;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
@@ -79,7 +75,7 @@ public final class AccessDirectory {
 
   /** Another number than before when somebody's rights, or the mode, may be others. */
   long changes() {
-    return (mirror.resources().accessChanges() + roots.changes()) * MODES + mode().ordinal();
+    return (mirror.resources().accessChanges() + roots.changes() + keyring.generation()) * MODES + mode().ordinal();
   }
 
   /** Whether the cluster has agreed on its mode. */

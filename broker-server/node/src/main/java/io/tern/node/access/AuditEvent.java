@@ -34,7 +34,7 @@ public interface AuditEvent {
               "cipherSuite",
               tls.getCipherSuite(),
               "clientProvidedHostHeader",
-              AccessNotes.inLine(who.origin().hosts().getFirst())));
+              AccessNotes.word(who.origin().hosts().getFirst())));
     }
     return members;
   }

@@ -23,10 +23,9 @@ public final class SessionTokens {
 
   private static final String VERSION = "v2.";
   private static final String BETWEEN = "\n";
-  
 
-/** Names of policies may follow them. */
-private static final int PARTS = 9;
+  /** Names of policies may follow them. */
+  private static final int PARTS = 9;
 
   /** With a master key: then follows the generation of the data key. */
   private static final String OF_GENERATION = "v3.";
@@ -72,7 +71,9 @@ private static final int PARTS = 9;
                 claims.sourceIdentity(),
                 Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8)),
                 AccessNames.text(claims.policyNames())));
-    int generation = keyring.generation(); return head(generation) + Base64.getUrlEncoder()
+    int generation = keyring.generation();
+    return head(generation)
+        + Base64.getUrlEncoder()
             .withoutPadding()
             .encodeToString(keys(generation).seal().seal(content.getBytes(UTF_8)));
   }

@@ -41,7 +41,10 @@ final class Sessions {
     }
     Opened known = ready.find(token);
     // A thorough change of the data key ends sessions.
-return known != null && known.claims().endsSeconds() <= directory.keyring().sessionsEndSeconds(known.generation()) ? Optional.of(known)
+    return known != null
+            && known.claims().endsSeconds()
+                <= directory.keyring().sessionsEndSeconds(known.generation())
+        ? Optional.of(known)
         : ours.open(token).map(claims -> ready.keep(token, opened(ours, token, claims)));
   }
 
@@ -51,7 +54,8 @@ return known != null && known.claims().endsSeconds() <= directory.keyring().sess
         ours.secret(claims.accessKey(), token),
         claims.policy().isEmpty()
             ? List.of()
-            : List.of(PolicyReader.read("", claims.policy(), PolicyReader.Owner.IDENTITY)), SessionTokens.generation(token));
+            : List.of(PolicyReader.read("", claims.policy(), PolicyReader.Owner.IDENTITY)),
+        SessionTokens.generation(token));
   }
 
   /** The session that a request is signed in; null for a key that lasts. */

@@ -9,7 +9,6 @@ import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Arn;
-import io.tern.state.Bytes;
 import io.tern.state.MessageId;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;

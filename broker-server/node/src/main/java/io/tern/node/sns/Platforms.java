@@ -3,8 +3,8 @@ package io.tern.node.sns;
 import static io.tern.node.sns.Refusals.invalid;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.state.Arn;
 import io.tern.node.secrets.SealedDefinitions;
+import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;

@@ -134,8 +134,10 @@ final class SubscriptionApi {
    * is there keeps its spelling. So does a URL whose password is sealed.
    */
   private String known(TopicDefinition topic, Protocol protocol, String endpoint) {
-    if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) { return directory.stored(topic, endpoint); }
-Optional<QueueName> queue = protocol == Protocol.SQS ? Arn.queue(endpoint) : Optional.empty();
+    if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) {
+      return directory.stored(topic, endpoint);
+    }
+    Optional<QueueName> queue = protocol == Protocol.SQS ? Arn.queue(endpoint) : Optional.empty();
     if (queue.isEmpty() || directory.subscription(topic, protocol.text(), endpoint).isPresent()) {
       return endpoint;
     }

@@ -79,7 +79,12 @@ public final class StsApi {
       WallClock clock) {
     StsApi api =
         new StsApi(
-            new SessionTokens(sealingKey, directory.keyring()), directory, identities, gate, clock, new SecureRandom());
+            new SessionTokens(sealingKey, directory.keyring()),
+            directory,
+            identities,
+            gate,
+            clock,
+            new SecureRandom());
     ApiTable table = new ApiTable(OperationTable.STS);
     table.add("AssumeRole", AssumeRoleRequest.class, api::assumeRole);
     table.add(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.node.config.AccessConfig;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.node.secrets.Keyring;
+import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.policy.Principal;
@@ -102,7 +102,8 @@ class ClosedClusterTest {
     long now = System.currentTimeMillis() / 1_000;
     RoleSession role = new RoleSession(TestAccess.ACCOUNT, "/", "worker", "tea");
     String token = tokens.make(new SessionClaims(role, "TERS1", now, now + 900, "", "", List.of()));
-    Identity worker = verifier.identify(signed("TERS1", tokens.secret("TERS1", token), token), ORIGIN);
+    Identity worker =
+        verifier.identify(signed("TERS1", tokens.secret("TERS1", token), token), ORIGIN);
     assertThat(worker.principal()).isInstanceOf(Principal.Session.class);
     gate.check(worker, wish("sqs:SendMessage", null));
     // Without its token, with that of another key, and when it is over, the key is nobody's.

@@ -11,7 +11,6 @@ import io.tern.node.access.TestAccess;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.TestCaller;
 import io.tern.node.config.TernConfig;
-import io.tern.node.config.WallClock;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.sts.AssumeRoleRequest;
 import io.tern.proto.sts.AssumeRoleResult;

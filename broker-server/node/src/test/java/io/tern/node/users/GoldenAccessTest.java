@@ -1,7 +1,5 @@
 package io.tern.node.users;
 
-import io.tern.node.secrets.Keyring;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -15,6 +13,7 @@ import io.tern.node.access.TestAccess;
 import io.tern.node.access.TestIdentities;
 import io.tern.node.access.Wish;
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.access.Declaration;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import java.io.IOException;
@@ -67,7 +66,8 @@ class GoldenAccessTest {
                 "ann",
                 "{}",
                 List.of("sends")));
-    assertThat(lines("secret ")).containsExactly(tokens.secret("TERS1", lines("token ").getFirst()));
+    assertThat(lines("secret "))
+        .containsExactly(tokens.secret("TERS1", lines("token ").getFirst()));
   }
 
   private static List<String> lines(String kind) throws IOException {
