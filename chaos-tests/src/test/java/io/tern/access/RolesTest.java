@@ -133,7 +133,7 @@ class RolesTest {
           .say(things.fill("open { queue_url: '{filled-queue}' }"), "credit { messages: 1 }")
           .done();
       await()
-          .atMost(WITHIN)
+          .atMost(ClosedNode.WITHIN)
           .untilAsserted(
               () -> node.owner.grpc(ClusterGrpc.getRotateDataKeyMethod(), "thorough: true").done());
       stream.say().is("InvalidClientTokenId");

@@ -10,6 +10,7 @@ import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.routing.Notifications;
 import io.tern.node.routing.SampleSigningKey;
+import io.tern.node.secrets.Keyring;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.AppliedEntry;
@@ -295,7 +296,8 @@ final class LedTopic implements LedQueues, AutoCloseable {
     if (row == null || body == null) {
       throw new AssertionError("no row or body for " + delivery);
     }
-    return new ReceivedNotification(delivery, 0, "", StoredNotifications.content(row, body));
+    return new ReceivedNotification(
+        delivery, 0, "", StoredNotifications.content(row, new Keyring().messages().ofTopic(body)));
   }
 
   private void inCatalogue(Command command) {
