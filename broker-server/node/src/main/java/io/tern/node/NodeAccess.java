@@ -5,16 +5,17 @@ import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNotes;
 import io.tern.node.access.DeliveryRights;
 import io.tern.node.access.Gate;
-import io.tern.node.access.Pace;
+import io.tern.node.access.KeyUses;
 import io.tern.node.access.RootKeys;
 import io.tern.node.access.SessionTokens;
 import io.tern.node.access.Verifier;
 import io.tern.node.access.WebIdentities;
-import io.tern.node.api.AskedThings;
+import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.NodeFolder;
+import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.PageGate;
@@ -23,11 +24,17 @@ import io.tern.node.leader.CommandSender;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.routing.PatientBarrier;
 import io.tern.node.secrets.Keyring;
+import io.tern.node.sts.StsApi;
 import io.tern.node.users.AccessApi;
+import io.tern.protocols.TernException;
+import io.tern.state.Bytes;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.ErrorCode;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -36,6 +43,7 @@ final class NodeAccess {
   private final AccessDirectory directory;
   private final RootKeys roots;
   private final Gate gate;
+  private final KeyUses uses;
   private final Verifier verifier;
   private final WebIdentities identities;
   private final DeliveryRights deliveries;
@@ -47,14 +55,12 @@ final class NodeAccess {
   private final WallClock clock;
 
   /**
-   * @param work where keys of identity providers are fetched
    * @throws IOException if the file of the root key cannot be read
    */
   NodeAccess(
       TernConfig config,
       NodeFolder folder,
       CatalogueMirror mirror,
-      Executor work,
       NodeMetrics metrics,
       WallClock clock)
       throws IOException {
@@ -71,18 +77,18 @@ final class NodeAccess {
             mirror, keyring, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
     metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().ordinal());
     AccessNotes notes = new AccessNotes(clock);
-    this.gate = new Gate(directory, notes, clock, access.organization());
-    this.deliveries = new DeliveryRights(directory, notes, access.strictDeliveries());
-    Pace pace = new Pace(clock, () -> nodes(mirror));
+    this.gate = new Gate(directory, notes, clock, access.organization(), () -> nodes(mirror));
+    this.deliveries = new DeliveryRights(directory, gate, notes, access.strictDeliveries());
+    this.uses = new KeyUses(mirror.resources(), notes, clock);
     this.verifier =
         new Verifier(
             config.identity(),
             directory,
             mirror.sealingKey().thenApply(key -> new SessionTokens(key, mirror.keyring())),
             notes,
-            pace,
+            uses,
             clock);
-    this.identities = new WebIdentities(directory, new IssuerKeys(work), clock);
+    this.identities = new WebIdentities(directory, gate, notes, new IssuerKeys(), clock);
   }
 
   private static int nodes(CatalogueMirror mirror) {
@@ -100,8 +106,21 @@ final class NodeAccess {
     return verifier;
   }
 
-  WebIdentities identities() {
-    return identities;
+  /** The operations of STS. */
+  ApiTable sts(Bytes sealingKey, RequestGate requests) {
+    return StsApi.table(sealingKey, directory, identities, requests, clock);
+  }
+
+  /** A replica has had all that was acknowledged before this start. */
+  void caughtUp(PartitionId partition) {
+    if (partition.equals(PartitionId.CATALOGUE)) {
+      directory.caughtUp();
+    }
+  }
+
+  /** Tells the catalogue from now on which keys are used. */
+  void tellUses(ScheduledExecutorService timer, CommandSender sender) {
+    PeriodicTask.start(timer, "noting the use of keys", 1_000, () -> uses.tell(sender));
   }
 
   DeliveryRights deliveries() {
@@ -122,7 +141,18 @@ final class NodeAccess {
    * @param barrier ends when the mirror has all that was acknowledged before
    */
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
-    return new AccessApi(mirror, barrier, sender, directory, keyring, clock, account);
+    PatientBarrier begun =
+        new PatientBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
+    return new AccessApi(mirror, begun, sender, directory, gate, keyring, clock, account);
+  }
+
+  /** A new cluster is ready a moment before it can store users. */
+  private void requireLogic() {
+    if (mirror.cluster().logic() == 0) {
+      throw new TernException(
+          ErrorCode.SERVICE_UNAVAILABLE,
+          "The cluster waits to hear which versions its nodes have.");
+    }
   }
 
   /** What sees to the first key and the mode. */
@@ -131,6 +161,6 @@ final class NodeAccess {
   }
 
   RequestGate gate(QueueDirectory queues) {
-    return new RequestGate(gate, new AskedThings(queues, directory));
+    return new RequestGate(gate, queues, directory);
   }
 }

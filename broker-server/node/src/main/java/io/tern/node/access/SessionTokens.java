@@ -23,6 +23,8 @@ public final class SessionTokens {
 
   private static final String VERSION = "v2.";
   private static final String BETWEEN = "\n";
+
+  /** Names of policies may follow them. */
   private static final int PARTS = 9;
 
   /** With a master key: then follows the generation of the data key. */
@@ -67,7 +69,8 @@ public final class SessionTokens {
                 Long.toString(claims.issuedSeconds()),
                 Long.toString(claims.endsSeconds()),
                 claims.sourceIdentity(),
-                Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8))));
+                Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8)),
+                AccessNames.text(claims.policyNames())));
     int generation = keyring.generation();
     return head(generation)
         + Base64.getUrlEncoder()
@@ -93,7 +96,7 @@ public final class SessionTokens {
           .seal()
           .open(Base64.getUrlDecoder().decode(token.substring(head(generation).length())))
           .map(content -> new String(content, UTF_8).split(BETWEEN, -1))
-          .filter(parts -> parts.length == (token.startsWith(NAMES_ONLY) ? 4 : PARTS))
+          .filter(parts -> parts.length >= (token.startsWith(NAMES_ONLY) ? 4 : PARTS))
           .map(SessionTokens::claims)
           .filter(claims -> claims.endsSeconds() <= keyring.sessionsEndSeconds(generation));
     } catch (IllegalArgumentException noBase64) {
@@ -110,7 +113,7 @@ public final class SessionTokens {
   }
 
   /** Below 0 for what is no token of ours. */
-  private static int generation(String token) {
+  static int generation(String token) {
     Matcher head = HEAD.matcher(token);
     if (!head.lookingAt()) {
       return -1;
@@ -121,13 +124,14 @@ public final class SessionTokens {
   private static SessionClaims claims(String[] parts) {
     RoleSession session = new RoleSession(parts[0], parts[1], parts[2], parts[3]);
     return parts.length < PARTS
-        ? new SessionClaims(session, "", 0, 0, "", "")
+        ? new SessionClaims(session, "", 0, 0, "", "", List.of())
         : new SessionClaims(
             session,
             parts[4],
             Long.parseLong(parts[5]),
             Long.parseLong(parts[6]),
             parts[7],
-            new String(Base64.getDecoder().decode(parts[8]), UTF_8));
+            new String(Base64.getDecoder().decode(parts[8]), UTF_8),
+            parts.length == PARTS ? List.of() : AccessNames.list(parts[PARTS]));
   }
 }

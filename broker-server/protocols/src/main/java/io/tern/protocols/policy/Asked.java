@@ -1,5 +1,6 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class Asked {
   Asked(Question question, boolean isBounded) {
     this.question = question;
     this.action = question.action().toLowerCase(Locale.ROOT);
-    this.resourceArn = Arn.of(question.resource());
+    this.resourceArn = Arn.split(question.resource()).orElse(null);
     this.isBounded = isBounded;
   }
 
@@ -34,6 +35,10 @@ final class Asked {
       arn = question.principal().arn();
     }
     return arn;
+  }
+
+  boolean isInEveryRegion() {
+    return question.isInEveryRegion();
   }
 
   boolean isBounded() {
@@ -57,8 +62,6 @@ final class Asked {
   /** The values of a key, whose name is in lower case; empty when nothing is known. */
   List<String> fact(String key) {
     String ofPrincipal = question.principal().fact(key);
-    return ofPrincipal == null
-        ? question.facts().getOrDefault(key, List.of())
-        : List.of(ofPrincipal);
+    return ofPrincipal == null ? question.facts().apply(key) : List.of(ofPrincipal);
   }
 }
