@@ -50,6 +50,10 @@ jobs:
         run: make conformance ACCESS=closed
       - name: 100,000 policies under the eyes of another evaluator
         run: make policies CASES=100000 SEED=${{ github.run_number }}
+      - name: A million signed requests with one byte changed
+        run: make signatures SEED=${{ github.run_number }}
+      - name: From the first release to this version, and back
+        run: git fetch --unshallow && make upgrade
       - name: Nodes that clients fill
         run: sudo -E env "PATH=$PATH" make fill
   chaos:

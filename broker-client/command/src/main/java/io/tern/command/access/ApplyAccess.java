@@ -35,6 +35,12 @@ public final class ApplyAccess implements Callable<Integer> {
   @CommandLine.Option(names = "--dry-run", description = "Only shows what would change.")
   private boolean dryRun;
 
+  @CommandLine.Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "For one of several files: only what was applied under this name is removed.")
+  private String name = "";
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public ApplyAccess(Console console) {
@@ -63,6 +69,7 @@ public final class ApplyAccess implements Callable<Integer> {
                         ApplyAccessRequest.newBuilder()
                             .setDeclaration(declared)
                             .setWhole(true)
+                            .setFileName(name)
                             .setDryRun(dryRun)
                             .build())));
   }

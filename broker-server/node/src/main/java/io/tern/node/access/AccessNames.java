@@ -35,7 +35,7 @@ public final class AccessNames {
   /** Begins the name of a tag. */
   public static final String TAG = "tag:";
 
-  /** Who declared it: {@link #FILE}, or nothing for a command. */
+  /** Who declared it: {@link #FILE}, with its name if it has one, or nothing for a command. */
   public static final String OWNER = "owner";
 
   public static final String FILE = "file";

@@ -52,7 +52,13 @@ final class AskedThings {
     String action = right.action();
     String text = right.named(request);
     return switch (right.field()) {
-      case "queue_url" -> queue(action, caller, queues.named(caller, text));
+      case "queue_url" -> {
+        QueueName name = queues.named(caller, text);
+        if (mirror.find(name).isEmpty()) {
+          RequiredParameters.check(request);
+        }
+        yield queue(action, caller, name);
+      }
       case "queue_name" -> namedQueue(action, caller, request, text);
       case "source_arn" -> moved(action, caller, text, "SourceArn");
       case "destination_arn" ->

@@ -57,7 +57,7 @@ public final class MessageApi {
 
   CompletableFuture<SendMessageResult> sendMessage(Caller caller, SendMessageRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
-    Replies.require(request.getMessageBody(), "MessageBody");
+    RequiredParameters.check(request);
     return directory.use(caller, name, queue -> send(caller, queue, request));
   }
 
@@ -168,7 +168,7 @@ public final class MessageApi {
 
   CompletableFuture<DeleteMessageResult> deleteMessage(
       Caller caller, DeleteMessageRequest request) {
-    Replies.require(request.getReceiptHandle(), "ReceiptHandle");
+    RequiredParameters.check(request);
     return directory
         .find(caller, directory.named(caller, request.getQueueUrl()))
         .thenCompose(queue ->
@@ -182,10 +182,7 @@ public final class MessageApi {
 
   CompletableFuture<ChangeMessageVisibilityResult> changeMessageVisibility(
       Caller caller, ChangeMessageVisibilityRequest request) {
-    Replies.require(request.getReceiptHandle(), "ReceiptHandle");
-    if (!request.hasVisibilityTimeout()) {
-      throw Replies.missing("VisibilityTimeout");
-    }
+    RequiredParameters.check(request);
     int seconds = request.getVisibilityTimeout();
     return directory
         .find(caller, directory.named(caller, request.getQueueUrl()))

@@ -32,10 +32,7 @@ final class PermissionApi {
   CompletableFuture<AddPermissionResult> addPermission(
       Caller caller, AddPermissionRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
-    Replies.require(request.getLabel(), "Label");
-    if (request.getActionsCount() == 0) {
-      throw Replies.missing("Actions");
-    }
+    RequiredParameters.check(request);
     Permission permission =
         new Permission(
             request.getLabel(), request.getAwsAccountIdsList(), request.getActionsList());
@@ -54,7 +51,7 @@ final class PermissionApi {
   CompletableFuture<RemovePermissionResult> removePermission(
       Caller caller, RemovePermissionRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
-    Replies.require(request.getLabel(), "Label");
+    RequiredParameters.check(request);
     return edit(
             caller,
             name,

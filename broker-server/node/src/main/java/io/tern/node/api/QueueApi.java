@@ -138,9 +138,7 @@ final class QueueApi {
   CompletableFuture<SetQueueAttributesResult> setQueueAttributes(
       Caller caller, SetQueueAttributesRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
-    if (request.getAttributesCount() == 0) {
-      throw Replies.missing("Attributes");
-    }
+    RequiredParameters.check(request);
     return directory
         .fresh(caller, name)
         .thenCompose(queue ->

@@ -30,9 +30,7 @@ final class TagApi {
 
   CompletableFuture<TagQueueResult> tagQueue(Caller caller, TagQueueRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
-    if (request.getTagsCount() == 0) {
-      throw Replies.missing("Tags");
-    }
+    RequiredParameters.check(request);
     return directory
         .fresh(caller, name)
         .thenCompose(queue -> {

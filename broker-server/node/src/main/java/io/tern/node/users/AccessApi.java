@@ -105,7 +105,10 @@ public final class AccessApi {
     return upToDate(caller)
         .thenCompose(_ -> {
           References references = new References(mirror, ownAccount);
-          List<ResourceKey> old = request.getWhole() ? references.unnamed(wanted) : List.of();
+          List<ResourceKey> old =
+              request.getWhole()
+                  ? references.unnamed(Declarations.owner(request.getFileName()), wanted)
+                  : List.of();
           references.check(wanted, old);
           ApplyAccessResult.Builder result = ApplyAccessResult.newBuilder();
           wanted.forEach(each ->
@@ -158,7 +161,7 @@ public final class AccessApi {
               }
             }));
     if (request.getWhole()) {
-      attributes.put(AccessNames.OWNER, AccessNames.FILE);
+      attributes.put(AccessNames.OWNER, Declarations.owner(request.getFileName()));
     }
     String made = complete(each, known.isEmpty(), attributes);
     if (known.isPresent() && known.get().attributes().equals(attributes)) {

@@ -190,6 +190,11 @@ final class Declarations {
     return given.isEmpty() ? ownAccount : given;
   }
 
+  /** What marks the objects of the file with that name, which may be empty. */
+  static String owner(String file) {
+    return file.isEmpty() ? AccessNames.FILE : AccessNames.FILE + ":" + name("file", file);
+  }
+
   private static String name(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
       throw wrong(

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  */
 record References(CatalogueMirror mirror, String ownAccount) {
   /** What a file made once, and now does not name, in an order in which it can go. */
-  List<ResourceKey> unnamed(List<Wanted> wanted) {
+  List<ResourceKey> unnamed(String owner, List<Wanted> wanted) {
     Set<ResourceKey> declared = wanted.stream().map(Wanted::key).collect(Collectors.toSet());
     return withKeys(
         mirror.resources().ofAccess().stream()
-            .filter(known -> AccessNames.FILE.equals(known.attributes().get(AccessNames.OWNER)))
+            .filter(known -> owner.equals(known.attributes().get(AccessNames.OWNER)))
             .map(ResourceDefinition::key)
             .filter(key -> !declared.contains(key))
             .collect(Collectors.toSet()),
