@@ -1,6 +1,7 @@
 package io.tern.access;
 
 import io.tern.protocols.policy.Principal;
+import io.tern.state.Arn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ final class RandomPolicies {
     List<Object> choices() {
       List<Object> choices = new ArrayList<>();
       choices.add(Map.of("AWS", A));
-      choices.add(Map.of("AWS", Principal.accountArn(B)));
+      choices.add(Map.of("AWS", Arn.ofAccount(B)));
       choices.add(Map.of("AWS", List.of("arn:aws:iam::" + A + ":user/eve", B)));
       choices.add(Map.of("Service", "sns.amazonaws.com"));
       if (principal instanceof Principal.Session) {
@@ -131,8 +132,7 @@ final class RandomPolicies {
       return principal instanceof Principal.User || principal instanceof Principal.Session
           ? Map.of(
               "AWS",
-              List.of(
-                  Principal.accountArn(principal.account()), principal.namedArn(), principal.arn()))
+              List.of(Arn.ofAccount(principal.account()), principal.namedArn(), principal.arn()))
           : Map.of("AWS", "arn:aws:iam::" + A + ":user/eve");
     }
   }

@@ -1,14 +1,16 @@
 package io.tern.node.api;
 
+import io.tern.node.access.AccessNames;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.QueueArn;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.Optional;
@@ -49,6 +51,12 @@ public final class QueueDirectory {
     return identity.account();
   }
 
+  /** Whether it is the cluster's own account, or one that is declared. */
+  boolean isAccount(String account) {
+    return account.equals(ownAccount())
+        || mirror.resource(AccessNames.global(ResourceKind.ACCOUNT, account)).isPresent();
+  }
+
   CatalogueMirror mirror() {
     return mirror;
   }
@@ -60,13 +68,13 @@ public final class QueueDirectory {
 
   /** The ARN of a queue, which is in the region that this caller works in. */
   static String arn(Caller caller, QueueName queue) {
-    return new QueueArn(caller.region(), queue).text();
+    return Arn.of(caller.region(), queue);
   }
 
   /**
    * The queue named by the request's QueueUrl, which the codec takes from the path if need be. URLs
    * that were made by another broker have another account, or a word, before the name: where that
-   * owns no such queue, the name decides.
+   * is no account of this cluster and owns no such queue, the name decides.
    *
    * @throws TernException if it names none
    */
@@ -75,7 +83,9 @@ public final class QueueDirectory {
       throw Replies.missing("QueueUrl");
     }
     QueueName named = QueueAddress.parse(queueUrl, caller.account());
-    return named.account().equals(caller.account()) || mirror.find(named).isPresent()
+    return named.account().equals(caller.account())
+            || mirror.find(named).isPresent()
+            || isAccount(named.account())
         ? named
         : new QueueName(caller.account(), named.name());
   }

@@ -8,13 +8,13 @@ import io.tern.node.secrets.Keyring;
 import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
+import io.tern.state.Arn;
 import io.tern.state.MessageId;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.envelope.Notice;
-import io.tern.topics.envelope.TopicArn;
 import io.tern.topics.policy.FifoIds;
 import io.tern.topics.policy.TopicAttributes;
 import java.util.List;
@@ -101,7 +101,7 @@ final class OutgoingPublish {
     return TopicMessage.newBuilder()
         .setIdHigh(id.getMostSignificantBits())
         .setIdLow(id.getLeastSignificantBits())
-        .setTopicArn(TopicArn.of(topic.name()))
+        .setTopicArn(Arn.of(topic.name()))
         .setSubject(parts.subject())
         .setMessage(parts.message())
         .setStructured(parts.structured())
@@ -130,7 +130,7 @@ final class OutgoingPublish {
   }
 
   static boolean isFifo(TopicDefinition topic) {
-    return TopicArn.isFifo(topic.name().name());
+    return Arn.isFifo(topic.name().name());
   }
 
   static boolean deduplicatesByContent(TopicDefinition topic) {

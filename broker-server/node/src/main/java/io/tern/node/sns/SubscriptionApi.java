@@ -8,7 +8,6 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
 import io.tern.node.config.WallClock;
 import io.tern.node.routing.OrphanedSubscriptions;
-import io.tern.node.routing.QueueArn;
 import io.tern.node.sns.CatalogueEdits.Edit;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetSubscriptionAttributesResult;
@@ -16,6 +15,8 @@ import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesResult;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
+import io.tern.state.Arn;
+import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
 import io.tern.state.TopicName;
@@ -97,7 +98,8 @@ final class SubscriptionApi {
                   endpoint,
                   caller.account(),
                   attributes,
-                  Endpoints.confirmedAtOnce(name, protocol, endpoint));
+                  Endpoints.confirmedAtOnce(name, protocol, endpoint)
+                      || isQueueHere(caller, endpoint));
           return checkReplay(caller, AttributeCall.CREATE, topic, attributes)
               .thenCompose(_ -> catalogue.run(caller, command))
               .thenCompose(reply ->
@@ -135,15 +137,25 @@ final class SubscriptionApi {
     if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) {
       return directory.stored(topic, endpoint);
     }
-    Optional<QueueArn> queue =
-        protocol == Protocol.SQS ? QueueArn.parse(endpoint) : Optional.empty();
+    Optional<QueueName> queue = protocol == Protocol.SQS ? Arn.queue(endpoint) : Optional.empty();
     if (queue.isEmpty() || directory.subscription(topic, protocol.text(), endpoint).isPresent()) {
       return endpoint;
     }
     return directory
-        .queueSubscription(topic, queue.get().queue())
+        .queueSubscription(topic, queue.get())
         .map(SubscriptionDefinition::endpoint)
         .orElse(endpoint);
+  }
+
+  /**
+   * Whoever may send to a queue of another account than the topic's needs nobody's word; its policy
+   * decides what is delivered.
+   */
+  private boolean isQueueHere(Caller caller, String endpoint) {
+    return Arn.queue(endpoint)
+        .filter(queue ->
+            queue.account().equals(caller.account()) || directory.mirror().find(queue).isPresent())
+        .isPresent();
   }
 
   /** A device must be there; that of another region cannot be. */
