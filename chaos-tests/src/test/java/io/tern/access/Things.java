@@ -113,7 +113,7 @@ final class Things {
       case "device" ->
           call("sns CreatePlatformEndpoint PlatformApplicationArn={application} Token=t")
               .get("EndpointArn");
-      case "number" -> "+49170" + Integer.toUnsignedString(name.hashCode() >>> 8);
+      case "number" -> "+491" + Integer.toUnsignedString(name.hashCode());
       case "sandbox-number" ->
           after("sns CreateSMSSandboxPhoneNumber PhoneNumber={number}", "{number}");
       case "password" -> password(get("sandbox-number"));

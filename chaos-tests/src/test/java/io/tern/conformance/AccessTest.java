@@ -1,5 +1,10 @@
 package io.tern.conformance;
 
+import software.amazon.awssdk.core.exception.SdkException;
+import io.tern.chaos.NodeProcess;
+
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -240,7 +245,19 @@ class AccessTest {
     }
   }
 
-  @Test
+  @Test @Tag("nightly") void aNodeThatWasAwayWhenTheClusterClosedIsNeverOpen() {
+owner.call(AccessGrpc.getSetAccessModeMethod(), SetAccessModeRequest.newBuilder().setMode(AccessMode.OPEN).build());
+NodeProcess away = cluster.node(2);
+try (SqsClient stranger = sqs(2, "nobody", "x")) {
+await().atMost(WITHIN).until(() -> Files.readString(cluster.dataOf(away).resolve("node.properties")).contains("access=open"));
+stranger.createQueue(r -> r.queueName("missed"));
+away.kill();
+await().atMost(WITHIN).ignoreExceptions().untilAsserted(() -> owner.call(AccessGrpc.getSetAccessModeMethod(), SetAccessModeRequest.newBuilder().setMode(AccessMode.CLOSED).build()));
+away.start();
+await().atMost(WITHIN.multipliedBy(4)).until(() -> { assertThatThrownBy(() -> stranger.getQueueUrl(r -> r.queueName("missed"))).isInstanceOf(SdkException.class); return away.isReady(); });
+assertThatThrownBy(stranger::listQueues).hasMessageContaining("security token"); } }
+
+@Test
   void theGuideIsRunAsItIsPrinted(@TempDir Path folder) throws Exception {
     PrintedCommands page = PrintedCommands.of("docs/security.md");
     try (TernCluster node =
