@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ public final class NodeProcess {
   private static final Duration READY_WITHIN = Duration.ofMinutes(3);
   private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
   private static final int LOG_TAIL_LINES = 40;
+
+  /** The key "test" with its secret, for the pages of closed clusters. */
+  private static final String TEST_KEY = "Basic dGVzdDp0ZXN0";
 
   private final NodeAddress address;
   private List<String> command;
@@ -54,6 +58,11 @@ public final class NodeProcess {
 
   /** With more options of Java, as the launcher reads them from the environment. */
   void startWith(String javaOptions) {
+    startIn(javaOptions.isEmpty() ? Map.of() : Map.of("JDK_JAVA_OPTIONS", javaOptions));
+  }
+
+  /** With these variables too, for this start only. */
+  public void startIn(Map<String, String> environment) {
     if (isAlive()) {
       throw new IllegalStateException(address.nodeId() + " runs already");
     }
@@ -62,9 +71,7 @@ public final class NodeProcess {
           new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-      if (!javaOptions.isEmpty()) {
-        builder.environment().put("JDK_JAVA_OPTIONS", javaOptions);
-      }
+      builder.environment().putAll(environment);
       process = builder.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -177,7 +184,10 @@ public final class NodeProcess {
 
   private HttpResponse<String> get(String path) {
     HttpRequest request =
-        HttpRequest.newBuilder(address.admin(path)).timeout(Duration.ofSeconds(5)).build();
+        HttpRequest.newBuilder(address.admin(path))
+            .header("Authorization", TEST_KEY)
+            .timeout(Duration.ofSeconds(5))
+            .build();
     try {
       return http.send(request, HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
