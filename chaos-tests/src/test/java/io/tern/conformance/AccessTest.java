@@ -1,10 +1,5 @@
 package io.tern.conformance;
 
-import software.amazon.awssdk.core.exception.SdkException;
-import io.tern.chaos.NodeProcess;
-
-import org.junit.jupiter.api.Tag;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +10,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.client.CallSigner;
 import io.tern.client.TernClient;
@@ -48,11 +44,13 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -245,19 +243,41 @@ class AccessTest {
     }
   }
 
-  @Test @Tag("nightly") void aNodeThatWasAwayWhenTheClusterClosedIsNeverOpen() {
-owner.call(AccessGrpc.getSetAccessModeMethod(), SetAccessModeRequest.newBuilder().setMode(AccessMode.OPEN).build());
-NodeProcess away = cluster.node(2);
-try (SqsClient stranger = sqs(2, "nobody", "x")) {
-await().atMost(WITHIN).until(() -> Files.readString(cluster.dataOf(away).resolve("node.properties")).contains("access=open"));
-stranger.createQueue(r -> r.queueName("missed"));
-away.kill();
-await().atMost(WITHIN).ignoreExceptions().untilAsserted(() -> owner.call(AccessGrpc.getSetAccessModeMethod(), SetAccessModeRequest.newBuilder().setMode(AccessMode.CLOSED).build()));
-away.start();
-await().atMost(WITHIN.multipliedBy(4)).until(() -> { assertThatThrownBy(() -> stranger.getQueueUrl(r -> r.queueName("missed"))).isInstanceOf(SdkException.class); return away.isReady(); });
-assertThatThrownBy(stranger::listQueues).hasMessageContaining("security token"); } }
+  @Test
+  @Tag("nightly")
+  void aNodeThatWasAwayWhenTheClusterClosedIsNeverOpen() {
+    owner.call(
+        AccessGrpc.getSetAccessModeMethod(),
+        SetAccessModeRequest.newBuilder().setMode(AccessMode.OPEN).build());
+    NodeProcess away = cluster.node(2);
+    try (SqsClient stranger = sqs(2, "nobody", "x")) {
+      await()
+          .atMost(WITHIN)
+          .until(() ->
+              Files.readString(cluster.dataOf(away).resolve("node.properties"))
+                  .contains("access=open"));
+      stranger.createQueue(r -> r.queueName("missed"));
+      away.kill();
+      await()
+          .atMost(WITHIN)
+          .ignoreExceptions()
+          .untilAsserted(() ->
+              owner.call(
+                  AccessGrpc.getSetAccessModeMethod(),
+                  SetAccessModeRequest.newBuilder().setMode(AccessMode.CLOSED).build()));
+      away.start();
+      await()
+          .atMost(WITHIN.multipliedBy(4))
+          .until(() -> {
+            assertThatThrownBy(() -> stranger.getQueueUrl(r -> r.queueName("missed")))
+                .isInstanceOf(SdkException.class);
+            return away.isReady();
+          });
+      assertThatThrownBy(stranger::listQueues).hasMessageContaining("security token");
+    }
+  }
 
-@Test
+  @Test
   void theGuideIsRunAsItIsPrinted(@TempDir Path folder) throws Exception {
     PrintedCommands page = PrintedCommands.of("docs/security.md");
     try (TernCluster node =
