@@ -198,6 +198,6 @@ class KeyringTest {
 
   private static SessionClaims until(long seconds) {
     return new SessionClaims(
-        new RoleSession("1", "/", "role", "name"), "TERS1", 0, seconds, "", "");
+        new RoleSession("1", "/", "role", "name"), "TERS1", 0, seconds, "", "", List.of());
   }
 }
