@@ -251,6 +251,14 @@ spec:
           value: /etc/tern/zone/node.properties
         - name: TERN_ACCESS
           value: closed
+        - name: TERN_ROOT_ACCESS_KEY
+          valueFrom:
+            secretKeyRef:
+              key: access-key
+              name: tern-root
+              optional: true
+        - name: TERN_ROOT_SECRET_KEY_FILE
+          value: /etc/tern/root/secret-key
         image: tern:0.1.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -258,6 +266,7 @@ spec:
           httpGet:
             path: /health/live
             port: admin
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 5
         name: tern
@@ -277,6 +286,7 @@ spec:
           httpGet:
             path: /health/ready
             port: admin
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 2
         resources:
@@ -296,6 +306,7 @@ spec:
           httpGet:
             path: /health/live
             port: admin
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 2
         volumeMounts:
@@ -305,6 +316,9 @@ spec:
           name: tmp
         - mountPath: /etc/tern/zone
           name: zone
+          readOnly: true
+        - mountPath: /etc/tern/root
+          name: root
           readOnly: true
       enableServiceLinks: false
       initContainers:
@@ -378,6 +392,13 @@ spec:
         name: tmp
       - emptyDir: {}
         name: zone
+      - name: root
+        secret:
+          items:
+          - key: secret-key
+            path: secret-key
+          optional: true
+          secretName: tern-root
   updateStrategy:
     type: RollingUpdate
   volumeClaimTemplates:

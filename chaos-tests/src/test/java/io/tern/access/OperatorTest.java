@@ -86,6 +86,19 @@ access:
   }
 
   @Test
+  void aFileWithANameRemovesOnlyItsOwn(@TempDir Path folder) throws IOException {
+    Path named = folder.resolve("named");
+    Files.writeString(named, "{format: tern, access: {users: {charted: {}}}}");
+    assertThat(node.tern("access", "apply", "--name=chart", named.toString()))
+        .contains("created user charted");
+    assertThat(apply(folder, "users: {manual: {}}")).doesNotContain("charted");
+    Files.writeString(named, "{format: tern, access: {}}");
+    assertThat(node.tern("access", "apply", "--name=chart", named.toString()))
+        .contains("removed user charted")
+        .doesNotContain("manual");
+  }
+
+  @Test
   void whatGoesLeavesNothingBehind(@TempDir Path folder) throws IOException {
     String user = "users: {passing: {groups: team, boundary: TernSend}}";
     assertThat(apply(folder, "groups: {team: {}}, " + user)).contains("created user passing");
