@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The API of Kubernetes, as far as {@link ZoneCommand} needs it.
+ * The API of Kubernetes, as far as {@link ZoneCommand} and {@link IssuerKeys} need it.
  *
  * @param url without a path
  * @param account the folder in which Kubernetes puts the token of a pod, and whom to trust
@@ -52,27 +52,27 @@ record ApiServer(URI url, Path account) {
   private String metadata(String machine) throws IOException {
     return page(
         "/api/v1/nodes/" + URLEncoder.encode(machine, StandardCharsets.UTF_8),
+        "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1",
         "the machine \"" + machine + "\"");
   }
 
   /**
-   * One page of the API.
+   * The keys that tokens of service accounts are signed with.
    *
    * @throws CommandFailure when Kubernetes refuses
    */
-  String page(String path) throws IOException {
-    return page(path, path);
+  String keys() throws IOException {
+    return page("/openid/v1/jwks", "application/jwk-set+json", "its keys");
   }
 
-  private String page(String path, String what) throws IOException {
+  private String page(String path, String type, String what) throws IOException {
     URI page = url.resolve(path);
     HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
     connection.setConnectTimeout(TIMEOUT_MILLIS);
     connection.setReadTimeout(TIMEOUT_MILLIS);
     String token = TextFile.read(account.resolve("token")).strip();
     connection.setRequestProperty("Authorization", "Bearer " + token);
-    connection.setRequestProperty(
-        "Accept", "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1");
+    connection.setRequestProperty("Accept", type);
     if (connection instanceof HttpsURLConnection encrypted) {
       encrypted.setSSLSocketFactory(trusted());
     }

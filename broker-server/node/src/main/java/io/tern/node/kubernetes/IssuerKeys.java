@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 public final class IssuerKeys implements WebIdentities.KeySource {
   private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
   private static final String KUBERNETES = "kubernetes.default.svc";
-  private static final String KEYS = "/openid/v1/jwks";
   private static final String DISCOVERY = "/.well-known/openid-configuration";
 
   @Override
@@ -27,7 +26,7 @@ public final class IssuerKeys implements WebIdentities.KeySource {
             // The pod's token goes only to whom the authority of its cluster vouches for.
             if ("https".equals(url.getScheme())
                 && String.valueOf(url.getHost()).startsWith(KUBERNETES)) {
-              return new ApiServer(url, ACCOUNT).page(KEYS);
+              return new ApiServer(url, ACCOUNT).keys();
             }
             String says = Pages.read(URI.create(issuer.replaceFirst("/$", "") + DISCOVERY));
             if (JsonValue.parseObject(says)
