@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.tern.node.access.AuditEvent;
-import io.vertx.core.json.Json;
+import io.tern.protocols.JsonValue;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -45,7 +46,7 @@ final class JsonLines extends JsonEncoder {
       members.put("eventTime", Instant.ofEpochMilli(event.getTimeStamp()).toString());
       members.putAll(call.members());
       members.put("eventID", id(event, line));
-      line.append(",\"event\":").append(Json.encode(members));
+      line.append(",\"event\":").append(json(members).toJson());
     }
   }
 
@@ -65,5 +66,18 @@ final class JsonLines extends JsonEncoder {
   /** The moment and the line are those of no other event. */
   private static String id(ILoggingEvent event, CharSequence line) {
     return UUID.nameUUIDFromBytes((event.getInstant() + " " + line).getBytes(UTF_8)).toString();
+  }
+
+  private static JsonValue json(Object value) {
+    return switch (value) {
+      case Map<?, ?> map -> {
+        Map<String, JsonValue> members = new LinkedHashMap<>();
+        map.forEach((name, member) -> members.put(name.toString(), json(member)));
+        yield new JsonValue.Members(members);
+      }
+      case List<?> list -> new JsonValue.Items(list.stream().map(JsonLines::json).toList());
+      case Boolean truth -> new JsonValue.Literal(truth.toString());
+      default -> new JsonValue.Text(value.toString());
+    };
   }
 }

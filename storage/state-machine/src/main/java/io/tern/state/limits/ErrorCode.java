@@ -313,23 +313,15 @@ public enum ErrorCode {
   /** The request was signed too long ago, too far ahead, or its presigned time is over. */
   REQUEST_EXPIRED(FRAMEWORK, "RequestExpired", 400, "Request has expired."),
 
-  /** The temporary credentials of the request are over. */
   EXPIRED_TOKEN(
       FRAMEWORK,
       "ExpiredTokenException",
       "ExpiredToken",
       403,
       "The security token included in the request is expired"),
-
   INVALID_IDENTITY_TOKEN(FRAMEWORK, "InvalidIdentityToken", 400, "The ID Token is no valid JWT."),
-
-  /** The keys of an identity provider cannot be fetched; SDKs try again. */
-  IDP_COMMUNICATION_ERROR(
-      FRAMEWORK, "IDPCommunicationError", 400, "The identity provider cannot be reached."),
-
-  /** A policy that is to narrow a session cannot be used. */
-  MALFORMED_POLICY_DOCUMENT(
-      FRAMEWORK, "MalformedPolicyDocument", 400, "The policy cannot be used."),
+  IDP_COMMUNICATION_ERROR(FRAMEWORK, "IDPCommunicationError", 400, "The issuer cannot be reached."),
+  MALFORMED_POLICY_DOCUMENT(FRAMEWORK, "MalformedPolicyDocument", 400, "The policy is malformed."),
 
   /** More requests than SNS serves; SQS says REQUEST_THROTTLED. */
   THROTTLING(FRAMEWORK, "ThrottlingException", "Throttling", 400, "Rate exceeded"),
