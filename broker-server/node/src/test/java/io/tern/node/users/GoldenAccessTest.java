@@ -42,7 +42,7 @@ class GoldenAccessTest {
     assertThat(Described.all(access.mirror(), TestAccess.ACCOUNT))
         .isEqualTo(TextFormat.parse(text("logic-4-access.txtpb"), Declaration.class));
     assertThat(access.directory().mode()).isEqualTo(AccessMode.LOG);
-    assertThat(new References(access.mirror(), TestAccess.ACCOUNT).unnamed(List.of()))
+    assertThat(new References(access.mirror(), TestAccess.ACCOUNT).unnamed("", List.of()))
         .as("made by a file")
         .hasSize(9);
     Identity ann = TestIdentities.of(access, "annkey");
