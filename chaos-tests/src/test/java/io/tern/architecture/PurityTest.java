@@ -62,6 +62,7 @@ class PurityTest {
                 "io.tern.node.sns.SandboxApi",
                 "io.tern.node.sts.StsApi",
                 "io.tern.node.users.SecretKeys",
+                "io.tern.node.tls.Issuer",
                 "io.tern.node.sns.SnsApi",
                 "io.tern.node.api.Outgoing",
                 "io.tern.node.api.MoveTaskApi",

@@ -143,6 +143,10 @@ class TlsTest {
       assertThat(tern(both.grpc(), "").run("queue", "send", "guarded", "d").err())
           .contains("explicit deny");
     }
+    awaitAuditLines();
+  }
+
+  private void awaitAuditLines() {
     await()
         .atMost(WITHIN)
         .untilAsserted(() -> {
