@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -22,7 +23,8 @@ final class Issuer implements AutoCloseable {
 
   private final KeyPair rsa = pair("RSA", 2_048);
   private final KeyPair curve = pair("EC", 256);
-  private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   Issuer() throws IOException, GeneralSecurityException {
     ECPoint point = ((ECPublicKey) curve.getPublic()).getW();

@@ -75,7 +75,7 @@ final class NodeAccess {
     this.directory =
         new AccessDirectory(
             mirror, keyring, roots, AccessMode.of(folder.access()).orElse(AccessMode.OPEN));
-    metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().ordinal());
+    metrics.gauge(MeterName.ACCESS_MODE, () -> directory.mode().number());
     AccessNotes notes = new AccessNotes(clock);
     this.gate = new Gate(directory, notes, clock, access.organization(), () -> nodes(mirror));
     this.deliveries = new DeliveryRights(directory, gate, notes, access.strictDeliveries());

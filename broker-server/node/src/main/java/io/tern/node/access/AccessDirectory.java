@@ -76,7 +76,7 @@ public final class AccessDirectory {
   /** Another number than before when somebody's rights, or the mode, may be others. */
   long changes() {
     return (mirror.resources().accessChanges() + roots.changes() + keyring.generation()) * MODES
-        + mode().ordinal();
+        + mode().number();
   }
 
   /** Whether the cluster has agreed on its mode. */

@@ -12,6 +12,15 @@ public enum AccessMode {
   /** Who does not prove who he is, or may not do what he asks for, is refused. */
   CLOSED;
 
+  /** As the metrics show it. */
+  public int number() {
+    return switch (this) {
+      case OPEN -> 0;
+      case LOG -> 1;
+      case CLOSED -> 2;
+    };
+  }
+
   /** As options, the catalogue and people write it. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
