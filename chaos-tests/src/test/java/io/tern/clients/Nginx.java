@@ -14,29 +14,31 @@ import java.util.stream.Collectors;
 
 /** nginx before some nodes. It rewrites Host, as it does unless told, and says what that was. */
 record Nginx(Process process, URI endpoint) implements AutoCloseable {
-  private static final String SETTINGS =
-      """
-      daemon off;
-      master_process off;
-      pid nginx.pid;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path temp;
-        proxy_temp_path temp;
-        fastcgi_temp_path temp;
-        uwsgi_temp_path temp;
-        scgi_temp_path temp;
-        upstream nodes { %s }
-        server {
-          listen 127.0.0.1:%d;
-          location / {
-            proxy_pass http://nodes;
-            proxy_set_header X-Forwarded-Host $http_host;
-          }
+  private static String settings(String servers, int port) {
+    return """
+    daemon off;
+    master_process off;
+    pid nginx.pid;
+    events {}
+    http {
+      access_log off;
+      client_body_temp_path temp;
+      proxy_temp_path temp;
+      fastcgi_temp_path temp;
+      uwsgi_temp_path temp;
+      scgi_temp_path temp;
+      upstream nodes { %s }
+      server {
+        listen 127.0.0.1:%d;
+        location / {
+          proxy_pass http://nodes;
+          proxy_set_header X-Forwarded-Host $http_host;
         }
       }
-      """;
+    }
+    """
+        .formatted(servers, port);
+  }
 
   static Nginx before(List<URI> nodes, Path folder) throws IOException {
     int port = FreePorts.find(1).getFirst();
@@ -44,7 +46,7 @@ record Nginx(Process process, URI endpoint) implements AutoCloseable {
         nodes.stream()
             .map(node -> "server " + node.getAuthority() + ";")
             .collect(Collectors.joining(" "));
-    Files.writeString(folder.resolve("nginx.conf"), SETTINGS.formatted(servers, port));
+    Files.writeString(folder.resolve("nginx.conf"), settings(servers, port));
     Process process =
         new ProcessBuilder(
                 "/usr/sbin/nginx", "-e", "stderr", "-p", folder + "/", "-c", "nginx.conf")

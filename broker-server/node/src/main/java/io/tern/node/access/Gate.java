@@ -175,7 +175,7 @@ public final class Gate {
     boolean isSpared =
         principal instanceof Principal.Root root
             && root.account().equals(wish.owner())
-            && resource == ReadyPolicies.UNREADABLE;
+            && ReadyPolicies.isUnreadable(resource);
     return new Answer(
         question,
         AccessRules.decide(

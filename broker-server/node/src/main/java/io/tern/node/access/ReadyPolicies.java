@@ -13,7 +13,7 @@ final class ReadyPolicies {
   private static final Logger LOG = LoggerFactory.getLogger(ReadyPolicies.class);
 
   /** In place of one that cannot be read: what it forbids is not known. */
-  static final PolicyDocument UNREADABLE =
+  private static final PolicyDocument UNREADABLE =
       PolicyReader.read(
           "",
           "{\"Statement\":{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"*\"}}",
@@ -40,5 +40,10 @@ final class ReadyPolicies {
           unusable.getMessage());
       return UNREADABLE;
     }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A policy that says the same was read, and counts.
+  static boolean isUnreadable(@Nullable PolicyDocument policy) {
+    return policy == UNREADABLE;
   }
 }

@@ -158,7 +158,7 @@ public final class ApiTable {
     }
     try {
       CompletableFuture<Void> leave = guard.admit(operation.needs(), caller, request);
-      return leave == RequestGate.PASSED
+      return RequestGate.hasPassed(leave)
           ? row.handle(caller, request)
           : leave.thenCompose(_ -> row.handle(caller, request).thenApply(answer -> answer));
     } catch (TernException mistake) {

@@ -1,7 +1,6 @@
 package io.tern.node.api;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.ProtocolStringList;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SubscribeRequest;
@@ -66,7 +65,7 @@ final class RequestFacts {
     return facts;
   }
 
-  private static Map<String, List<String>> keys(ProtocolStringList keys) {
+  private static Map<String, List<String>> keys(List<String> keys) {
     return keys.isEmpty() ? Map.of() : Map.of(TAG_KEYS, List.copyOf(keys));
   }
 

@@ -63,7 +63,12 @@ public final class RequestGate {
       leave = CompletableFuture.failedFuture(refusal);
     }
     // A cluster that only logs leaves every answer to the operation.
-    return mode == AccessMode.LOG && leave != PASSED ? leave.exceptionally(_ -> null) : leave;
+    return mode == AccessMode.LOG && !hasPassed(leave) ? leave.exceptionally(_ -> null) : leave;
+  }
+
+  /** Whether the request may go on without waiting. */
+  static boolean hasPassed(CompletableFuture<Void> leave) {
+    return leave.state() == Future.State.SUCCESS;
   }
 
   private CompletableFuture<Void> ask(Needs needs, Caller caller, Message request) {
@@ -81,7 +86,7 @@ public final class RequestGate {
       if (right.isNeeded(request)) {
         isAsked = true;
         all =
-            all == PASSED
+            hasPassed(all)
                 ? check(things.find(right, caller, request), right, caller, request)
                 : all.thenCompose(
                     _ -> check(things.find(right, caller, request), right, caller, request));

@@ -38,6 +38,7 @@ import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -189,7 +190,7 @@ public final class AccessApi {
   }
 
   /** Adds what the cluster gives out; returns the secret that it made, or nothing. */
-  private String complete(Wanted each, boolean isNew, TreeMap<String, String> attributes) {
+  private String complete(Wanted each, boolean isNew, Map<String, String> attributes) {
     if (each.kind() == AccessKind.USER && isNew) {
       attributes.put(AccessNames.ID, SecretKeys.userId());
     }

@@ -1,7 +1,6 @@
 package io.tern.node.users;
 
 import static io.tern.node.access.AccessNames.global;
-import static io.tern.node.access.AccessNames.of;
 
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.BuiltInPolicies;
@@ -82,7 +81,7 @@ final class Declarations {
     add(
         AccessKind.POLICY,
         policy.getAccount(),
-        of(ResourceKind.ACCESS_POLICY, account(policy.getAccount()), name),
+        AccessNames.of(ResourceKind.ACCESS_POLICY, account(policy.getAccount()), name),
         new Attributes().with(AccessNames.DOCUMENT, policy.getDocument()));
   }
 
@@ -90,7 +89,8 @@ final class Declarations {
     add(
         AccessKind.GROUP,
         group.getAccount(),
-        of(ResourceKind.GROUP, account(group.getAccount()), name("group", group.getName())),
+        AccessNames.of(
+            ResourceKind.GROUP, account(group.getAccount()), name("group", group.getName())),
         new Attributes().with(AccessNames.POLICIES, names(group.getPoliciesList())));
   }
 
@@ -108,7 +108,7 @@ final class Declarations {
     add(
         AccessKind.USER,
         user.getAccount(),
-        of(ResourceKind.USER, account(user.getAccount()), name("user", user.getName())),
+        AccessNames.of(ResourceKind.USER, account(user.getAccount()), name("user", user.getName())),
         said);
   }
 
@@ -126,7 +126,7 @@ final class Declarations {
     add(
         AccessKind.ROLE,
         role.getAccount(),
-        of(ResourceKind.ROLE, account(role.getAccount()), name),
+        AccessNames.of(ResourceKind.ROLE, account(role.getAccount()), name),
         new Attributes()
             .with(AccessNames.PATH, path(role.getPath()))
             .with(AccessNames.TRUST, role.getTrust())

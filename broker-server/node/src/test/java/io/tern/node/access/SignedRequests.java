@@ -32,7 +32,13 @@ final class SignedRequests {
         scope.sign(
             scope.key(secret),
             moment,
-            CanonicalRequest.of("POST", "/", "", signed, headers::get, Sha256.digest(body)));
+            CanonicalRequest.of(
+                "POST",
+                "/",
+                "",
+                signed,
+                name -> headers.getOrDefault(name, ""),
+                Sha256.digest(body)));
     headers.put(
         "authorization",
         "AWS4-HMAC-SHA256 Credential="
