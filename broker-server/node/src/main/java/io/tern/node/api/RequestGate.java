@@ -105,7 +105,11 @@ public final class RequestGate {
       return found.thenCompose(_ -> check(found, right, caller, request));
     }
     for (Wish wish : found.resultNow()) {
-      gate.check(caller.identity(), wish.with(RequestFacts.of(request)), right.isImplied());
+      try {
+        gate.check(caller.identity(), wish.with(RequestFacts.of(request)), right.isImplied());
+      } catch (TernException refusal) {
+        throw TopicValues.mistake(request).orElse(refusal);
+      }
     }
     return PASSED;
   }
