@@ -90,6 +90,15 @@ class GoldenLogTest {
     assertThat(machine.logic()).isEqualTo(3);
   }
 
+  @Test
+  void usersAndKeyringsOfTheFourthGate() throws IOException {
+    CatalogueMachine machine = CatalogueMachine.empty();
+    replayWithCheckpoint("logic-4-catalogue", machine);
+
+    assertThat(machine.logic()).isEqualTo(4);
+    assertThat(machine.hash()).isEqualTo(0xe711_f6d7_288e_48f0L);
+  }
+
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {
     replay(name, machine);
     assertThat(fromCheckpoint(name)).isEqualTo(machine.image());

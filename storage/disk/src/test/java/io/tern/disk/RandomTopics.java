@@ -13,6 +13,7 @@ import io.tern.state.TopicId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.Secret;
 import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.partition.PartitionMachine;
@@ -41,7 +42,7 @@ final class RandomTopics {
     TopicId topic = new TopicId(1 + random.nextInt(120));
     SubscriptionId subscription = new SubscriptionId(1 + random.nextInt(160));
     SortedMap<String, String> attributes = attributes("DisplayName", random);
-    return switch (random.nextInt(16)) {
+    return switch (random.nextInt(17)) {
       case 0 -> new TopicDefinitionCommand.DeleteTopic(topic);
       case 1, 2 ->
           new TopicDefinitionCommand.ReplaceTopic(
@@ -58,6 +59,7 @@ final class RandomTopics {
       case 13 ->
           new TopicDefinitionCommand.AddSigningKey(
               TopicSamples.signingKey("k" + random.nextInt(20)), random.nextBoolean());
+      case 14 -> sealing(random, subscription);
       default ->
           new TopicDefinitionCommand.CreateTopic(
               new TopicName("eu-west-1", "1", "t" + random.nextInt(12)),
@@ -185,6 +187,18 @@ final class RandomTopics {
         "1",
         new TreeMap<>(),
         confirmed);
+  }
+
+  private static Command sealing(Random random, SubscriptionId subscription) {
+    Secret secret =
+        switch (random.nextInt(4)) {
+          case 0 -> new Secret.OfCluster(Samples.text(""));
+          case 1 -> new Secret.OfCluster(Samples.text("sealed".repeat(6 + random.nextInt(2))));
+          case 2 -> new Secret.OfSigningKey("k" + random.nextInt(20));
+          default -> new Secret.OfSubscription(subscription);
+        };
+    return new TopicDefinitionCommand.SealSecret(
+        secret, Samples.text("sealed".repeat(6 + random.nextInt(2))));
   }
 
   private static Command resource(Random random) {
