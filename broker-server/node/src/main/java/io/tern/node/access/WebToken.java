@@ -9,6 +9,7 @@ import io.tern.state.limits.ErrorCode;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,8 @@ public record WebToken(
   private static final int PARTS = 3;
 
   /**
-   * Reads a token.
+   * Reads a token. An open cluster needs its claims only; a header or a signature that cannot be
+   * read is empty, and so proves nothing.
    *
    * @throws TernException INVALID_IDENTITY_TOKEN
    */
@@ -43,8 +45,9 @@ public record WebToken(
     String[] parts = token.split("\\.", -1);
     try {
       if (parts.length == PARTS) {
-        Map<String, JsonValue> header = members(parts[0]);
-        Map<String, JsonValue> claims = members(parts[1]);
+        Map<String, JsonValue> header = members(parts[0]).orElse(Map.of());
+        Map<String, JsonValue> claims =
+            members(parts[1]).orElseThrow(() -> new IllegalArgumentException("no object"));
         List<String> audiences = texts(claims.get("aud"));
         return new WebToken(
             text(claims, "sub"),
@@ -56,7 +59,7 @@ public record WebToken(
             seconds(claims, "nbf"),
             seconds(claims, "exp"),
             token.substring(0, token.lastIndexOf('.')).getBytes(US_ASCII),
-            Base64.getUrlDecoder().decode(parts[2]));
+            decoded(parts[2]));
       }
     } catch (IllegalArgumentException malformed) {
       // Told below.
@@ -64,11 +67,16 @@ public record WebToken(
     throw new TernException(ErrorCode.INVALID_IDENTITY_TOKEN);
   }
 
-  private static Map<String, JsonValue> members(String part) {
-    String json = new String(Base64.getUrlDecoder().decode(part), UTF_8);
-    return JsonValue.parseObject(json)
-        .orElseThrow(() -> new IllegalArgumentException("no object"))
-        .members();
+  private static Optional<Map<String, JsonValue>> members(String part) {
+    return JsonValue.parseObject(new String(decoded(part), UTF_8)).map(object -> object.members());
+  }
+
+  private static byte[] decoded(String part) {
+    try {
+      return Base64.getUrlDecoder().decode(part);
+    } catch (IllegalArgumentException noBase64) {
+      return new byte[0];
+    }
   }
 
   private static String text(Map<String, JsonValue> members, String name) {
