@@ -77,8 +77,9 @@ final class OneByte {
   private String changedAfter(String text, String after, char end) {
     int from = text.indexOf(after) + after.length();
     int to = after.isEmpty() ? -1 : text.indexOf(end, from);
+    // A separator in a URL changes the query, which is a part of its own.
     return changed(
-        text, from, to < 0 ? text.length() : to, after.startsWith("X") ? NOT_IN_TARGETS : "");
+        text, from, to < 0 ? text.length() : to, after.startsWith("X") ? NOT_IN_TARGETS + end : "");
   }
 
   private String changed(String text, int from, int to, String never) {
