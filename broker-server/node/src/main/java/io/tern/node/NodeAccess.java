@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNotes;
+import io.tern.node.access.AccessSender;
 import io.tern.node.access.DeliveryRights;
 import io.tern.node.access.Gate;
 import io.tern.node.access.KeyUses;
@@ -120,7 +121,7 @@ final class NodeAccess {
 
   /** Tells the catalogue from now on which keys are used. */
   void tellUses(ScheduledExecutorService timer, CommandSender sender) {
-    PeriodicTask.start(timer, "noting the use of keys", 1_000, () -> uses.tell(sender));
+    PeriodicTask.start(timer, "noting the use of keys", 1_000, () -> uses.tell(guarded(sender)));
   }
 
   DeliveryRights deliveries() {
@@ -143,7 +144,11 @@ final class NodeAccess {
   AccessApi api(Supplier<CompletableFuture<Void>> barrier, CommandSender sender) {
     PatientBarrier begun =
         new PatientBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
-    return new AccessApi(mirror, begun, sender, directory, gate, keyring, clock, account);
+    return new AccessApi(mirror, begun, guarded(sender), directory, gate, keyring, clock, account);
+  }
+
+  private CommandSender guarded(CommandSender sender) {
+    return new AccessSender(() -> mirror.cluster().logic(), sender);
   }
 
   /** A new cluster is ready a moment before it can store users. */

@@ -1,6 +1,7 @@
 package io.tern.chaos.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
@@ -60,6 +61,27 @@ class FirstReleaseTest {
             restart(cluster.nodes().subList(0, 1), line -> line, seen);
           });
       assertThat(tern(cluster, "queue receive kept")).contains("from before");
+    }
+  }
+
+  /** The chart's Job declares access while the nodes are being upgraded. */
+  @Test
+  void accessIsRefusedWhileAnOlderNodeIsLeftAndEndsNone() {
+    try (TernCluster cluster =
+        TernCluster.startAfter(
+            SPEC, all -> all.nodes().forEach(node -> node.reconfigure(FirstReleaseTest::first)))) {
+      for (NodeProcess node : cluster.nodes().subList(0, 2)) {
+        node.reconfigure(FirstReleaseTest::current);
+        RollingRestartTest.stop(node, () -> {});
+      }
+      for (String words : List.of("user create early", "access mode log")) {
+        assertThatThrownBy(() -> tern(cluster, words)).hasMessageContaining("finish the upgrade");
+      }
+      assertThatThrownBy(() -> tern(cluster, "encryption rotate"))
+          .hasMessageContaining("a version that can seal");
+      try (SqsClient older = SdkClient.patient(cluster.endpoints().getLast())) {
+        assertThat(older.createQueue(r -> r.queueName("after")).queueUrl()).endsWith("/after");
+      }
     }
   }
 
