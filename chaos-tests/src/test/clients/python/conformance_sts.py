@@ -70,7 +70,7 @@ def main(is_closed, endpoints):
         assert client("sts", first, web["Credentials"]).get_caller_identity()["Arn"] == IN_ROLE
 
     # As tools prove to others who they are.
-    with urllib.request.urlopen(sts.generate_presigned_url("get_caller_identity")) as answer:
+    with urllib.request.urlopen(sts.generate_presigned_url("get_caller_identity", HttpMethod="GET")) as answer:
         assert b"<Account>000000000000</Account>" in answer.read()
 
     refused("MissingAuthenticationToken", nobody.get_caller_identity)

@@ -66,7 +66,8 @@ class ManyStreamsTest {
     await().atMost(PATIENCE).until(() -> gauge("tern_grpc_streams") == STREAMS);
 
     // None has credit for two, so nobody can have the message of another.
-    try (TernClient client = TernClient.builder().endpoints(node.grpcTargets()).build();
+    try (TernClient client =
+            TernClient.builder().endpoints(node.grpcTargets()).accessKey("test", "test").build();
         Producer producer = client.producer(url).build()) {
       for (int number = 0; number < STREAMS; number++) {
         var _ = producer.send(OutgoingMessage.of("message " + number));
