@@ -77,5 +77,5 @@ run: build ## Serves one durable node with data in ./data: make run ARGS="--port
 cluster: build ## Serves three nodes in three zones on this machine.
 	@$(JDK) deploy/local/cluster.sh $(ARGS)
 
-bench: build ## Measures one node, three nodes and ElasticMQ in one run: make bench ARGS="--quick"
+bench: build ## Measures one node, three nodes, ElasticMQ and RabbitMQ in one run: make bench ARGS="--quick"
 	@$(JDK) chaos-tests/load/bench.sh $(ARGS)

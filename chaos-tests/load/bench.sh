@@ -1,5 +1,5 @@
 #!/bin/sh
-# `make bench`: builds the load generators, fetches ElasticMQ, then runs bench.py with the same arguments.
+# `make bench`: builds the load generators, then runs bench.py with the same arguments.
 # Needs a C compiler, OpenSSL's headers, Python 3, Maven and JAVA_HOME with a JDK 25. See README.md, or --help.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
@@ -27,17 +27,7 @@ libraries=$here/../../broker-server/node/target/lib
 class_path=$target/clientload$(find "$libraries" -name '*.jar' ! -name 'logback-*' ! -name 'slf4j-*' -printf ':%p')
 mkdir -p "$target/clientload"
 "$JAVA_HOME/bin/javac" -Xlint:all -Werror -d "$target/clientload" -cp "$class_path" "$here"/clientload/*.java
-printf '%s\n' -XX:+UseParallelGC -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+printf '%s\n' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
   -cp "\"$class_path\"" >"$target/clientload.args"
-
-# The version is the parent pom's elasticmq.version, so fetch again whenever that file changed.
-complete=$target/elasticmq/.complete
-if [ -z "$(find "$complete" -newer "$here/../../pom.xml" -newer "$here/elasticmq-pom.xml" 2>/dev/null)" ]; then
-  echo "bench: fetching ElasticMQ" >&2
-  rm -rf "$target/elasticmq"
-  "${MVN:-mvn}" -q -f "$here/elasticmq-pom.xml" -Dstyle.color=never dependency:copy-dependencies \
-    -DincludeScope=runtime -DoutputDirectory="$target/elasticmq" >&2
-  touch "$complete"
-fi
 
 PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/bench.py" "$@"

@@ -1,18 +1,23 @@
-"""Turns the measured lines into one table. Used by bench.py."""
+"""Turns the measured lines into tables. Used by bench.py."""
 
 import datetime
 import os
 import platform
+import shlex
 import subprocess
+import sys
 from statistics import median
+
+from rows import WARM_ROW
+from starts import COLD_SECONDS
 
 HEADINGS = [
     "row", "server", "messages/s", "p50 ms", "p99 ms",
-    "CPU-s/1k msgs", "CPU / ElasticMQ", "CPU spread", "others' cores",
+    "CPU-s/1k msgs", "commands/entry", "CPU spread", "compiler", "others' cores",
 ]  # fmt: skip
 HTTP_CYCLES = ["cycle-16", "cycle-batch10-8"]  # what the Java client's cycles are compared with
 NOISY_CORES = 0.3
-STILL_WARMING = 0.85  # a last warm-up round below this part of the one before
+SLOW_SECOND_MILLIS = 100
 
 
 def latency(row, line):
@@ -32,43 +37,56 @@ def cpu(line):
     return line["server_cpu_s_per_1k_msgs"]
 
 
-def ratios(lines, baseline):
-    """The CPU ratio of each repeat to the baseline's neighbouring run of the same repeat."""
-    base = {line["repeat"]: cpu(line) for line in baseline}
-    return [cpu(line) / base[line["repeat"]] for line in lines if base.get(line["repeat"])]
+def rate(line):
+    return line["msgs_per_s"]
 
 
-def table_row(row, server, lines, baseline):
+def select(lines, row_name, server_name):
+    return [line for line in lines if line["row"] == row_name and line["server"] == server_name]
+
+
+def warm_rate(lines, server_name):
+    return median([rate(line) for line in select(lines, WARM_ROW, server_name)] or [0])
+
+
+def progress(line):
+    """A run in a few words."""
+    if "node_cores" in line:
+        return "  ".join(f"{cores:.1%}" for cores in line["node_cores"])
+    cost = f"  {cpu(line):.4f} CPU-s/1k  others {others_cores(line):.2f}" if "server_cores" in line else ""
+    compiler = f"  compiler {line['compiler_share']:.0%}" if "compiler_share" in line else ""
+    return f"{rate(line):>8,.0f}/s{cost}{compiler}"
+
+
+def ratios(lines, baseline, figure=cpu):
+    """The ratio of each repeat to the baseline's neighbouring run of the same repeat."""
+    base = {line["repeat"]: figure(line) for line in baseline}
+    return [figure(line) / base[line["repeat"]] for line in lines if base.get(line["repeat"])]
+
+
+def table_row(row, server, lines):
     if not lines:
-        return [row.name, server, "failed", "", "", "", "", "", ""]
+        return [row.name, server, "failed"] + [""] * (len(HEADINGS) - 3)
     costs = [cpu(line) for line in lines]
     cost = median(costs)
-    compared = ratios(lines, baseline)
+    commands = [line["commands_per_entry"] for line in lines if "commands_per_entry" in line]
     mark = " !" if any(map(has_failures, lines)) else ""
     return [
         row.name,
         server,
-        f"{median(line['msgs_per_s'] for line in lines):,.0f}{mark}",
+        f"{median(map(rate, lines)):,.0f}{mark}",
         f"{median(latency(row, line)['p50'] for line in lines) / 1000:.2f}",
         f"{median(latency(row, line)['p99'] for line in lines) / 1000:.2f}",
         f"{cost:.4f}",
-        f"{median(compared):.2f}" if compared else "-",
+        f"{median(commands):.1f}" if commands else "-",
         f"{(max(costs) - min(costs)) / cost * 100:.0f} %" if cost else "-",
+        f"{median(line['compiler_share'] for line in lines) * 100:.0f} %",
         f"{median(others_cores(line) for line in lines):.2f}",
     ]
 
 
 def table(rows, servers, lines):
-    baseline = next((s.name for s in servers if s.kind == "elasticmq"), None)
-    body = []
-    for row in rows:
-        of_row = [line for line in lines if line["row"] == row.name]
-        of_server = {s.name: [line for line in of_row if line["server"] == s.name] for s in servers}
-        for server in servers:
-            if not row.runs_on(server):
-                continue
-            body.append(table_row(row, server.name, of_server[server.name], of_server.get(baseline, [])))
-    return body
+    return [table_row(r, s.name, select(lines, r.name, s.name)) for r in rows for s in servers if r.runs_on(s)]
 
 
 PUBLISH_HEADINGS = [
@@ -86,7 +104,7 @@ def publish_table(rows, servers, lines):
             of_row = [line for line in of_server if line["row"] == row.name]
             if not of_row:
                 continue
-            plain = [line for line in of_server if line["rate"] == of_row[0]["rate"] > 0 and line["mode"] == "send"]
+            plain = [line for line in of_server if line.get("rate") == of_row[0]["rate"] > 0 and line["mode"] == "send"]
             p50 = median(latency(row, line)["p50"] for line in of_row)
             ratio = f"{p50 / median(latency(row, line)['p50'] for line in plain):.2f}" if plain else "-"
             body.append([
@@ -110,8 +128,8 @@ def stream_table(rows, servers, lines):
     body = []
     for row in (r for r in rows if r.by_client):
         for server in (s for s in servers if row.runs_on(s)):
-            of_server = [line for line in lines if line["server"] == server.name and cpu(line)]
-            of_row = [line for line in of_server if line["row"] == row.name]
+            of_server = [line for line in lines if line["server"] == server.name]
+            of_row = [line for line in of_server if line["row"] == row.name and cpu(line)]
             if not of_row:
                 continue
             compared = [ratios([l for l in of_server if l["row"] == name], of_row) for name in HTTP_CYCLES]
@@ -124,21 +142,97 @@ def stream_table(rows, servers, lines):
     return body
 
 
-CLOSED_HEADINGS = ["row", "server", "CPU / open", "lowest", "highest"]
+RATIO_HEADINGS = ["row", "server / yardstick", "CPU a message", "lowest", "highest", "messages/s"]
 
 
-def closed_table(rows, servers, lines):
-    """What signatures, policies, encryption and TLS cost beside an open cluster of as many nodes."""
+def yardsticks(server):
+    """Plain Tern is compared with its peers and its past; a variant or a second copy with the plain one."""
+    size = len(server.nodes)
+    if "#" in server.name:
+        return [server.name.partition("#")[0]]
+    if server.name == f"tern-{size}":
+        return [f"rabbitmq-{size}", f"first-{size}", "elasticmq", "moto"]
+    return [f"tern-{size}"] if server.name.startswith("tern") else []
+
+
+def ratio_table(rows, servers, lines):
+    pairs = [
+        (row.name, server.name, other, select(lines, row.name, other))
+        for server in servers
+        for other in yardsticks(server)
+        for row in rows
+    ]
+    pairs += [("send-16-follower", s.name, "at its leader", select(lines, "send-16-leader", s.name)) for s in servers]
     body = []
-    for row in rows:
-        of_row = [line for line in lines if line["row"] == row.name]
-        for server in (s for s in servers if s.closing):
-            compared = ratios(
-                [line for line in of_row if line["server"] == server.name],
-                [line for line in of_row if line["server"] == f"tern-{len(server.nodes)}"],
-            )
-            if compared:
-                body.append([row.name, server.name, *(f"{pick(compared):.2f}" for pick in (median, min, max))])
+    for row_name, server_name, yardstick, baseline in pairs:
+        own = select(lines, row_name, server_name)
+        if costs := ratios(own, baseline):
+            figures = median(costs), min(costs), max(costs), median(ratios(own, baseline, rate) or [0])
+            body.append([row_name, f"{server_name} / {yardstick}", *(f"{figure:.2f}" for figure in figures)])
+    return body
+
+
+IDLE_HEADINGS = ["row", "server", "% of a core, each node"]
+
+
+def idle_table(_rows, servers, lines):
+    body = []
+    for server in servers:
+        if runs := [line["node_cores"] for line in select(lines, "idle", server.name)]:
+            body.append(["idle", server.name, ", ".join(f"{median(node) * 100:.1f}" for node in zip(*runs))])
+    return body
+
+
+COLD_HEADINGS = [
+    "row", "server", "runs", "ready s", "first answer s", "messages/s", "/ warm", "p50 ms", "errors", "elections",
+]  # fmt: skip
+
+
+def cold_table(_rows, servers, lines):
+    body = []
+    for server in servers:
+        all_runs, warm = select(lines, "cold", server.name), warm_rate(lines, server.name)
+        longest = max((round(line["seconds"]) for line in all_runs), default=0)
+        for seconds in sorted({min(COLD_SECONDS, longest), longest} - {0}):
+            runs = [line for line in all_runs if round(line["seconds"]) >= seconds]
+            windows = [line["timeline"][:seconds] for line in runs]
+            cold_rate = median(sum(second["n"] for second in window) for window in windows) / seconds
+            body.append([
+                f"cold, first {seconds} s",
+                server.name,
+                len(runs),
+                *(f"{median(line[key] for line in runs):.2f}" for key in ("ready_s", "first_answer_s")),
+                f"{cold_rate:,.0f}",
+                f"{cold_rate / warm:.2f}" if warm else "-",
+                f"{median(window[-1]['p50_so_far'] for window in windows) / 1000:.1f}",
+                *(sum(line[key] for line in runs) for key in ("errors", "elections")),
+            ])  # fmt: skip
+    return body
+
+
+ROLLING_HEADINGS = [
+    "row", "server", "offered/s", "answered/s", "p50 ms", "worst second's p99 ms", "slow seconds", "errors",
+    "hand-overs", "elections",
+]  # fmt: skip
+
+
+def rolling_table(_rows, _servers, lines):
+    body = []
+    for line in (line for line in lines if line["row"] == "rolling-restart"):
+        seconds = line["timeline"]
+        slow = sum(not second["n"] or second["p99"] >= SLOW_SECOND_MILLIS * 1000 for second in seconds)
+        body.append([
+            line["row"],
+            line["server"],
+            f"{line['rate']:,}",
+            f"{rate(line):,}",
+            f"{seconds[-1]['p50_so_far'] / 1000:.1f}",
+            f"{max(second['p99'] for second in seconds) / 1000:,.0f}",
+            f"{slow} of {len(seconds)}",
+            line["errors"] + line["unanswered"],
+            line["hand_overs"],
+            line["elections"],
+        ])  # fmt: skip
     return body
 
 
@@ -155,23 +249,6 @@ def markdown_table(headings, body):
     return "\n".join([text(headings), rule, *map(text, body)])
 
 
-def still_warming(server, lines):
-    """A sentence when the last round of the warm-up was much cheaper than the one before, else None."""
-    rounds = sorted({line["repeat"] for line in lines if line["server"] == server})[-2:]
-    if len(rounds) < 2:
-        return None
-    costs = [[cpu(line) for line in lines if line["server"] == server and line["repeat"] == r] for r in rounds]
-    if not all(costs[0]) or len(costs[0]) != len(costs[1]):
-        return None
-    change = median(after / before for before, after in zip(*costs))
-    if change > STILL_WARMING:
-        return None
-    return (
-        f"{server} was not warm: the last warm-up round cost {change:.2f} times the one before. "
-        "Use a longer --warmup."
-    )
-
-
 def problems(lines, failures):
     """What makes a figure doubtful, one sentence each."""
     found = list(failures)
@@ -182,7 +259,7 @@ def problems(lines, failures):
                 found.append(f"{where}: {key} {line[key]}. {line.get('first_error', '')}".strip())
         if line["ended_early"] and line["seconds"] < 1:
             found.append(f"{where}: the queue was empty after {line['seconds']} s, too short to trust.")
-    noisy = sum(others_cores(line) > NOISY_CORES for line in lines)
+    noisy = sum(others_cores(line) > NOISY_CORES for line in lines if "server_cores" in line)
     if noisy:
         found.append(
             f"{noisy} of {len(lines)} runs had other work using more than {NOISY_CORES} cores: "
@@ -213,40 +290,54 @@ def machine():
     return f"{os.cpu_count()} x {model}, {memory_gib:.0f} GiB, Linux {platform.release()}"
 
 
-def render(plan, servers, lines, warmup_lines, failures, data_root):
+SECTIONS = [
+    (
+        "CPU-s/1k msgs: CPU seconds of all processes of the server for 1,000 messages. CPU spread: highest minus "
+        "lowest run, over the median. compiler: its share of that CPU. p50 and p99: of the send request, "
+        "in receive-delete of the receive request. !: requests failed, so the figures of that line do not count.",
+        HEADINGS, table,
+    ),
+    ("Ratios between neighbouring runs, and their median.", RATIO_HEADINGS, ratio_table),
+    (
+        "Topics: publish-N has N queues subscribed; a message of the tables above is a delivery, and the clock "
+        "runs until the last one. ElasticMQ has no topics; moto has.",
+        PUBLISH_HEADINGS, publish_table,
+    ),
+    (
+        "The Java client: messages sent, received and deleted for each CPU-second of the server, and how many "
+        "times those of the other cycles that is.",
+        STREAM_HEADINGS, stream_table,
+    ),
+    ("Without load.", IDLE_HEADINGS, idle_table),
+    (
+        f"After a start, under the load of {WARM_ROW}. Ready and first answer: since the processes were launched. "
+        "Elections: terms that no hand-over began; like errors, of the whole of all runs.",
+        COLD_HEADINGS, cold_table,
+    ),
+    (
+        f"A rolling restart at half the rate of {WARM_ROW}. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms "
+        "or more, counted from when each request was due, or no answer at all.",
+        ROLLING_HEADINGS, rolling_table,
+    ),
+]  # fmt: skip
+
+
+def render(plan, servers, lines, warmups, failures, data_root):
     """The whole report as Markdown."""
-    started = datetime.datetime.now(datetime.timezone.utc)
+    now = datetime.datetime.now(datetime.timezone.utc)
     parts = [
         "# Tern benchmark",
-        f"{started:%Y-%m-%d %H:%M} UTC. {machine()}. Data on {filesystem_of(data_root)}. Body 256 bytes. "
-        f"Warm-up {plan.warmup:g} s for each server, rows of {plan.duration:g} s, median of {plan.repeat}.",
-        markdown_table(["server", "durability"], [[s.name, s.durability] for s in servers]),
-        markdown_table(HEADINGS, table(plan.rows, servers, lines)),
-        "CPU-s/1k msgs: CPU seconds of all processes of the server for 1,000 messages. "
-        "CPU / ElasticMQ: median of the ratios to the neighbouring ElasticMQ run. "
-        "CPU spread: highest minus lowest run, over the median. p50 and p99: of the send request, "
-        "in receive-delete of the receive request. !: requests failed, so the figures of that line do not count.",
+        f"{now:%Y-%m-%d %H:%M} UTC. {machine()}. Data on {filesystem_of(data_root)}. Body 256 bytes. "
+        f"Rows of {plan.duration:g} s, median of {plan.repeat}.",
+        f'    make bench ARGS="{shlex.join(sys.argv[1:])}"',
+        markdown_table(
+            ["server", "durability", "warm-up"], [[s.name, s.durability, warmups.get(s.name, "-")] for s in servers]
+        ),
     ]
-    publishes = publish_table(plan.rows, servers, lines)
-    if publishes:
-        parts.append(
-            "Topics: publish-N has N queues subscribed; a message of the table above is a delivery, and the clock "
-            "runs until the last one. ElasticMQ has no topics; moto has.\n\n" + markdown_table(PUBLISH_HEADINGS, publishes)
-        )
-    streams = stream_table(plan.rows, servers, lines)
-    if streams:
-        parts.append(
-            "The Java client: messages sent, received and deleted for each CPU-second of the server, and how many "
-            "times those of the HTTP rows that is.\n\n" + markdown_table(STREAM_HEADINGS, streams)
-        )
-    closed = closed_table(plan.rows, servers, lines)
-    if closed:
-        parts.append(
-            "Closed against open: ratios of the CPU for a message between neighbouring runs.\n\n"
-            + markdown_table(CLOSED_HEADINGS, closed)
-        )
-    doubts = [d for d in (still_warming(s.name, warmup_lines) for s in servers) if d]
-    doubts += problems(lines, failures)
-    if doubts:
+    steady_rows = [row for row in plan.rows if row.is_steady_load()]
+    for legend, headings, make_body in SECTIONS:
+        if body := make_body(steady_rows, servers, lines):
+            parts += [legend, markdown_table(headings, body)]
+    if doubts := problems(lines, failures):
         parts.append("Mind:\n\n" + "\n".join(f"- {doubt}" for doubt in doubts))
     return "\n\n".join(parts) + "\n"

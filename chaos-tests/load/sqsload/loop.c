@@ -69,6 +69,18 @@ static void reopen(struct run *run, struct connection *connection) {
   loop_open(run, connection);
 }
 
+void loop_hear_balancer(struct run *run) {
+  struct epoll_event event = {.events = EPOLLIN, .data.ptr = NULL};
+  if (epoll_ctl(run->epoll_fd, EPOLL_CTL_ADD, STDIN_FILENO, &event)) die("--balanced needs a pipe as standard input");
+}
+
+void loop_follow_balancer(struct run *run, struct connection *connection) {
+  int chosen = balancer_choose(&run->balancer, run->options.endpoint_count, (int)(connection - run->connections));
+  if (chosen == connection->endpoint || connection->fd < 0) return;
+  connection->endpoint = chosen;
+  reopen(run, connection);
+}
+
 static void make_room(struct connection *connection) {
   if (connection->in_capacity - connection->in_bytes >= READ_ROOM_BYTES) return;
   connection->in_capacity = connection->in_capacity * 2 + 2 * READ_ROOM_BYTES;
@@ -115,6 +127,11 @@ void loop_until(struct run *run, int64_t deadline_nanos, bool (*stop)(const stru
     int count = epoll_pwait2(run->epoll_fd, events, EVENTS_A_WAIT, &wait, NULL);
     for (int i = 0; i < count; i++) {
       struct connection *connection = events[i].data.ptr;
+      if (!connection) {
+        balancer_read(&run->balancer);
+        if (run->balancer.ended) epoll_ctl(run->epoll_fd, EPOLL_CTL_DEL, STDIN_FILENO, NULL);
+        continue;
+      }
       if (events[i].events & EPOLLOUT) {
         watch(run, connection, EPOLLIN, EPOLL_CTL_MOD);
         loop_write(run, connection);

@@ -67,6 +67,15 @@ static void open_queue(struct run *run, int index) {
   if (options->purge) call_on_queue(run, index, "PurgeQueue");
 }
 
+// Tern puts a new queue into its emptiest partition, so fillers take the turns of those that are to stay unused.
+static void open_queues(struct run *run) {
+  const struct options *options = &run->options;
+  for (int turn = 0, opened = 0; opened < options->queue_count; turn++) {
+    bool used = turn % options->partitions < options->used_partitions;
+    open_queue(run, used ? opened++ : options->queue_count + run->filler_count++);
+  }
+}
+
 static enum role role_of(const struct options *options, int index) {
   switch (options->workload) {
     case WORKLOAD_PUBLISH:
@@ -152,6 +161,8 @@ static long let_deliveries_arrive(struct run *run) {
   return topic_await_deliveries(run);
 }
 
+static bool balancer_ended(const struct run *run) { return run->balancer.ended; }
+
 static void warm_up_and_measure(struct run *run, struct outcome *outcome) {
   bool prefilled = run->options.workload == WORKLOAD_RECEIVE_DELETE;
   bool (*stop)(const struct run *) = prefilled ? workload_drained : NULL;
@@ -168,7 +179,9 @@ static void warm_up_and_measure(struct run *run, struct outcome *outcome) {
   if (publishing) workload_start_phase(run);
   int64_t start = now_nanos();
   run->ledger.last_message_nanos = start;
-  loop_until(run, in_seconds(run->options.duration_seconds), stop);
+  run->timeline.start_nanos = start;
+  loop_until(run, in_seconds(run->options.duration_seconds), run->options.balanced ? balancer_ended : stop);
+  timeline_end_second(&run->timeline);
   int64_t end = now_nanos();
   if (publishing) {
     outcome->publish_seconds = (double)(end - start) / 1e9;
@@ -210,7 +223,7 @@ static void release(struct run *run) {
     free(connection->out);
     for (int j = 0; j < MAX_BATCH; j++) free(connection->handles[j]);
   }
-  for (int i = 0; i < run->options.queue_count; i++) free(run->queue_urls[i]);
+  for (int i = 0; i < run->options.queue_count + run->filler_count; i++) free(run->queue_urls[i]);
   close(run->epoll_fd);
   free(run->connections);
   free(run->waiting);
@@ -225,10 +238,11 @@ int main(int argc, char **argv) {
   options_parse(&run.options, argc, argv);
   run.run_id = ((uint32_t)now_nanos() ^ (uint32_t)getpid() * 2654435761u) | 1;
   if (run.options.rate > 0) run.period_nanos = (int64_t)(1e9 / run.options.rate);
-  for (int i = 0; i < run.options.queue_count; i++) open_queue(&run, i);
+  open_queues(&run);
   if (run.options.workload == WORKLOAD_PUBLISH) topic_open(&run);
   hold(&run);
   open_connections(&run);
+  if (run.options.balanced) loop_hear_balancer(&run);
   prefill(&run);
   warm_up_and_measure(&run, &outcome);
   drain(&run, &outcome);
@@ -236,7 +250,8 @@ int main(int argc, char **argv) {
   report_print(&run, &outcome);
   int failed = run.tally.errors > 0;
   if (run.options.workload == WORKLOAD_PUBLISH) topic_close(&run);
-  for (int i = 0; run.options.delete_after && i < run.options.queue_count; i++) call_on_queue(&run, i, "DeleteQueue");
+  int queues = run.options.queue_count + run.filler_count;
+  for (int i = 0; run.options.delete_after && i < queues; i++) call_on_queue(&run, i, "DeleteQueue");
   release(&run);
   return failed;
 }

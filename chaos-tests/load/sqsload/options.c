@@ -25,12 +25,15 @@ static const char *const USAGE =
     "  --max N (10)          receive-delete, pc: MaxNumberOfMessages   --wait S (0): WaitTimeSeconds\n"
     "  --pid P[,P...]        server processes: CPU, written bytes and memory are read from /proc\n"
     "  --verify              count duplicates, then drain the queue and count lost messages\n"
+    "  --partitions K/N      the queues lie in K of the N data partitions of an empty Tern\n"
+    "  --timeline            report the sends of each second too\n"
+    "  --balanced            standard input, a pipe, says which URLs are ready (lines like 101); its end ends the run\n"
     "exit: 0 fine, 1 a request failed inside the measured window, 2 nothing was measured\n";
 
 enum {
   OPT_URL = 1, OPT_QUEUE, OPT_QUEUES, OPT_ATTRS, OPT_NO_CREATE, OPT_PURGE, OPT_DELETE_AFTER, OPT_CONNS,
   OPT_DURATION, OPT_WARMUP, OPT_BODY, OPT_BATCH, OPT_GROUPS, OPT_RATE, OPT_CONSUMERS, OPT_PREFILL,
-  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_HELP
+  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_PARTITIONS, OPT_TIMELINE, OPT_BALANCED, OPT_HELP
 };
 
 static const struct option LONG_OPTIONS[] = {
@@ -55,6 +58,9 @@ static const struct option LONG_OPTIONS[] = {
     {"wait", required_argument, NULL, OPT_WAIT},
     {"pid", required_argument, NULL, OPT_PID},
     {"verify", no_argument, NULL, OPT_VERIFY},
+    {"partitions", required_argument, NULL, OPT_PARTITIONS},
+    {"timeline", no_argument, NULL, OPT_TIMELINE},
+    {"balanced", no_argument, NULL, OPT_BALANCED},
     {"help", no_argument, NULL, OPT_HELP},
     {NULL, 0, NULL, 0}};
 
@@ -142,6 +148,11 @@ static void apply(struct options *options, int option, char *value) {
     case OPT_WAIT: options->wait_seconds = atoi(value); break;
     case OPT_PID: parse_pids(options, value); break;
     case OPT_VERIFY: options->verify = true; break;
+    case OPT_PARTITIONS:
+      if (sscanf(value, "%d/%d", &options->used_partitions, &options->partitions) != 2) die("--partitions is K/N");
+      break;
+    case OPT_TIMELINE: options->timeline = true; break;
+    case OPT_BALANCED: options->balanced = true; break;
     case OPT_HELP: fputs(USAGE, stdout); exit(0);
     default: fputs(USAGE, stderr); exit(2);
   }
@@ -157,6 +168,10 @@ static void check(const struct options *options) {
   if (!within(options->wait_seconds, 0, 20)) die("--wait is out of range");
   if (!within(options->body_bytes, MIN_BODY_BYTES, MAX_BODY_BYTES)) die("--body is out of range");
   if (!within(options->hold, 0, MAX_HELD)) die("--hold is out of range");
+  if (!within(options->used_partitions, 1, options->partitions) ||
+      (long)options->queue_count * options->partitions / options->used_partitions > MAX_QUEUES) {
+    die("--partitions is out of range");
+  }
   if (options->fifo_groups < 1) die("--groups is out of range");
   if (!within(options->consumers, 0, options->connections)) die("--consumers is out of range");
   if (options->duration_seconds <= 0 || options->warmup_seconds < 0 || options->rate < 0) {
@@ -170,6 +185,7 @@ static void check(const struct options *options) {
 void options_parse(struct options *options, int argc, char **argv) {
   *options = (struct options){
       .queue_name = "perf", .queue_count = 1, .connections = 16, .receive_max = MAX_BATCH,
+      .used_partitions = 1, .partitions = 1,
       .body_bytes = 256, .fifo_groups = 100, .prefill = -1, .duration_seconds = 10, .warmup_seconds = 3};
   if (argc < 2) {
     fputs(USAGE, stderr);

@@ -38,6 +38,7 @@ struct options {
   const char *queue_name;
   int queue_count;
   const char *queue_attributes;  // JSON members for CreateQueue, or NULL
+  int used_partitions, partitions;
   bool no_create;
   bool purge;
   bool delete_after;
@@ -55,6 +56,8 @@ struct options {
   double warmup_seconds;
   double rate;        // send requests a second in all; 0 means closed loop
   bool verify;
+  bool timeline;
+  bool balanced;
 };
 
 // Exits with status 2 and a reason on bad usage, with 0 after --help.

@@ -97,6 +97,7 @@ void report_print(const struct run *run, const struct outcome *outcome) {
   print_failures(run, outcome);
   print_latencies(run);
   print_costs(run, outcome, messages);
+  if (run->options.timeline) timeline_print(&run->timeline);
   print_first_error(run->first_error);
   puts("}");
 }

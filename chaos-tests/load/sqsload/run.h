@@ -6,8 +6,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "balancer.h"
 #include "histogram.h"
 #include "options.h"
+#include "timeline.h"
 
 enum operation { SEND, RECEIVE, DELETE, OPERATIONS, NOTHING = OPERATIONS };
 enum role { SENDER, CYCLER, CONSUMER };
@@ -59,6 +61,7 @@ struct run {
   uint32_t run_id;
   enum phase phase;
   char *queue_urls[MAX_QUEUES];
+  int filler_count;  // queues that only take up a place, see --partitions; their URLs follow the others
   char *topic_arn;  // mode publish
   struct connection *connections;
   int epoll_fd;
@@ -68,6 +71,8 @@ struct run {
   char *scratch;  // where a request body is written
   struct tally tally;
   struct ledger ledger;
+  struct timeline timeline;
+  struct balancer balancer;
   char first_error[400];
 };
 

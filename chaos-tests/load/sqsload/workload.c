@@ -69,6 +69,7 @@ static void issue(struct run *run, struct connection *connection, enum operation
   }
   connection->due_nanos = paced ? run->next_due_nanos : nanos;
   if (paced) run->next_due_nanos += run->period_nanos;
+  if (run->options.balanced) loop_follow_balancer(run, connection);
   connection->operation = operation;
   connection->busy = true;
   connection->out_bytes = write_request(run, connection);
@@ -172,6 +173,7 @@ static void book_success(struct run *run, struct connection *connection, const s
   tally->entry_failures += (uint64_t)failed;
   tally->requests[operation]++;
   tally->messages[operation] += (uint64_t)messages;
+  if (operation == SEND && run->options.timeline) timeline_add(&run->timeline, nanos, nanos - connection->due_nanos);
   // An empty receive is counted apart: its latency says nothing about delivering a message.
   if (operation != RECEIVE || messages) histogram_add(&tally->latency[operation], nanos - connection->due_nanos);
 }

@@ -1,0 +1,156 @@
+"""One run of one row on one server that is up. Each returns a line with the names that sqsload prints."""
+
+import contextlib
+import json
+import math
+import re
+import subprocess
+import time
+from statistics import mean, median
+
+from processes import TARGET, cpu_seconds, end_with_parent, host_seconds, java, say
+
+# With its second compiler a generator's JVM would take a core from the server for longer than a run lasts.
+GENERATOR_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Xmx1g"]
+LEAD_IN_SECONDS = 0.5  # a fresh queue settles; the server itself is warm by then
+JVM_LEAD_IN_SECONDS = 3  # a generator that has just started batches badly
+PREFILL_A_SECOND = 40_000  # messages loaded for each second of receive-delete; it may end early
+SLOWEST_RUN_SECONDS = 300  # beyond its duration: prefill, drain
+FIRST_PARTITION = 1  # where an empty cluster puts a queue
+NO_FAILURES = {"errors": 0, "entry_failures": 0, "unanswered": 0, "ended_early": 0}
+
+
+class LoadFailed(Exception):
+    """A load generator could not measure."""
+
+
+def lead_in_seconds(row, server):
+    return JVM_LEAD_IN_SECONDS if row.by_client or server.kind == "rabbitmq" else LEAD_IN_SECONDS
+
+
+def run(row, server, queue, duration, lead_in):
+    if row.is_idle():
+        return idle(server, duration)
+    before = server.counters()
+    if server.kind == "rabbitmq":
+        line = perf_test(row, server, queue, duration, lead_in)
+    elif row.at and len(server.nodes) > 1:
+        line = at_one_node(row, server, queue, duration, lead_in)
+    else:
+        with generator(row, server, queue, duration, lead_in) as process:
+            line = result(process, duration + lead_in)
+    used = {name: value - before[name] for name, value in server.counters().items()}
+    if used.get("entries"):
+        line["commands_per_entry"] = used["commands"] / used["entries"]
+    return line | {"compiler_share": max(0, used["compiler"]) / used["cpu"]}
+
+
+@contextlib.contextmanager
+def running(command, **options):
+    with subprocess.Popen(
+        command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, preexec_fn=end_with_parent, **options
+    ) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def generator(row, server, queue, duration, lead_in, *more):
+    """Starts sqsload or clientload; of an option that is given again in `more`, that value counts."""
+    if row.by_client:
+        program, urls = [java(), *GENERATOR_JVM, f"@{TARGET / 'clientload.args'}", "clientload.ClientLoad"], server.grpc
+    else:
+        program, urls = [str(TARGET / "sqsload")], server.urls
+    command = [
+        *program, *row.arguments, "--url", ",".join(urls), "--queue", queue,
+        "--pid", ",".join(map(str, server.pids())), "--duration", str(duration), "--warmup", str(lead_in), *more,
+    ]  # fmt: skip
+    if not row.by_client:
+        command.append("--delete-after")
+    if row.is_prefilled():
+        command += ["--prefill", str(int((duration + lead_in) * PREFILL_A_SECOND))]
+    return running(command, stderr=subprocess.PIPE, env=server.client_environment())
+
+
+def result(process, seconds):
+    """Ends the input of a generator, and waits for what it reports."""
+    output, complaints = process.communicate(timeout=seconds + SLOWEST_RUN_SECONDS)
+    if process.returncode not in (0, 1) or not output:
+        raise LoadFailed(complaints.strip() or f"the load generator ended with status {process.returncode}")
+    if complaints:
+        say("  " + complaints.strip())
+    return json.loads(output)
+
+
+def at_one_node(row, server, queue, duration, lead_in):
+    """Only at the queue's leader, or at a follower. The logs show afterwards whether it was so."""
+    before = server.leaders().get(FIRST_PARTITION)
+    if not before:
+        raise LoadFailed("the queue's partition has no leader")
+    url = server.urls[(before["node"] + (row.at == "follower")) % len(server.urls)]
+    with generator(row, server, queue, duration, lead_in, "--url", url) as process:
+        line = result(process, duration + lead_in)
+    after = server.leaders().get(FIRST_PARTITION)
+    if not after or after["term"] != before["term"] or after["log"] - before["log"] < line["msgs"] // line["conns"]:
+        raise LoadFailed("the leader changed, or the queue was in another partition")
+    return line
+
+
+def idle(server, duration):
+    began, before = time.monotonic(), [node.cpu_seconds() for node in server.nodes]
+    time.sleep(duration)
+    seconds = time.monotonic() - began
+    cores = [(node.cpu_seconds() - used) / seconds for node, used in zip(server.nodes, before)]
+    return NO_FAILURES | {"seconds": seconds, "node_cores": cores}
+
+
+def perf_test(row, server, queue, duration, lead_in):
+    """PerfTest prints a line each second. The window lies between two of them, and clocks are read as they come."""
+    skipped, counted = max(1, math.ceil(lead_in)), math.ceil(duration)
+    # A queue is led where it was declared. One or two connections go there: RabbitMQ's best case.
+    urls = server.urls[:1] if row.at or row.by_client else server.urls
+    command = [
+        java(), *GENERATOR_JVM, "-Duser.language=en", "-cp", server.perf_test, "com.rabbitmq.perf.PerfTest",
+        "--uris", ",".join(urls), "--queue", queue, "--quorum-queue", "--flag", "persistent", "--size", "256",
+        "--time", str(skipped + counted + 5), *row.perf_test.split(),
+    ]  # fmt: skip
+    seconds, clocks, text = [], [], ""
+    with running(command, stderr=subprocess.STDOUT) as process:
+        while len(seconds) < skipped + counted:
+            last, text = text, process.stdout.readline()
+            if not text:
+                raise LoadFailed(f"PerfTest ended early: {last}")
+            if "confirmed:" in text:
+                seconds.append(text)
+                clocks.append((time.monotonic(), server.cpu_seconds(), cpu_seconds(process.pid), host_seconds()))
+    server.control("delete_queue", queue)
+    used = (after - before for before, after in zip(clocks[skipped - 1], clocks[-1]))
+    return perf_test_line("".join(seconds[skipped:]), *used)
+
+
+def perf_test_line(text, seconds, server_seconds, client_seconds, busy_seconds):
+    rates = {
+        name: mean(map(float, found))
+        for name in ("confirmed", "received", "nacked")
+        if (found := re.findall(rf"{name}: ([\d.]+) msg/s", text))
+    }
+    # Its consumers may fall behind its producers: a message that was only sent is half a cycle.
+    rate = mean(rates[name] for name in ("confirmed", "received") if name in rates)
+    if not rate:
+        raise LoadFailed("RabbitMQ confirmed nothing")
+    # The least, the median, and the 75th, 95th and 99th percentile of each second.
+    latencies = [list(map(int, each.split("/"))) for each in re.findall(r"confirm latency: ([\d/]+)", text)]
+    return NO_FAILURES | {
+        "mode": "perf-test",
+        "rate": 0,
+        "seconds": seconds,
+        "msgs_per_s": rate,
+        "perf_test_per_s": rates,
+        "errors": math.ceil(rates["nacked"] * seconds),
+        "send_us": {"p50": median(each[1] for each in latencies), "p99": median(each[4] for each in latencies)},
+        "server_cpu_s_per_1k_msgs": 1000 * server_seconds / (rate * seconds),
+        "server_cores": server_seconds / seconds,
+        "client_cores": client_seconds / seconds,
+        "host_busy_cores": busy_seconds / seconds,
+    }

@@ -1,0 +1,203 @@
+"""What all servers under test share: processes that start, are accounted for, and end with the bench."""
+
+import contextlib
+import ctypes
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import time
+import urllib.error
+import urllib.request
+from pathlib import Path
+from xml.etree import ElementTree
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parent.parent
+TARGET = HERE / "target"
+LOGS = TARGET / "logs"
+START_LIMIT_SECONDS = 120
+STOP_LIMIT_SECONDS = 40
+READY_PAUSE_SECONDS = 0.05
+PR_SET_PDEATHSIG = 1
+LIBC = ctypes.CDLL(None)
+
+
+class ServerFailed(Exception):
+    """A server did not start, or ended by itself."""
+
+
+def say(text):
+    print(text, file=sys.stderr, flush=True)
+
+
+def java():
+    return str(Path(os.environ["JAVA_HOME"]) / "bin/java")
+
+
+def end_with_parent():
+    """Runs in the child: even a killed bench.py leaves no server behind."""
+    LIBC.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+
+
+def cpu_seconds(pid):
+    """From the clock of that process: the ticks in /proc are too coarse for one that is idle."""
+    clock = ctypes.c_int()
+    return 0.0 if LIBC.clock_getcpuclockid(pid, ctypes.byref(clock)) else time.clock_gettime(clock.value)
+
+
+def host_seconds():
+    """What all programs of the machine have used."""
+    user, nice, system, _, _, irq, soft_irq = map(int, Path("/proc/stat").read_text().split()[1:8])
+    return (user + nice + system + irq + soft_irq) / os.sysconf("SC_CLK_TCK")
+
+
+class Node:
+    """One server process on this machine."""
+
+    def __init__(self, name, command, environment, ready):
+        self.name = name
+        self.command = command
+        self.environment = environment
+        self.ready = ready  # no arguments; true once the node answers
+        self.log = LOGS / f"{name}.log"
+        self.log.write_bytes(b"")
+        self.cores = os.sched_getaffinity(0)
+        self.process = None
+
+    def prepare_child(self):
+        end_with_parent()
+        os.sched_setaffinity(0, self.cores)
+
+    def launch(self):
+        with self.log.open("ab") as log:
+            self.process = subprocess.Popen(
+                self.command,
+                env={**os.environ, **self.environment},
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=subprocess.STDOUT,
+                start_new_session=True,  # so that ctrl-C reaches bench.py alone, which stops all in order
+                preexec_fn=self.prepare_child,
+            )
+
+    def check_alive(self):
+        if self.process.poll() is not None:
+            tail = self.log.read_text(errors="replace")[-1500:]
+            raise ServerFailed(f"{self.name} ended with status {self.process.returncode}; {self.log}:\n{tail}")
+
+    def await_ready(self):
+        deadline = time.monotonic() + START_LIMIT_SECONDS
+        while not self.ready():
+            self.check_alive()
+            if time.monotonic() > deadline:
+                raise ServerFailed(f"{self.name} was not ready after {START_LIMIT_SECONDS} s; see {self.log}")
+            time.sleep(READY_PAUSE_SECONDS)
+
+    def cpu_seconds(self):
+        return cpu_seconds(self.process.pid)
+
+    def compiler_seconds(self):
+        """What the compiler threads of a JVM have used."""
+        nanos = 0
+        for thread in Path(f"/proc/{self.process.pid}/task").glob("*"):
+            with contextlib.suppress(OSError):  # threads end at any time
+                if "CompilerThre" in (thread / "comm").read_text():
+                    nanos += int((thread / "schedstat").read_text().split()[0])
+        return nanos / 1e9
+
+    def stop(self):
+        """As an operator does."""
+        self.process.terminate()
+        self.process.wait(STOP_LIMIT_SECONDS)
+
+    def kill(self):
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+
+
+class Server:
+    """One side of the comparison: one node or several that form one service."""
+
+    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None):
+        self.name = name
+        self.kind = kind
+        self.durability = durability
+        self.nodes = nodes
+        self.urls = urls
+        self.grpc = grpc  # where the Java client connects to
+        self.closing = closing
+
+    def start(self):
+        for node in self.nodes:
+            node.launch()
+        for node in self.nodes:
+            node.await_ready()
+        if self.closing:
+            self.closing.declare_user(self.grpc[0])
+
+    def client_environment(self):
+        """Load generators learn here whom to trust."""
+        authority = self.closing and self.closing.authority
+        return {**os.environ, "SSL_CERT_FILE": str(authority), "TERN_CA": str(authority)} if authority else None
+
+    def kill(self):
+        """Nobody needs its data, so nobody waits for an orderly end."""
+        for node in self.nodes:
+            node.kill()
+
+    def counters(self):
+        """What is read before and after each run, by name."""
+        return {"cpu": self.cpu_seconds(), "compiler": sum(node.compiler_seconds() for node in self.nodes)}
+
+    def check_alive(self):
+        for node in self.nodes:
+            node.check_alive()
+
+    def pids(self):
+        return [node.process.pid for node in self.nodes]
+
+    def cpu_seconds(self):
+        return sum(node.cpu_seconds() for node in self.nodes)
+
+
+def answers(url, body=None, headers=None):
+    """True when the URL answers 200."""
+    request = urllib.request.Request(url, data=body, headers=headers or {})
+    try:
+        with urllib.request.urlopen(request, timeout=2) as reply:
+            return reply.status == 200
+    except (urllib.error.URLError, OSError):
+        return False
+
+
+def require_free(ports):
+    for port in ports:
+        with socket.socket() as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                probe.bind(("127.0.0.1", port))
+            except OSError as error:
+                raise ServerFailed(f"port {port} is taken: {error}") from error
+
+
+def fetched(name):
+    """The class path of NAME-pom.xml, in the version that the parent pom names; fetched once."""
+    properties = ElementTree.parse(ROOT / "pom.xml").find("{*}properties")
+    version, plugin = (properties.findtext(f"{{*}}{each}.version") for each in (name, "maven-dependency-plugin"))
+    folder = TARGET / name
+    complete = folder / f".complete-{version}"
+    if not complete.exists():
+        say(f"fetching {name} {version}")
+        shutil.rmtree(folder, ignore_errors=True)
+        command = [
+            os.environ.get("MVN", "mvn"), "-q", "-B", "-f", str(HERE / f"{name}-pom.xml"), f"-D{name}.version={version}",
+            f"org.apache.maven.plugins:maven-dependency-plugin:{plugin}:copy-dependencies",
+            "-DincludeScope=runtime", f"-DoutputDirectory={folder}",
+        ]  # fmt: skip
+        subprocess.run(command, stdout=sys.stderr, check=True)
+        complete.touch()
+    return str(folder / "*")

@@ -1,0 +1,93 @@
+"""The peer that replicates: three nodes of RabbitMQ with quorum queues, all on loopback. Used by servers.py."""
+
+import os
+import re
+import secrets
+import socket
+import subprocess
+from functools import partial
+from pathlib import Path
+
+from processes import START_LIMIT_SECONDS, Node, Server, ServerFailed, end_with_parent, fetched, require_free
+
+# Not those on the PATH: Debian's wrappers change to the user and the folders of the machine's own service.
+SCRIPTS = Path(os.environ.get("RABBITMQ_SCRIPTS", "/usr/lib/rabbitmq/bin"))
+NAMES = [f"bench{number}@localhost" for number in (1, 2, 3)]
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+class RabbitMq(Server):
+    """A cluster with a port mapper, a cookie and folders of its own."""
+
+    @staticmethod
+    def is_installed():
+        return (SCRIPTS / "rabbitmq-server").exists()
+
+    def __init__(self, name, first_port, data):
+        if not self.is_installed():
+            raise ServerFailed(f"RabbitMQ is not in {SCRIPTS}. Install rabbitmq-server, or set RABBITMQ_SCRIPTS")
+        ports = [first_port + 2 * i for i in range(len(NAMES))]
+        mapper_port = ports[-1] + 2
+        require_free(range(first_port, mapper_port + 1))
+        self.perf_test = fetched("perf-test")
+        cookie = data / ".erlang.cookie"
+        cookie.write_text(secrets.token_hex(16))
+        cookie.chmod(0o400)
+        self.environment = {
+            "HOME": str(data),
+            "LC_ALL": "C.UTF-8",
+            "ERL_EPMD_ADDRESS": "127.0.0.1",
+            "ERL_EPMD_PORT": str(mapper_port),
+            "ERL_AFLAGS": "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
+            "RABBITMQ_CONF_ENV_FILE": str(data / "none"),
+        }
+        self.mapper = Node(f"{name}-epmd", ["epmd"], self.environment, partial(listens, mapper_port))
+        nodes = [self.node(f"{name}-n{i + 1}", NAMES[i], port, data / f"n{i + 1}") for i, port in enumerate(ports)]
+        durability = "fsync before the confirm, quorum queues of 3 replicas (a majority has it)"
+        super().__init__(name, "rabbitmq", durability, nodes, [f"amqp://127.0.0.1:{port}" for port in ports])
+
+    def node(self, name, erlang_name, port, folder):
+        folder.mkdir()
+        settings = [
+            f"listeners.tcp.1 = 127.0.0.1:{port}",
+            "cluster_formation.peer_discovery_backend = classic_config",
+            *(f"cluster_formation.classic_config.nodes.{i} = {each}" for i, each in enumerate(NAMES, 1)),
+        ]
+        (folder / "rabbitmq.conf").write_text("\n".join(settings) + "\n")
+        environment = self.environment | {
+            "RABBITMQ_NODENAME": erlang_name,
+            "RABBITMQ_DIST_PORT": str(port + 1),
+            "RABBITMQ_CONFIG_FILE": str(folder / "rabbitmq.conf"),
+            "RABBITMQ_ADVANCED_CONFIG_FILE": str(folder / "advanced.config"),
+            "RABBITMQ_ENABLED_PLUGINS_FILE": str(folder / "plugins"),
+            "RABBITMQ_MNESIA_BASE": str(folder),
+            "RABBITMQ_LOG_BASE": str(folder),
+            "RABBITMQ_LOGS": "-",
+            "RABBITMQ_SCHEDULER_BUSY_WAIT_THRESHOLD": "none",  # spinning would count as work
+            "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # else the first schedulers of all nodes share the first core
+            "RUNNING_UNDER_SYSTEMD": "true",  # the script then becomes the server, instead of its parent
+        }
+        return Node(name, [str(SCRIPTS / "rabbitmq-server")], environment, partial(listens, port))
+
+    def start(self):
+        self.mapper.launch()
+        self.mapper.await_ready()
+        super().start()
+        self.control("await_online_nodes", str(len(NAMES)))
+        if version := re.search(r"RabbitMQ \S+ on Erlang \S+", self.nodes[0].log.read_text(errors="replace")):
+            self.durability += f"; {version[0]}"
+
+    def kill(self):
+        super().kill()
+        self.mapper.kill()
+
+    def control(self, *arguments):
+        subprocess.run(
+            [SCRIPTS / "rabbitmqctl", "--node", NAMES[0], *arguments], env=os.environ | self.environment,
+            stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True, timeout=START_LIMIT_SECONDS,
+            preexec_fn=end_with_parent,
+        )  # fmt: skip

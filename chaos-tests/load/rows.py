@@ -1,0 +1,95 @@
+"""The lines of the table, and which servers can run each. Used by bench.py."""
+
+import dataclasses
+
+WARM_ROW = "send-16"  # what the rows about starts are compared with
+
+
+@dataclasses.dataclass(frozen=True)
+class Row:
+    """What sqsload is asked to do, or clientload, which uses the Java client."""
+
+    name: str
+    arguments: tuple
+    latency_of: str = "send"
+    by_default: bool = True
+    by_client: bool = False
+    perf_test: str = ""  # the same load for RabbitMQ
+    at: str = ""  # "leader" or "follower": all connections go to one node
+    needs_cluster: bool = False
+    restarts: bool = False
+    only_on: str = ""  # the name of a server
+
+    def is_publish(self):
+        return self.arguments[0] == "publish"
+
+    def is_prefilled(self):
+        return self.arguments[0] == "receive-delete"
+
+    def is_idle(self):
+        return self.name == "idle"
+
+    def is_steady_load(self):
+        return not self.restarts and not self.is_idle()
+
+    def runs_on(self, server):
+        """ElasticMQ has no topics; moto is there for them, and would take minutes to receive."""
+        if self.only_on not in ("", server.name):
+            return False
+        if self.is_idle():
+            return True
+        if self.needs_cluster or self.restarts:
+            return server.kind == "tern" and not server.closing and (len(server.nodes) > 1 or not self.needs_cluster)
+        if self.at and server.closing and len(server.nodes) > 1:
+            return False  # it does not tell strangers who leads
+        if server.kind == "rabbitmq":
+            return bool(self.perf_test)
+        if self.by_client:
+            return server.kind == "tern"
+        if server.kind == "moto":
+            return self.is_publish() or self.arguments[0] == "send"
+        return server.kind != "elasticmq" or not self.is_publish()
+
+
+def row(name, arguments, **others):
+    return Row(name, tuple(arguments.split()), **others)
+
+
+def senders(count):
+    return f"--producers {count} --consumers 0 --confirm 1"
+
+
+def pipeline(messages):
+    return f"--producers 1 --consumers 1 --confirm {messages} --qos {messages} --multi-ack-every {messages // 10}"
+
+
+ROWS = [
+    row("send-1", "send --conns 1", at="leader", perf_test=senders(1)),
+    row("send-16", "send --conns 16", perf_test=senders(16)),
+    row("send-16-leader", "send --conns 16", at="leader", needs_cluster=True),
+    row("send-16-follower", "send --conns 16", at="follower", needs_cluster=True),
+    row("send-64", "send --conns 64"),
+    row("send-batch10-8", "send-batch10 --conns 8"),
+    row("cycle-16", "cycle --conns 16 --verify", perf_test="--producers 8 --consumers 8 --confirm 1 --qos 1"),
+    row("cycle-batch10-8", "cycle-batch10 --conns 8 --verify"),
+    row("client-cycle-80", "cycle --messages 80", by_client=True, perf_test=pipeline(80)),
+    row("client-cycle-1000", "cycle --messages 1000", by_client=True, perf_test=pipeline(1000)),
+    row("receive-delete-8", "receive-delete --conns 8", latency_of="receive"),
+    row("fifo-send-16", "fifo-send --conns 16 --groups 1000"),
+    row("fifo-batch10-8", "fifo-send-batch10 --conns 8 --groups 1000"),
+    row("fifo-cycle-16", "fifo-cycle --conns 16 --groups 1000 --verify"),
+    row("fifo-cycle-batch10-8", "fifo-cycle-batch10 --conns 8 --groups 1000 --verify"),
+    row("publish-1", "publish --conns 16 --queues 1"),
+    row("publish-10", "publish --conns 16 --queues 10"),
+    row("publish-10-in-3", "publish --conns 16 --queues 10 --partitions 3/6", needs_cluster=True),
+    row("publish-100", "publish --conns 16 --queues 100"),
+    row("publish-1000", "publish --conns 16 --queues 1000"),
+    row("send-rate50", "send --conns 4 --rate 50"),
+    row("publish-100-rate50", "publish --conns 4 --rate 50 --queues 100"),
+    row("idle", "idle"),
+    row("rolling-restart", "send --conns 256 --timeline --balanced", needs_cluster=True, restarts=True),
+    row("cold", "send --conns 16 --timeline", restarts=True),
+    row("send-16-rate1000", "send --conns 16 --rate 1000", by_default=False),
+    row("pc-16-rate1000", "pc --conns 16 --consumers 8 --rate 1000 --wait 1 --verify", by_default=False),
+    row("in-flight-120k", "cycle --conns 16 --hold 119900", by_default=False),
+]

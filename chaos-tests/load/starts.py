@@ -1,0 +1,74 @@
+"""The rows in which nodes of Tern start: all at once, and one after another under load. Used by bench.py."""
+
+import concurrent.futures
+import contextlib
+import threading
+import time
+
+import loads
+
+COLD_SECONDS = 10
+PROBE_SECONDS = 0.5  # how often the load balancer asks each node whether it is ready
+LONGEST_ROLL_SECONDS = 900
+
+
+def cold(row, server, queue, duration):
+    """A new cluster, under full load from the moment at which all its nodes are ready."""
+    server.forget()
+    began = time.monotonic()
+    try:
+        server.start()
+        ready = time.monotonic()
+        elections = server.elections()
+        with loads.generator(row, server, queue, duration, 0) as process:
+            line = loads.result(process, duration)
+        return line | {
+            "ready_s": ready - began,
+            "first_answer_s": line["first_answer_monotonic_s"] - began,
+            "elections": server.elections() - elections,
+        }
+    finally:
+        server.kill()
+
+
+@contextlib.contextmanager
+def load_balancer(server, pipe):
+    """Tells sqsload which nodes say that they are ready. It knows nothing else of the restarts."""
+    ended = threading.Event()
+
+    def probe():
+        while not ended.wait(PROBE_SECONDS):
+            print("".join("1" if node.ready() else "0" for node in server.nodes), file=pipe, flush=True)
+
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        probing = pool.submit(probe)
+        try:
+            yield
+        finally:
+            ended.set()
+        probing.result()
+
+
+def rolling_restart(row, server, queue, rate, pause):
+    """Each node in turn is stopped and started; the next one's turn comes when it has been ready for the pause."""
+    elections, hand_overs = server.elections(), server.hand_overs()
+    steps = {}  # when each ended, to be read beside the timeline
+    with loads.generator(row, server, queue, LONGEST_ROLL_SECONDS, 1, "--rate", f"{rate:.0f}") as process:
+        began = time.monotonic() + 1
+        with load_balancer(server, process.stdin):
+            time.sleep(3)
+            for node in server.nodes:
+                steps[f"{node.name} told to stop"] = time.monotonic() - began
+                node.stop()
+                node.launch()
+                steps[f"{node.name} launched"] = time.monotonic() - began
+                node.await_ready()
+                steps[f"{node.name} ready"] = time.monotonic() - began
+                time.sleep(pause)
+        line = loads.result(process, 0)
+    # The processes whose costs sqsload was to read have ended.
+    return {name: value for name, value in line.items() if not name.startswith("server_")} | {
+        "steps_s": steps,
+        "elections": server.elections() - elections,
+        "hand_overs": server.hand_overs() - hand_overs,
+    }

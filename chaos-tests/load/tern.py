@@ -1,0 +1,118 @@
+"""Tern as a server under test: this checkout, or the first release. Used by servers.py."""
+
+import functools
+import json
+import os
+import re
+import shutil
+import subprocess
+import urllib.request
+from pathlib import Path
+
+from closing import Closing
+from processes import ROOT, Node, Server, ServerFailed, answers, java, require_free
+
+JAR = "broker-server/node/target/tern.jar"
+HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node that leaves; by the controller
+
+
+class Tern(Server):
+    """A server that can be asked about its partitions, unless it is closed."""
+
+    def __init__(self, admin_urls, folders, **server):
+        super().__init__(**server)
+        self.admin_urls = admin_urls
+        self.folders = folders
+
+    def pages(self, path):
+        for url in self.admin_urls:
+            with urllib.request.urlopen(url + path, timeout=30) as reply:
+                yield reply.read().decode()
+
+    def counters(self):
+        counters = super().counters()
+        if not self.closing:
+            metrics = "".join(self.pages("/metrics"))
+            for name in ("commands", "entries"):
+                counters[name] = sum(map(float, re.findall(rf"^tern_batcher_{name}_total.* (\S+)$", metrics, re.M)))
+        return counters
+
+    def leaders(self):
+        """By partition the replica that leads it, as /replicas shows it, with the index of its node."""
+        return {
+            replica["partition"]: replica | {"node": node}
+            for node, page in enumerate(self.pages("/replicas"))
+            for replica in json.loads(page)
+            if replica["role"] == "leader"
+        }
+
+    def elections(self):
+        """The terms of all partitions so far, less those that a hand-over began."""
+        terms = {}
+        for page in self.pages("/replicas"):
+            for replica in json.loads(page):
+                terms[replica["partition"]] = max(replica["term"], terms.get(replica["partition"], 0))
+        return sum(terms.values()) - self.hand_overs()
+
+    def hand_overs(self):
+        return sum(len(HAND_OVER.findall(node.log.read_text(errors="replace"))) for node in self.nodes)
+
+    def forget(self):
+        """The next start is that of a new cluster."""
+        for folder in self.folders:
+            shutil.rmtree(folder, ignore_errors=True)
+
+
+@functools.cache
+def first_release():
+    """The checkout in which the first release is built."""
+    if named := os.environ.get("TERN_FIRST_RELEASE"):
+        return Path(named)
+    jar = subprocess.check_output([ROOT / "chaos-tests/first-release.sh"], text=True).strip()
+    return Path(jar.removesuffix(JAR))
+
+
+def tern_command(checkout, node, cluster, data, relaxed):
+    """Each version is started by its own script, as make run does it."""
+    command = [
+        str(checkout / "deploy/local/serve.sh"),
+        "--node-id", node["id"], "--port", str(node["port"]), "--admin-port", str(node["admin"]),
+        "--peer-port", str(node["peer"]), "--raft-port", str(node["raft"]), "--grpc-port", str(node["grpc"]),
+        "--data", str(data / node["id"]),
+    ]  # fmt: skip
+    if len(cluster) > 1:
+        members = [f"{n['id']}/{n['zone']}=127.0.0.1:{n['peer']}:{n['raft']}:{n['grpc']}" for n in cluster]
+        command += ["--cluster", ",".join(members)]
+    return command + ["--relaxed"] if relaxed else command
+
+
+def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False):
+    checkout = first_release() if first else ROOT
+    if not (checkout / JAR).exists():
+        raise ServerFailed(f"{checkout / JAR} is missing. Build it with: make build")
+    cluster = []
+    for i in range(node_count):
+        port = first_port + 5 * i
+        cluster.append(
+            {"id": f"n{i + 1}", "zone": "zone-" + "abc"[i], "port": port}
+            | {"admin": port + 1, "peer": port + 2, "raft": port + 3, "grpc": port + 4}
+        )
+    require_free(range(first_port, first_port + 5 * node_count))
+    closing = Closing([str(checkout / "deploy/local/tern")], data, tls) if closed else None
+    closing_options = closing.options() if closing else []
+    environment = {"PATH": f"{Path(java()).parent}:{os.environ['PATH']}"}
+    nodes = []
+    for member in cluster:
+        health = f"http://127.0.0.1:{member['admin']}/health/ready"
+        command = tern_command(checkout, member, cluster, data, relaxed) + closing_options
+        nodes.append(Node(f"{name}-{member['id']}", command, environment, lambda url=health: answers(url)))
+    replicas = "1 replica" if node_count == 1 else f"{node_count} replicas (a majority has it)"
+    durability = f"{'page cache, no fsync' if relaxed else 'fsync'} before the acknowledgement, {replicas}"
+    durability += ("; closed, encrypted at rest" if closed else "") + (", TLS" if tls else "")
+    urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
+    grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
+    return Tern(
+        [f"http://127.0.0.1:{member['admin']}" for member in cluster], [data / member["id"] for member in cluster],
+        name=name, kind="tern", durability=durability + ("; the first release" if first else ""),
+        nodes=nodes, urls=urls, grpc=grpc, closing=closing,
+    )  # fmt: skip
