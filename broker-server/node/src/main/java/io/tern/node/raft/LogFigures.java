@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
-import org.apache.ratis.metrics.impl.RatisMetricRegistryImpl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.RaftLogMetricsBase;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
@@ -32,30 +31,17 @@ public record LogFigures(long bytes, double flushMeanSeconds, double flushP99Sec
                 "ratis",
                 RaftLogMetricsBase.RATIS_LOG_WORKER_METRICS,
                 RaftLogMetricsBase.RATIS_LOG_WORKER_METRICS_DESC))
-        .map(RatisMetricRegistryImpl.class::cast)
-        .flatMap(LogFigures::read);
+        .map(meters -> read((RatisMeters) meters));
   }
 
-  private static Optional<LogFigures> read(RatisMetricRegistryImpl log) {
-    if (!(log.get(SegmentedRaftLogMetrics.RAFT_LOG_FLUSH_TIME) instanceof Timer flushes)) {
-      return Optional.empty();
-    }
+  private static LogFigures read(RatisMeters log) {
     // What was measured last stays in the sample for as long as nothing is written.
-    boolean rests = flushes.getFiveMinuteRate() < LEAST_FLUSHES_PER_SECOND;
-    Snapshot lately = flushes.getSnapshot();
-    long bytes =
-        bytes(log, SegmentedRaftLogMetrics.RAFT_LOG_CACHE_CLOSED_SEGMENTS_SIZE_IN_BYTES)
-            + bytes(log, SegmentedRaftLogMetrics.RAFT_LOG_CACHE_OPEN_SEGMENT_SIZE_IN_BYTES);
-    return Optional.of(
-        new LogFigures(
-            bytes,
-            rests ? 0 : lately.getMean() / NANOS,
-            rests ? 0 : lately.get99thPercentile() / NANOS));
-  }
-
-  private static long bytes(RatisMetricRegistryImpl log, String name) {
-    return log.get(name) instanceof Gauge<?> gauge && gauge.getValue() instanceof Long bytes
-        ? bytes
-        : 0;
+    boolean rests = log.flushes().getFiveMinuteRate() < LEAST_FLUSHES_PER_SECOND;
+    Snapshot lately = log.flushes().getSnapshot();
+    return new LogFigures(
+        log.reading(SegmentedRaftLogMetrics.RAFT_LOG_CACHE_CLOSED_SEGMENTS_SIZE_IN_BYTES)
+            + log.reading(SegmentedRaftLogMetrics.RAFT_LOG_CACHE_OPEN_SEGMENT_SIZE_IN_BYTES),
+        rests ? 0 : lately.getMean() / NANOS,
+        rests ? 0 : lately.get99thPercentile() / NANOS);
   }
 }

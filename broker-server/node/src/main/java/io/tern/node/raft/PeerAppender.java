@@ -1,5 +1,13 @@
 package io.tern.node.raft;
 
+import org.apache.ratis.util.AwaitForSignal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.protocol.RaftPeer;
+import io.tern.node.config.WallClock;
+import java.util.WeakHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -21,15 +29,47 @@ import org.jspecify.annotations.Nullable;
  * ends right before the leader's first entry can go on from there. Ratis, which has no entry before
  * that one to name, asks it to get a checkpoint, hears that it has one, and asks again, until the
  * leader changes. The other is {@link NextIndex}.
+ *
+ * <p>It is woken only when there is something to send, and no more often than its {@link AppendPace}
+ * says. Followers of the catalogue have none: callers wait for their mirrors.
  */
 final class PeerAppender extends GrpcLogAppender {
   private final NextIndex nextIndex = new NextIndex();
+  private final KeptSignal signal = new KeptSignal();
+  private final WallClock clock = WallClock.system();
+  private final @Nullable AppendPace pace;
 
   /** Used by the thread of the appender alone. */
   private boolean asked;
 
-  private PeerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+  /** Those that the pace was last told of; used by the thread of the appender alone. */
+  private @Nullable RaftConfiguration members;
+
+  private PeerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, QuickerFollower quicker) {
     super(server, leader, follower);
+    this.pace =
+        RatisNames.partition(server.getMemberId().getGroupId()).isCatalogue()
+            ? null
+            : new AppendPace(follower.getId(), quicker, clock.monotonicNanos());
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return signal;
+  }
+
+  /** Ratis calls it for each new entry, each answer and each commit. */
+  @Override
+  public void notifyLogAppender() {
+    if (pace != null) {
+      pace.acknowledged(getFollower().getMatchIndex());
+      if (pace.letsSleep()) {
+        return;
+      }
+    }
+    if (!isRunning() || shouldSendAppendEntries()) {
+      signal.signal();
+    }
   }
 
   /**
@@ -68,6 +108,10 @@ final class PeerAppender extends GrpcLogAppender {
    */
   @Override
   public long getWaitTimeMs() {
+    long rest = pace == null ? 0 : pace.rest(clock.monotonicNanos());
+    if (rest > 0) {
+      return rest;
+    }
     long wait = super.getWaitTimeMs();
     return wait > 0 || hasAppendEntries() ? wait : Math.max(0, getHeartbeatWaitTimeMs());
   }
@@ -83,10 +127,30 @@ final class PeerAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request = asMember(super.newAppendEntriesRequest(callId, heartbeat));
-    if (request != null && request.getEntriesCount() > 0) {
-      nextIndex.entriesSent();
+    if (request == null) {
+      return null;
     }
-    return request;
+    // How far each member has committed: followers keep it for clients of Ratis, and there are none.
+    AppendEntriesRequestProto.Builder lean = request.toBuilder().clearCommitInfos();
+    if (request.getEntriesCount() > 0) {
+      nextIndex.entriesSent();
+      if (pace != null) {
+        tellVoters(pace);
+        lean.setLeaderCommit(pace.send(request.getLeaderCommit(), clock.monotonicNanos()));
+      }
+    }
+    return lean.build();
+  }
+
+  private void tellVoters(AppendPace told) {
+    RaftConfiguration now = getServer().getRaftConf();
+    if (!now.equals(members)) {
+      members = now;
+      told.votersAre(
+          now.getPreviousPeers().isEmpty()
+              ? now.getCurrentPeers().stream().map(RaftPeer::getId).toList()
+              : List.of());
+    }
   }
 
   /** Called by the threads of both streams of answers. */
@@ -112,6 +176,9 @@ final class PeerAppender extends GrpcLogAppender {
   }
 
   private static final class Factory extends GrpcFactory {
+    private final Map<LeaderState, QuickerFollower> terms =
+        Collections.synchronizedMap(new WeakHashMap<>());
+
     Factory(Parameters parameters) {
       super(parameters);
     }
@@ -119,7 +186,7 @@ final class PeerAppender extends GrpcLogAppender {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      return new PeerAppender(server, leader, follower);
+      return new PeerAppender(server, leader, follower, terms.computeIfAbsent(leader, _ -> new QuickerFollower()));
     }
   }
 }

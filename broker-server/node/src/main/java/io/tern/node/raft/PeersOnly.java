@@ -1,5 +1,7 @@
 package io.tern.node.raft;
 
+import java.util.concurrent.Executor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.tls.PortTls;
 import io.tern.state.limits.ConnectionLimits;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * fail for want of the log, and tell the leader of an installation under way for ever. For what
  * else can keep one from its end see {@link Installation}.
  */
-final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
+final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
   private static final String REPLICATION = "RaftServerProtocolService";
 
   private final ByteString self;
@@ -62,7 +64,14 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
     }
     return builder
         .intercept(this)
+        .callExecutor(this)
         .channelFactory(RaftDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS)));
+  }
+
+  /** Appends begin on the event loop, see {@link QuickAppends}; other calls on gRPC's pool. */
+  @Override
+  public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+    return StreamSteps.isOfAppends(call.getMethodDescriptor()) ? Runnable::run : null;
   }
 
   @Override
@@ -70,7 +79,10 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String service = call.getMethodDescriptor().getServiceName();
     if (service != null && service.endsWith(REPLICATION)) {
-      return new OwnRequests<>(next.startCall(call, headers), call);
+      ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(call, headers), call);
+      return StreamSteps.isOfAppends(call.getMethodDescriptor())
+          ? new QuickAppends<>(own, replicas)
+          : own;
     }
     call.close(Status.PERMISSION_DENIED, new Metadata());
     return new ServerCall.Listener<>() {};

@@ -29,8 +29,7 @@ import org.apache.ratis.util.ExitUtils;
 /** Builds Ratis' server and gives it partitions, each with its peers. Used by {@link RaftNode}. */
 final class RatisHost {
   static {
-    // Without any reporter Ratis would show each of its figures by JMX.
-    MetricRegistries.global().addReporterRegistration(_ -> {}, _ -> {});
+    QuickReplies.install();
   }
 
   private final RaftSettings settings;

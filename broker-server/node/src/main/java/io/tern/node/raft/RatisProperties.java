@@ -39,7 +39,9 @@ final class RatisProperties {
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, OUTSTANDING_APPENDS);
     // Its event loops are its own, as RaftDoor needs it.
     GrpcConfigKeys.Server.setBossGroupSize(p, 1);
-    GrpcConfigKeys.Server.setWorkerGroupSize(p, Runtime.getRuntime().availableProcessors());
+    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    GrpcConfigKeys.Server.setWorkerGroupSize(p, loops);
+    GrpcConfigKeys.Client.setWorkerGroupSize(p, loops);
     elections(p, settings);
     log(p, settings.segmentBytes(partitions));
     purge(p);
@@ -86,7 +88,7 @@ final class RatisProperties {
     Log.setSegmentSizeMax(p, bytes(segmentBytes));
     Log.setSegmentCacheNumMax(p, RaftSettings.CACHED_SEGMENTS);
     Log.setSegmentCacheSizeMax(p, bytes(segmentBytes * (RaftSettings.CACHED_SEGMENTS + 1)));
-    Log.setPreallocatedSize(p, bytes(MEBIBYTE));
+    Log.setPreallocatedSize(p, bytes(Long.getLong("x.pre", MEBIBYTE)));
     Log.setForceSyncNum(p, WAITING_ENTRIES);
     Log.setQueueElementLimit(p, 16 * WAITING_ENTRIES);
     Log.setQueueByteLimit(p, bytes(16L * RaftSettings.APPEND_BYTES));

@@ -68,6 +68,12 @@ public final class ClusterLimits {
 
   public static final int PEER_ANSWER_SECONDS = 5;
 
+  /**
+   * Entries gather so long for the follower that a majority does not need. It is also what callers
+   * lose when the other follower stalls.
+   */
+  public static final int SPARE_FOLLOWER_MILLIS = 20;
+
   /** How long a node may work on one order about a replica; a new one catches up in that time. */
   public static final long ORDER_MILLIS = 600_000;
 

@@ -1,0 +1,33 @@
+package io.tern.node.raft;
+
+import org.apache.ratis.util.AwaitForSignal;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+/**
+ * Wakes the one thread of a {@link PeerAppender}. A signal that comes between its last look and its
+ * sleep is kept; Ratis' own would be lost, and the entry would wait for the next heartbeat.
+ */
+final class KeptSignal extends AwaitForSignal {
+  private final Semaphore signals = new Semaphore(0);
+
+  KeptSignal() {
+    super("appender");
+  }
+
+  @Override
+  public void signal() {
+    if (signals.availablePermits() == 0) {
+      signals.release();
+    }
+  }
+
+  @Override
+  public void await() throws InterruptedException {
+    signals.acquire();
+  }
+
+  @Override
+  public boolean await(long time, TimeUnit unit) throws InterruptedException {
+    return signals.tryAcquire(time, unit);
+  }
+}

@@ -1,0 +1,86 @@
+package io.tern.node.raft;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.DivisionInfo;
+import java.util.function.Function;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+/**
+ * A follower's side of a stream of appends. The usual one only hands entries to the thread of the
+ * log, and stays on the event loop. One that may make Ratis wait leaves it: a new term is written to
+ * disk, another role is ended, a log that lags has no room. Made by {@link PeersOnly}.
+ */
+final class QuickAppends<Q> extends ServerCall.Listener<Q> {
+  /** With as many unwritten and one more append, the queue of the log still has room. */
+  private static final int UNWRITTEN_ENTRIES = 8;
+
+  private static final int APPENDED_ENTRIES = 256;
+
+  private final ServerCall.Listener<Q> ratis;
+  private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
+  private final StreamSteps steps = new StreamSteps();
+
+  /** A stream is of one partition. Looking for its replica may wait, so a slow step does it. */
+  private volatile RaftServer.@Nullable Division replica;
+
+  QuickAppends(
+      ServerCall.Listener<Q> ratis, Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
+    this.ratis = ratis;
+    this.replicas = replicas;
+  }
+
+  @Override
+  public void onMessage(Q request) {
+    AppendEntriesRequestProto append = (AppendEntriesRequestProto) request;
+    if (isUsual(append)) {
+      steps.quick(() -> ratis.onMessage(request));
+    } else {
+      steps.slow(() -> {
+        ratis.onMessage(request);
+        replica =
+            replicas.apply(ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()));
+      });
+    }
+  }
+
+  private boolean isUsual(AppendEntriesRequestProto append) {
+    RaftServer.Division known = replica;
+    if (known == null) {
+      return false;
+    }
+    DivisionInfo info = known.getInfo();
+    int entries = append.getEntriesCount();
+    long unwritten =
+        entries == 0 ? 0 : append.getEntries(0).getIndex() - 1 - known.getRaftLog().getFlushIndex();
+    return info.getLifeCycleState() == LifeCycle.State.RUNNING
+        && (info.isFollower() || info.isListener())
+        && info.getCurrentTerm() == append.getLeaderTerm()
+        && entries <= APPENDED_ENTRIES
+        && unwritten >= 0
+        && unwritten <= UNWRITTEN_ENTRIES;
+  }
+
+  @Override
+  public void onReady() {
+    steps.quick(ratis::onReady);
+  }
+
+  @Override
+  public void onHalfClose() {
+    steps.slow(ratis::onHalfClose);
+  }
+
+  @Override
+  public void onCancel() {
+    steps.slow(ratis::onCancel);
+  }
+
+  @Override
+  public void onComplete() {
+    steps.slow(ratis::onComplete);
+  }
+}

@@ -1,0 +1,82 @@
+package io.tern.node.raft;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.metrics.LongCounter;
+import java.util.Map;
+import org.apache.ratis.metrics.MetricRegistryInfo;
+import org.apache.ratis.metrics.RatisMetricRegistry;
+import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
+import java.util.function.Supplier;
+import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
+/**
+ * What one part of Ratis counts. Of its timers, a dozen for each entry, only that of the disk runs:
+ * nobody reads the others. Read by {@link LogFigures} and {@link StuckFollowers}.
+ */
+final class RatisMeters implements RatisMetricRegistry {
+  private static final Timekeeper NO_TIMER = () -> () -> 0;
+
+  private final MetricRegistryInfo info;
+  private final Map<String, LongCounter> counters = new ConcurrentHashMap<>();
+  private final Map<String, Supplier<?>> gauges = new ConcurrentHashMap<>();
+  private final Timer flushes = new Timer();
+
+  RatisMeters(MetricRegistryInfo info) {
+    this.info = info;
+  }
+
+  Timer flushes() {
+    return flushes;
+  }
+
+  /** What a gauge shows; 0 when there is none of that name. */
+  long reading(String name) {
+    Supplier<?> gauge = gauges.get(name);
+    return gauge != null && gauge.get() instanceof Long value ? value : 0;
+  }
+
+  @Override
+  public Timekeeper timer(String name) {
+    return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_FLUSH_TIME)
+        ? () -> flushes.time()::stop
+        : NO_TIMER;
+  }
+
+  @Override
+  public LongCounter counter(String name) {
+    return counters.computeIfAbsent(name, _ -> new Count(new AtomicLong()));
+  }
+
+  @Override
+  public <T> void gauge(String name, Supplier<Supplier<T>> gauge) {
+    gauges.put(name, gauge.get());
+  }
+
+  @Override
+  public boolean remove(String name) {
+    return gauges.remove(name) != null || counters.remove(name) != null;
+  }
+
+  @Override
+  public MetricRegistryInfo getMetricRegistryInfo() {
+    return info;
+  }
+
+  private record Count(AtomicLong count) implements LongCounter {
+    @Override
+    public void inc(long more) {
+      count.addAndGet(more);
+    }
+
+    @Override
+    public void dec(long less) {
+      count.addAndGet(-less);
+    }
+
+    @Override
+    public long getCount() {
+      return count.get();
+    }
+  }
+}
