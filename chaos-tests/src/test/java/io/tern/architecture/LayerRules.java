@@ -25,13 +25,13 @@ final class LayerRules {
           "users",
           "sts",
           "sns",
+          "sqs",
           "api",
           "access",
           "cluster",
-          "figures",
+          "joining",
           "delivery",
-          "routing",
-          "leader",
+          "[topics|queues|catalogue|partition|peers]",
           "raft");
 
   /** Packages of a node that all others may use and that use none of them. */

@@ -73,7 +73,7 @@ class LayersTest {
                 List.of("io.grpc.netty.."),
                 List.of(
                     "io.tern.node.grpc..",
-                    "io.tern.node.routing..",
+                    "io.tern.node.peers..",
                     "io.tern.command.rpc..",
                     "io.tern.client..",
                     TERN_NODE)),
@@ -92,7 +92,9 @@ class LayersTest {
   @Test
   void everyPackageOfTheNodeHasItsPlace() {
     TreeSet<String> places = new TreeSet<>(List.of(NODE));
-    LayerRules.LINE.forEach(name -> places.add(NODE + "." + name));
+    LayerRules.LINE.stream()
+        .flatMap(layer -> Stream.of(layer.replaceAll("[\\[\\]]", "").split("\\|")))
+        .forEach(name -> places.add(NODE + "." + name));
     LayerRules.FOR_ALL.forEach(name -> places.add(NODE + "." + name));
 
     TreeSet<String> packages = new TreeSet<>();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.state.TopicName;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.QueueAttributes;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +58,7 @@ class SemanticsTest {
   @Test
   void everyTopicAttributeHasARow() {
     List<String> settable = new ArrayList<>();
-    settable.addAll(found(CONSTANT, text(TOPICS + "policy/TopicAttributes.java")));
+    settable.addAll(found(CONSTANT, text(TOPICS + "policy/TopicAttributeChecks.java")));
     for (String protocol : List.of("HTTP", "SQS", "Lambda", "Firehose", "Application")) {
       settable.add(protocol + "SuccessFeedbackRoleArn");
       settable.add(protocol + "FailureFeedbackRoleArn");
@@ -69,7 +69,7 @@ class SemanticsTest {
     assertThat(settable)
         .filteredOn(name -> !name.equals("FifoTopic"))
         .allMatch(name ->
-            TopicAttributes.set(topic, name, "").refusal().stream()
+            TopicAttributeChecks.set(topic, name, "").refusal().stream()
                 .noneMatch(refusal -> refusal.text().equals("Invalid parameter: AttributeName")));
     assertThat(table.unshown("Topic attributes", settable)).isEmpty();
     List<String> told = found(PUT, text(SNS + "TopicViews.java"));
@@ -131,7 +131,7 @@ class SemanticsTest {
             "MessageGroupId",
             "AWSTraceHeader",
             "DeadLetterQueueSourceArn");
-    String source = text("broker-server/node/src/main/java/io/tern/node/api/MessageContents.java");
+    String source = text("broker-server/node/src/main/java/io/tern/node/sqs/MessageContents.java");
     assertThat(found(LITERAL, source)).containsAll(attributes);
     assertThat(table.unshown("Attributes of messages", attributes)).isEmpty();
   }

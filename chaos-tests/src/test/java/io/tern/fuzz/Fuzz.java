@@ -2,7 +2,7 @@ package io.tern.fuzz;
 
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
-import io.tern.node.api.HandleInput;
+import io.tern.node.sqs.HandleInput;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
@@ -15,8 +15,8 @@ import io.tern.topics.filter.FilterScope;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.AttributeCall;
 import io.tern.topics.policy.Protocol;
-import io.tern.topics.policy.SubscriptionAttributes;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.SubscriptionAttributeChecks;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +56,8 @@ public final class Fuzz {
   private static final List<String> OPERATIONS =
       List.of("SendMessage", "SendMessageBatch", "CreateQueue", "ReceiveMessage", "TagQueue");
   private static final TopicName TOPIC = new TopicName("us-east-1", "000000000000", "t.fifo");
-  private static final SubscriptionAttributes.Subject SUBSCRIPTION =
-      new SubscriptionAttributes.Subject(TOPIC, Protocol.HTTPS, "https://shop.example");
+  private static final SubscriptionAttributeChecks.Subject SUBSCRIPTION =
+      new SubscriptionAttributeChecks.Subject(TOPIC, Protocol.HTTPS, "https://shop.example");
 
   private static Parser parser = Parser.JSON;
 
@@ -97,17 +97,17 @@ public final class Fuzz {
     String text = text(input);
     for (String attribute :
         List.of(
-            TopicAttributes.POLICY,
-            TopicAttributes.DELIVERY_POLICY,
-            TopicAttributes.ARCHIVE_POLICY)) {
-      var _ = TopicAttributes.set(TOPIC, attribute, text);
+            TopicAttributeChecks.POLICY,
+            TopicAttributeChecks.DELIVERY_POLICY,
+            TopicAttributeChecks.ARCHIVE_POLICY)) {
+      var _ = TopicAttributeChecks.set(TOPIC, attribute, text);
     }
     for (String attribute :
         List.of(
-            SubscriptionAttributes.DELIVERY_POLICY,
-            SubscriptionAttributes.REDRIVE_POLICY,
-            SubscriptionAttributes.REPLAY_POLICY)) {
-      var _ = SubscriptionAttributes.set(SUBSCRIPTION, attribute, text);
+            SubscriptionAttributeChecks.DELIVERY_POLICY,
+            SubscriptionAttributeChecks.REDRIVE_POLICY,
+            SubscriptionAttributeChecks.REPLAY_POLICY)) {
+      var _ = SubscriptionAttributeChecks.set(SUBSCRIPTION, attribute, text);
     }
   }
 
@@ -125,7 +125,7 @@ public final class Fuzz {
     var _ = ArnChecks.topic("TopicArn", text, "us-east-1");
     var _ = ArnChecks.subscription("SubscriptionArn", text);
     var _ = ArnChecks.endpoint("TargetArn", text);
-    var _ = TopicAttributes.set(TOPIC, text, AttributeCall.SET.name());
+    var _ = TopicAttributeChecks.set(TOPIC, text, AttributeCall.SET.name());
   }
 
   private static String text(byte[] input) {

@@ -1,6 +1,6 @@
 package io.tern.simulator;
 
-import io.tern.node.leader.EntryClock;
+import io.tern.node.partition.EntryClock;
 import io.tern.simulator.RaftMember.Answer;
 import io.tern.simulator.SimulatedReplica.Snapshot;
 import io.tern.state.Command;

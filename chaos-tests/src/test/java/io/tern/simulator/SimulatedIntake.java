@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a leader takes a command, by the memory of its own node and by what the others said of
- * theirs, as {@link io.tern.node.leader.Intake} decides it.
+ * theirs, as {@link io.tern.node.partition.Intake} decides it.
  */
 final class SimulatedIntake {
   private static final Reply REFUSAL =

@@ -1,8 +1,8 @@
 package io.tern.node;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.state.catalogue.ResourceKind;
 import java.util.Optional;
 import org.slf4j.Logger;

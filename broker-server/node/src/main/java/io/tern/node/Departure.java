@@ -1,13 +1,13 @@
 package io.tern.node;
 
+import io.tern.node.cluster.DepartingNode;
 import io.tern.node.cluster.LeaderTransfer;
+import io.tern.node.cluster.PeerDepartures;
 import io.tern.node.config.WallClock;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.routing.DepartingNode;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PeerDepartures;
 import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ErrorCode;

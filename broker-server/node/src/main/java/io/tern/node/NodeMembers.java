@@ -1,31 +1,31 @@
 package io.tern.node;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.CatalogueListeners;
 import io.tern.node.cluster.ClusterOperations;
 import io.tern.node.cluster.ControllerTerm;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReach;
 import io.tern.node.cluster.NodeRefused;
+import io.tern.node.cluster.PeerAddresses;
+import io.tern.node.cluster.PeerOrders;
 import io.tern.node.cluster.Registration;
 import io.tern.node.cluster.RemoteReplicas;
+import io.tern.node.cluster.ReplicaOrders;
 import io.tern.node.cluster.ReplicaWork;
 import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.LeaderTerm;
+import io.tern.node.joining.GreetingService;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.partition.PatientBarrier;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.routing.AdmissionService;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.Introductions;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PatientBarrier;
-import io.tern.node.routing.PeerClient;
-import io.tern.node.routing.PeerOrders;
-import io.tern.node.routing.ReplicaOrders;
 import io.tern.proto.peer.KnownPeer;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
@@ -46,8 +46,8 @@ final class NodeMembers {
   private final ExecutorService diskWork =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("replicas").factory());
   private final RaftNode raft;
-  private final AdmissionService admission;
-  private final Introductions introductions;
+  private final GreetingService admission;
+  private final PeerAddresses introductions;
   private final ReplicaOrders orders;
   private final ReplicaWork work;
   private final NodeReach reach;
@@ -80,9 +80,9 @@ final class NodeMembers {
             .build();
     this.raft = raft;
     this.introductions =
-        new Introductions(
+        new PeerAddresses(
             here, config.nodeId(), folder.disk(), mirror::cluster, this::leaders, peers);
-    this.admission = new AdmissionService(config, folder, introductions::known);
+    this.admission = new GreetingService(config, folder, introductions::known);
     this.orders = new ReplicaOrders(peer, raft, diskWork, new LeaderTransfer(router, raft)::to);
     PeerOrders everywhere = new PeerOrders(peer, orders, peers);
     RemoteReplicas replicas = new RemoteReplicas(everywhere, mirror::cluster, this::catalogue);
@@ -154,7 +154,7 @@ final class NodeMembers {
         raft.changes().listeners(PartitionId.CATALOGUE));
   }
 
-  AdmissionService admission() {
+  GreetingService admission() {
     return admission;
   }
 

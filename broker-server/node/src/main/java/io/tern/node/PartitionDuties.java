@@ -1,11 +1,11 @@
 package io.tern.node;
 
 import io.tern.disk.AppliedIndex;
-import io.tern.node.leader.LeaderTerm;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.TermListener;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;

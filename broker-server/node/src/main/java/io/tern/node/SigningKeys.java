@@ -1,8 +1,8 @@
 package io.tern.node;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.LeaderTerm;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.partition.LeaderTerm;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.SigningKey;

@@ -6,10 +6,15 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
-import io.tern.node.api.SqsApi;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.cluster.ClusterReport;
+import io.tern.node.cluster.DepartureService;
+import io.tern.node.cluster.Departures;
+import io.tern.node.cluster.PeerDepartures;
+import io.tern.node.cluster.PeerService;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.NodeFolder;
-import io.tern.node.config.NodeFolder.Belonging;
+import io.tern.node.config.NodeFolder.Enrolment;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
@@ -18,38 +23,32 @@ import io.tern.node.delivery.Deliveries;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.encryption.NodeKeys;
-import io.tern.node.figures.NodeFigures;
 import io.tern.node.grpc.BackupCalls;
-import io.tern.node.grpc.ClusterView;
-import io.tern.node.grpc.Departures;
 import io.tern.node.grpc.GrpcEndpoint;
-import io.tern.node.leader.CommandBatcher;
-import io.tern.node.leader.LeaderPorts;
-import io.tern.node.leader.LeaderTerm;
-import io.tern.node.leader.QueueTraffic;
+import io.tern.node.joining.Discovery;
+import io.tern.node.joining.Joining;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.CheckpointPreparer;
+import io.tern.node.partition.CheckpointSender;
+import io.tern.node.partition.CommandBatcher;
+import io.tern.node.partition.LeaderCache;
+import io.tern.node.partition.LeaderPorts;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.partition.PatientBarrier;
+import io.tern.node.partition.PeerCheckpoints;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.peers.PeerServers;
+import io.tern.node.queues.MirrorRoutes;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.queues.QueueTraffic;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.Peer;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.RaftSettings;
-import io.tern.node.routing.Admission;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.CheckpointPreparer;
-import io.tern.node.routing.CheckpointSender;
-import io.tern.node.routing.DepartureService;
-import io.tern.node.routing.Discovery;
-import io.tern.node.routing.MirrorRoutes;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PatientBarrier;
-import io.tern.node.routing.PeerCheckpoints;
-import io.tern.node.routing.PeerClient;
-import io.tern.node.routing.PeerDepartures;
-import io.tern.node.routing.PeerServers;
-import io.tern.node.routing.PeerService;
-import io.tern.node.routing.QueueRouter;
-import io.tern.node.routing.Whereabouts;
+import io.tern.node.sqs.SqsApi;
 import io.tern.state.Bytes;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
@@ -75,14 +74,14 @@ public final class TernNode {
   private final TernConfig config;
   private final WallClock clock;
   private final NodeFolder folder;
-  private final Belonging belonging;
+  private final Enrolment enrolment;
   private final NodeThreads threads = new NodeThreads();
   private final ScheduledThreadPoolExecutor timer = threads.timer();
   private final Connections connections = Connections.ofProcess();
   private final Vertx vertx;
   private final NodeMetrics metrics;
   private final QueueTraffic traffic = new QueueTraffic();
-  private final NodeFigures figures;
+  private final NodeReadings figures;
   private final CatalogueMirror mirror = new CatalogueMirror(NodeTopics::subscriptionIds);
   private final KeyKeeper keeper;
   private final NodeAccess access;
@@ -90,7 +89,7 @@ public final class TernNode {
   private final MirrorRoutes routes;
   private final Deliveries deliveries;
   private final PeerClient peers;
-  private final Whereabouts whereabouts;
+  private final LeaderCache leaders;
   private final PartitionRouter router;
   private final QueueRouter queues;
   private final PartitionDuties duties;
@@ -128,12 +127,12 @@ public final class TernNode {
     NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
     this.config = Discovery.complete(options, folder, clock);
-    this.belonging = Admission.of(config, folder, keys::adopt, clock);
-    String self = belonging.peer();
+    this.enrolment = Joining.of(config, folder, keys::adopt, clock);
+    String self = enrolment.peer();
     this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
     this.peers = PeerClient.of(config, clock);
-    this.whereabouts = new Whereabouts(self, this::leader, mirror::cluster, peers);
-    this.router = new PartitionRouter(self, whereabouts, peers, timer, clock);
+    this.leaders = new LeaderCache(self, this::leader, mirror::cluster, peers);
+    this.router = new PartitionRouter(self, leaders, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
     this.access = new NodeAccess(config, folder, mirror, metrics, clock);
     this.topics =
@@ -145,7 +144,7 @@ public final class TernNode {
             mirror,
             router,
             this::beginTerm,
-            () -> keys.founding(belonging.dataPartitions()),
+            () -> keys.founding(enrolment.dataPartitions()),
             new SigningKeys(signingKey, mirror, threads.diskReads(), clock));
     this.raft =
         new RaftNode(
@@ -155,7 +154,7 @@ public final class TernNode {
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.figures = new NodeFigures(config.dataDirectory(), metrics, clock);
+    this.figures = new NodeReadings(config.dataDirectory(), metrics, clock);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
@@ -340,14 +339,14 @@ public final class TernNode {
             .and(topics.operations(router, this::ask, sealingKey))
             .and(access.sts(sealingKey, gate))
             .guarded(gate::admit);
-    ClusterView.Sources sources =
-        new ClusterView.Sources(
-            mirror::cluster, members.work()::standing, whereabouts::ask, mirror::queuesIn);
+    ClusterReport.Sources sources =
+        new ClusterReport.Sources(
+            mirror::cluster, members.work()::standing, leaders::ask, mirror::queuesIn);
     return new GrpcEndpoint.Apis(
         operations,
         directory,
         sqs,
-        new ClusterView(config, belonging.peer(), sources),
+        new ClusterReport(config, enrolment.peer(), sources),
         members.operations(),
         keeper,
         new Departures(config.nodeId(), departure, departures),

@@ -2,7 +2,7 @@ package io.tern.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Change;
 import io.tern.state.PartitionId;

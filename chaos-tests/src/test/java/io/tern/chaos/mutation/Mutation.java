@@ -47,7 +47,7 @@ public enum Mutation {
   CLOCK_NOT_CLAMPED(
       List.of(
           new Edit(
-              "broker-server/node/src/main/java/io/tern/node/leader/EntryClock.java",
+              "broker-server/node/src/main/java/io/tern/node/partition/EntryClock.java",
               "return firstQueueMillis + TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - firstNanos);",
               "return clock.wallMillis() + 0 * (firstQueueMillis + TimeUnit.NANOSECONDS.toMillis(firstNanos));"),
           new Edit(

@@ -4,7 +4,7 @@ import static io.tern.node.access.AccessNames.global;
 import static io.tern.node.access.AccessNames.list;
 
 import io.tern.node.access.Holder.Rate;
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.PolicyReader;

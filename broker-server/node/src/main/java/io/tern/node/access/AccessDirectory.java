@@ -1,6 +1,6 @@
 package io.tern.node.access;
 
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.state.Arn;

@@ -1,6 +1,6 @@
 package io.tern.node.access;
 
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import java.util.Arrays;

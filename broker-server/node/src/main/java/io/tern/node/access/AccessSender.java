@@ -1,6 +1,6 @@
 package io.tern.node.access;
 
-import io.tern.node.leader.CommandSender;
+import io.tern.node.partition.CommandSender;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;

@@ -1,8 +1,8 @@
 package io.tern.node.access;
 
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandSender;
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.partition.CommandSender;
 import io.tern.protocols.policy.Principal;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.Wish;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.sqs.GetQueueUrlRequest;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
 import io.tern.protocols.Needs.Right;
@@ -145,7 +145,7 @@ final class AskedThings {
                 Wish.of(
                     action,
                     caller.region(),
-                    mirror.find(name).orElseThrow(() -> MoveTaskApi.noResource(parameter))));
+                    mirror.find(name).orElseThrow(() -> Replies.noResource(parameter))));
   }
 
   /** A task without a destination sends to the queues that the dead letters came from. */

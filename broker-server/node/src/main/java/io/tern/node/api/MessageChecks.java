@@ -33,7 +33,7 @@ public final class MessageChecks {
    *
    * @throws TernException MISSING_PARAMETER or INVALID_MESSAGE_CONTENTS
    */
-  static int bodyBytes(String body) {
+  public static int bodyBytes(String body) {
     if (body.isEmpty()) {
       throw new TernException(
           ErrorCode.MISSING_PARAMETER, "The request must contain the parameter MessageBody.");
@@ -82,7 +82,7 @@ public final class MessageChecks {
    *
    * @throws TernException INVALID_PARAMETER_VALUE
    */
-  static int attributeBytes(Map<String, MessageAttributeValue> attributes) {
+  public static int attributeBytes(Map<String, MessageAttributeValue> attributes) {
     if (attributes.isEmpty()) {
       return 0;
     }
@@ -110,7 +110,7 @@ public final class MessageChecks {
    *
    * @throws TernException INVALID_PARAMETER_VALUE
    */
-  static String traceHeader(Map<String, MessageAttributeValue> systemAttributes) {
+  public static String traceHeader(Map<String, MessageAttributeValue> systemAttributes) {
     String header = "";
     for (Map.Entry<String, MessageAttributeValue> attribute : systemAttributes.entrySet()) {
       if (!attribute.getKey().equals("AWSTraceHeader")) {
@@ -142,7 +142,7 @@ public final class MessageChecks {
    *
    * @throws TernException INVALID_PARAMETER_VALUE
    */
-  static void checkId(String parameter, String id) {
+  public static void checkId(String parameter, String id) {
     if (!ID.matcher(id).matches()) {
       throw invalid(
           "Value "
@@ -156,7 +156,7 @@ public final class MessageChecks {
   }
 
   /** Bytes that count for the size of a message, also of one that is not well formed. */
-  static long sizeBytes(String body, Map<String, MessageAttributeValue> attributes) {
+  public static long sizeBytes(String body, Map<String, MessageAttributeValue> attributes) {
     long bytes = utf8Bytes(body);
     for (Map.Entry<String, MessageAttributeValue> attribute : attributes.entrySet()) {
       MessageAttributeValue value = attribute.getValue();

@@ -7,7 +7,7 @@ import io.tern.state.limits.ErrorCode;
 /**
  * What a QueueUrl names: of any URL the last two path segments count, and a bare name is enough.
  */
-final class QueueAddress {
+public final class QueueAddress {
   private QueueAddress() {}
 
   /**
@@ -15,7 +15,7 @@ final class QueueAddress {
    *
    * @throws TernException if there is no queue in it
    */
-  static QueueName parse(String url, String account) {
+  public static QueueName parse(String url, String account) {
     String path = url;
     int scheme = path.indexOf("://");
     if (scheme >= 0) {

@@ -1,9 +1,9 @@
 package io.tern.node.api;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
@@ -37,12 +37,12 @@ public final class QueueDirectory {
     this.identity = identity;
   }
 
-  Keyring keyring() {
+  public Keyring keyring() {
     return mirror.keyring();
   }
 
   /** The region of callers that name none. */
-  String region() {
+  public String region() {
     return identity.region();
   }
 
@@ -57,17 +57,17 @@ public final class QueueDirectory {
         || mirror.resource(AccessNames.global(ResourceKind.ACCOUNT, account)).isPresent();
   }
 
-  CatalogueMirror mirror() {
+  public CatalogueMirror mirror() {
     return mirror;
   }
 
   /** The queue's URL as this caller can reach it. */
-  String url(Caller caller, QueueName queue) {
+  public String url(Caller caller, QueueName queue) {
     return caller.baseUrl() + "/" + queue.account() + "/" + queue.name();
   }
 
   /** The ARN of a queue, which is in the region that this caller works in. */
-  static String arn(Caller caller, QueueName queue) {
+  public static String arn(Caller caller, QueueName queue) {
     return Arn.of(caller.region(), queue);
   }
 
@@ -78,7 +78,7 @@ public final class QueueDirectory {
    *
    * @throws TernException if it names none
    */
-  QueueName named(Caller caller, String queueUrl) {
+  public QueueName named(Caller caller, String queueUrl) {
     if (queueUrl.isEmpty()) {
       throw Replies.missing("QueueUrl");
     }
@@ -91,7 +91,7 @@ public final class QueueDirectory {
   }
 
   /** The queue's definition; fails with QUEUE_DOES_NOT_EXIST where there is none. */
-  CompletableFuture<QueueDefinition> find(Caller caller, QueueName name) {
+  public CompletableFuture<QueueDefinition> find(Caller caller, QueueName name) {
     Optional<QueueDefinition> known = mirror.find(name);
     if (known.isPresent()) {
       return CompletableFuture.completedFuture(known.get());
@@ -114,7 +114,7 @@ public final class QueueDirectory {
    * the old queue here; when its partition says that it is gone, the mirror catches up and the
    * operation runs once more if the name means another queue by then.
    */
-  <T> CompletableFuture<T> use(
+  public <T> CompletableFuture<T> use(
       Caller caller, QueueName name, Function<QueueDefinition, CompletableFuture<T>> operation) {
     return find(caller, name)
         .thenCompose(queue ->
@@ -141,7 +141,7 @@ public final class QueueDirectory {
   }
 
   /** The same, certain to see every definition acknowledged before now on any node. */
-  CompletableFuture<QueueDefinition> fresh(Caller caller, QueueName name) {
+  public CompletableFuture<QueueDefinition> fresh(Caller caller, QueueName name) {
     return upToDate(caller)
         .thenApply(done ->
             mirror
@@ -150,12 +150,12 @@ public final class QueueDirectory {
   }
 
   /** Completed when the mirror has everything acknowledged before now on any node. */
-  CompletableFuture<Void> upToDate(Caller caller) {
+  public CompletableFuture<Void> upToDate(Caller caller) {
     return caller.bringHome(barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   /** Completed when the definition is in force in its partition. */
-  CompletableFuture<Void> settled(Caller caller, PartitionId partition, long outboxNumber) {
+  public CompletableFuture<Void> settled(Caller caller, PartitionId partition, long outboxNumber) {
     return caller.bringHome(
         mirror
             .settled(partition, outboxNumber)

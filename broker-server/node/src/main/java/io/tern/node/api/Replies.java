@@ -39,19 +39,25 @@ public final class Replies {
    *
    * @throws TernException if it is empty
    */
-  static void require(String value, String parameter) {
+  public static void require(String value, String parameter) {
     if (value.isEmpty()) {
       throw missing(parameter);
     }
   }
 
   /** The error for a required parameter that is not there. */
-  static TernException missing(String parameter) {
+  public static TernException missing(String parameter) {
     return new TernException(ErrorCode.MISSING_PARAMETER, missingText(parameter));
   }
 
   /** Its text, which batches of FIFO messages tell under another code. */
-  static String missingText(String parameter) {
+  public static String missingText(String parameter) {
     return "The request must contain the parameter " + parameter + ".";
+  }
+
+  public static TernException noResource(String parameter) {
+    return new TernException(
+        ErrorCode.RESOURCE_NOT_FOUND,
+        "The resource that you specified for the " + parameter + " parameter doesn't exist.");
   }
 }

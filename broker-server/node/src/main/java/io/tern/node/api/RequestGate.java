@@ -39,7 +39,7 @@ public final class RequestGate {
    * Ends when the node knows who may do what: one that has just started may have missed that the
    * cluster was closed.
    */
-  CompletableFuture<Void> informed(Caller caller) {
+  public CompletableFuture<Void> informed(Caller caller) {
     return access.isCaughtUp() ? PASSED : queues.upToDate(caller).thenRun(access::caughtUp);
   }
 
@@ -129,7 +129,7 @@ public final class RequestGate {
    *
    * @throws TernException when the caller calls for too much
    */
-  void count(Needs needs, Caller caller, Message request) {
+  public void count(Needs needs, Caller caller, Message request) {
     gate.count(caller.identity(), needs.rights().getFirst().action(), request);
   }
 
@@ -138,7 +138,7 @@ public final class RequestGate {
    *
    * @throws TernException when the caller may not, or may no more
    */
-  void checkQueue(Needs needs, Caller caller, QueueDefinition queue) {
+  public void checkQueue(Needs needs, Caller caller, QueueDefinition queue) {
     if (!gate.isOpen()) {
       for (Right right : needs.rights()) {
         gate.check(caller.identity(), Wish.of(right.action(), caller.region(), queue));

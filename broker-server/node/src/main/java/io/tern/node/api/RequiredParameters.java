@@ -13,10 +13,10 @@ import io.tern.proto.sqs.TagQueueRequest;
  * What a request about a queue must say. AWS misses that before it misses the queue, so whoever
  * looks for the queue first asks here: the operation, or the gate of a closed cluster.
  */
-final class RequiredParameters {
+public final class RequiredParameters {
   private RequiredParameters() {}
 
-  static void check(Message request) {
+  public static void check(Message request) {
     switch (request) {
       case SendMessageRequest send -> Replies.require(send.getMessageBody(), "MessageBody");
       case DeleteMessageRequest delete ->

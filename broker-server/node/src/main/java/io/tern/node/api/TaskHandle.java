@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The handle of a message move task: callers may look inside, and some do. */
-record TaskHandle(String taskId, String sourceArn) {
+public record TaskHandle(String taskId, String sourceArn) {
   private static final Pattern TASK_ID = Pattern.compile("[0-9a-zA-Z-]{1,64}");
   private static final int CHARACTERS = 2_048;
 
-  String text() {
+  public String text() {
     Map<String, JsonValue> members = new LinkedHashMap<>();
     members.put("taskId", new JsonValue.Text(taskId));
     members.put("sourceArn", new JsonValue.Text(sourceArn));
@@ -29,7 +29,7 @@ record TaskHandle(String taskId, String sourceArn) {
    *
    * @throws TernException INVALID_PARAMETER_VALUE
    */
-  static TaskHandle parse(String handle) {
+  public static TaskHandle parse(String handle) {
     return decoded(handle)
         .flatMap(JsonValue::parseObject)
         .flatMap(inside ->
@@ -41,7 +41,7 @@ record TaskHandle(String taskId, String sourceArn) {
         .orElseThrow(TaskHandle::invalid);
   }
 
-  static TernException invalid() {
+  public static TernException invalid() {
     return new TernException(
         ErrorCode.INVALID_PARAMETER_VALUE, "Value for parameter TaskHandle is invalid.");
   }

@@ -1,4 +1,4 @@
-/** One method per operation: requests to commands, replies to responses. */
+/** The frame of all operations: table, caller, gate, audit log, and what services share. */
 @NullMarked
 package io.tern.node.api;
 

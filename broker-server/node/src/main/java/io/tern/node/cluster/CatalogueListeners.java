@@ -1,9 +1,8 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.routing.KnownCluster;
-import io.tern.node.routing.PeerOrders;
 import io.tern.proto.peer.MakeReplica;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.state.PartitionId;

@@ -1,7 +1,7 @@
 package io.tern.node.cluster;
 
-import io.tern.node.leader.CommandSender;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.catalogue.KnownCluster;
+import io.tern.node.partition.CommandSender;
 import io.tern.proto.cluster.AddNodeRequest;
 import io.tern.proto.cluster.AddNodeResult;
 import io.tern.proto.cluster.AddPartitionsRequest;
@@ -21,8 +21,8 @@ import io.tern.state.catalogue.ClusterSettings;
 import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
-import io.tern.state.catalogue.PlacementLimits;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.placement.PlacementLimits;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

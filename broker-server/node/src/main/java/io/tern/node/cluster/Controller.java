@@ -1,20 +1,20 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandSender;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.partition.CommandSender;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
-import io.tern.state.catalogue.ClusterView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
-import io.tern.state.catalogue.PlacementLimits;
-import io.tern.state.catalogue.PlacementPlanner;
-import io.tern.state.catalogue.PlacementStep;
 import io.tern.state.catalogue.ReplicaMove;
+import io.tern.state.placement.ClusterView;
+import io.tern.state.placement.PlacementLimits;
+import io.tern.state.placement.PlacementPlanner;
+import io.tern.state.placement.PlacementStep;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,10 +1,10 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandSender;
-import io.tern.node.leader.TermDuty;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.partition.CommandSender;
+import io.tern.node.partition.TermDuty;
 import io.tern.state.QueueId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.partition.PartitionMachine;

@@ -1,8 +1,8 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
-import io.tern.node.leader.CommandSender;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.partition.CommandSender;
 import io.tern.state.Logic;
 import io.tern.state.MembershipCommand.RecordPlacement;
 import io.tern.state.MembershipCommand.RegisterNode;

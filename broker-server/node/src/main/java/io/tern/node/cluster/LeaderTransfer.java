@@ -1,9 +1,9 @@
 package io.tern.node.cluster;
 
-import io.tern.node.leader.LeaderTerm;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
-import io.tern.node.routing.PartitionRouter;
 import io.tern.state.PartitionId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

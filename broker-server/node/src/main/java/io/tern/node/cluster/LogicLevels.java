@@ -1,7 +1,7 @@
 package io.tern.node.cluster;
 
-import io.tern.node.leader.CommandSender;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.catalogue.KnownCluster;
+import io.tern.node.partition.CommandSender;
 import io.tern.state.Command.AdvanceLogic;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;

@@ -1,17 +1,17 @@
 package io.tern.node.cluster;
 
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandSender;
+import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.MembershipCommand.RecordPlacement;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
-import io.tern.state.catalogue.PlacementStep;
-import io.tern.state.catalogue.PlacementStep.Work;
 import io.tern.state.catalogue.ReplicaMove;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.placement.PlacementStep;
+import io.tern.state.placement.PlacementStep.Work;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.Intake;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.Intake;
 import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.routing.KnownCluster;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;
@@ -68,7 +68,7 @@ public final class NodeReach {
     counts = new Counts(nodes.size(), here + watch.here().size());
   }
 
-  int known() {
+  public int known() {
     return counts.known();
   }
 

@@ -1,10 +1,10 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.PeriodicTask;
-import io.tern.node.leader.CommandSender;
+import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.routing.KnownCluster;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -68,7 +68,7 @@ public final class Registration {
   }
 
   /** Asks if need be; one request at a time. */
-  void look() {
+  public void look() {
     if (!asking.isDone() || isKnown()) {
       return;
     }

@@ -1,10 +1,9 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
-import io.tern.node.routing.KnownCluster;
-import io.tern.node.routing.PeerOrders;
 import io.tern.proto.peer.DeleteReplica;
 import io.tern.proto.peer.FoundReplica;
 import io.tern.proto.peer.GroupMember;

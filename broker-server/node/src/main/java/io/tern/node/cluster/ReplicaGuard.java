@@ -1,6 +1,6 @@
 package io.tern.node.cluster;
 
-import io.tern.node.leader.Intake;
+import io.tern.node.partition.Intake;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;

@@ -64,7 +64,7 @@ public final class NodeFolder implements AutoCloseable {
    *     node that came later, or of the time before disks had names
    * @param dataPartitions those that this node founded; 0 for a node that came later
    */
-  public record Belonging(String peer, Map<String, String> founders, int dataPartitions) {}
+  public record Enrolment(String peer, Map<String, String> founders, int dataPartitions) {}
 
   /**
    * Opens the folder, making it on the first start.
@@ -190,7 +190,7 @@ public final class NodeFolder implements AutoCloseable {
   }
 
   /** Empty until the node knows which peer of which cluster it is. */
-  public Optional<Belonging> belonging() {
+  public Optional<Enrolment> enrolment() {
     String partitions = marks.getProperty(PARTITIONS);
     if (partitions == null) {
       return Optional.empty();
@@ -204,7 +204,7 @@ public final class NodeFolder implements AutoCloseable {
     }
     // Before disks had names, a peer was called as its node.
     String peer = marks.getProperty(PEER, marks.getProperty("node"));
-    return Optional.of(new Belonging(peer, founders, Integer.parseInt(partitions)));
+    return Optional.of(new Enrolment(peer, founders, Integer.parseInt(partitions)));
   }
 
   /** The nodes that were found by a DNS name, this one too; none before that. */
@@ -222,22 +222,22 @@ public final class NodeFolder implements AutoCloseable {
   }
 
   /** Remembers it for all further starts, durably. */
-  public void belong(Belonging belonging) throws IOException {
+  public void belong(Enrolment enrolment) throws IOException {
     // What has a folder has a replica here, from the first start on.
     Path partitions = folder.resolve("partitions");
-    if (belonging.dataPartitions() > 0) {
-      for (int number = 0; number <= belonging.dataPartitions(); number++) {
+    if (enrolment.dataPartitions() > 0) {
+      for (int number = 0; number <= enrolment.dataPartitions(); number++) {
         Files.createDirectories(partitions.resolve(Integer.toString(number)));
       }
       force(partitions);
     }
-    marks.setProperty(PEER, belonging.peer());
+    marks.setProperty(PEER, enrolment.peer());
     marks.setProperty(
         FOUNDERS,
-        belonging.founders().entrySet().stream()
+        enrolment.founders().entrySet().stream()
             .map(founder -> founder.getKey() + ":" + founder.getValue())
             .collect(Collectors.joining(",")));
-    marks.setProperty(PARTITIONS, Integer.toString(belonging.dataPartitions()));
+    marks.setProperty(PARTITIONS, Integer.toString(enrolment.dataPartitions()));
     write(folder, marks);
   }
 

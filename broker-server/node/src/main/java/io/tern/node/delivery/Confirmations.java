@@ -1,7 +1,7 @@
 package io.tern.node.delivery;
 
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.Notifications;
+import io.tern.node.topics.Notifications;
 import io.tern.state.limits.DeliveryLimits;
 import io.tern.topics.envelope.Confirmation;
 import io.tern.topics.envelope.HttpRequests;
@@ -128,7 +128,7 @@ public final class Confirmations {
       Confirmation confirmation,
       int attempt,
       CompletableFuture<Outcome> ended) {
-    Optional<Outgoing> question = write(protocol, endpoint, confirmation);
+    Optional<RenderedDelivery> question = write(protocol, endpoint, confirmation);
     if (question.isEmpty()) {
       ended.complete(new Outcome.Refused(0, protocol.text() + " endpoints are not asked"));
       return;
@@ -149,17 +149,19 @@ public final class Confirmations {
             });
   }
 
-  private Optional<Outgoing> write(Protocol protocol, String endpoint, Confirmation confirmation) {
+  private Optional<RenderedDelivery> write(
+      Protocol protocol, String endpoint, Confirmation confirmation) {
     return switch (protocol) {
       case HTTP, HTTPS -> {
         HttpRequests.Request request =
             new HttpRequests(notifications.envelope()).confirmation(confirmation);
         yield Optional.of(
-            new Outgoing.WebPost(
+            new RenderedDelivery.WebPost(
                 endpoint, request.headers(), NotificationWriter.utf8(request.body())));
       }
-      case EMAIL -> Optional.of(Outgoing.Mail.of(endpoint, mails().text(confirmation)));
-      case EMAIL_JSON -> Optional.of(Outgoing.Mail.of(endpoint, mails().json(confirmation)));
+      case EMAIL -> Optional.of(RenderedDelivery.Mail.of(endpoint, mails().text(confirmation)));
+      case EMAIL_JSON ->
+          Optional.of(RenderedDelivery.Mail.of(endpoint, mails().json(confirmation)));
       case SQS, LAMBDA, FIREHOSE, APPLICATION, SMS -> Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package io.tern.node.delivery;
 
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -28,7 +28,7 @@ final class DeadDevices {
   }
 
   /** How a push ended. One that comes too late for a change of the endpoint changes nothing. */
-  void pushed(Outgoing.PushMessage push, Outcome outcome) {
+  void pushed(RenderedDelivery.PushMessage push, Outcome outcome) {
     if (!(outcome instanceof Outcome.Refused(int status, _))
         || (status != NOT_FOUND && status != GONE)) {
       return;

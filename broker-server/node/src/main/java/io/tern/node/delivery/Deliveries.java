@@ -1,13 +1,13 @@
 package io.tern.node.delivery;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.LeaderPorts.QueueRoutes;
-import io.tern.node.leader.LeaderTerm;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.Notifications;
+import io.tern.node.partition.LeaderPorts.QueueRoutes;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.topics.Notifications;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -83,9 +83,9 @@ public final class Deliveries implements AutoCloseable {
     metrics.gauge(MeterName.REQUESTS_TO_ENDPOINTS, senders::underWay);
   }
 
-  private CompletableFuture<Outcome> send(Outgoing delivery, DeadDevices devices) {
+  private CompletableFuture<Outcome> send(RenderedDelivery delivery, DeadDevices devices) {
     CompletableFuture<Outcome> outcome = senders.send(delivery);
-    return delivery instanceof Outgoing.PushMessage push
+    return delivery instanceof RenderedDelivery.PushMessage push
         ? outcome.thenApply(ended -> {
           devices.pushed(push, ended);
           return ended;

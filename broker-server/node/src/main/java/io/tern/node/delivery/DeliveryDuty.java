@@ -1,7 +1,7 @@
 package io.tern.node.delivery;
 
-import io.tern.node.leader.TermDuty;
-import io.tern.node.routing.TopicListener;
+import io.tern.node.catalogue.TopicListener;
+import io.tern.node.partition.TermDuty;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;

@@ -2,8 +2,8 @@ package io.tern.node.delivery;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.delivery.NotificationWriter.Written;
-import io.tern.node.leader.ReceivedNotification;
 import io.tern.node.metrics.DeliveryMetrics;
+import io.tern.node.queues.ReceivedNotification;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.limits.DeliveryLimits;
@@ -264,7 +264,8 @@ final class DeliveryLane {
 
   private CompletableFuture<Outcome> send(Written written, ReceivedNotification message) {
     return switch (written) {
-      case Written.Ready(Outgoing delivery) -> ports.send(message.content().getMessage(), delivery);
+      case Written.Ready(RenderedDelivery delivery) ->
+          ports.send(message.content().getMessage(), delivery);
       case Written.Impossible(String reason) ->
           CompletableFuture.completedFuture(new Outcome.Refused(0, reason));
       case Written.Needless(String reason) ->

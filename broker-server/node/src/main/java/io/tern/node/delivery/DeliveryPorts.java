@@ -1,10 +1,10 @@
 package io.tern.node.delivery;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.LeaderPorts.QueueRoutes;
 import io.tern.node.metrics.DeliveryMetrics;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.Notifications;
+import io.tern.node.partition.LeaderPorts.QueueRoutes;
+import io.tern.node.topics.Notifications;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
@@ -75,10 +75,10 @@ public record DeliveryPorts(
   }
 
   /** Makes one attempt at a delivery, as a step of the message's trace. */
-  CompletableFuture<Outcome> send(TopicMessage message, Outgoing delivery) {
+  CompletableFuture<Outcome> send(TopicMessage message, RenderedDelivery delivery) {
     RequestTrace trace = tracing.deliver(message);
-    Outgoing traced =
-        delivery instanceof Outgoing.WebPost post && !trace.traceparent().isEmpty()
+    RenderedDelivery traced =
+        delivery instanceof RenderedDelivery.WebPost post && !trace.traceparent().isEmpty()
             ? post.with("traceparent", trace.traceparent())
             : delivery;
     return sender

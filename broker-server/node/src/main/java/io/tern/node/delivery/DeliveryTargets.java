@@ -1,9 +1,9 @@
 package io.tern.node.delivery;
 
-import static io.tern.topics.policy.SubscriptionAttributes.deadLetterOf;
+import static io.tern.topics.policy.SubscriptionAttributeChecks.deadLetterOf;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.delivery.DeliveryTarget.Feedback;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.SubscriptionDefinition;

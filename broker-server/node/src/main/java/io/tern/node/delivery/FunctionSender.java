@@ -44,7 +44,7 @@ final class FunctionSender {
     }
   }
 
-  CompletableFuture<Outcome> send(Outgoing.FunctionCall call) {
+  CompletableFuture<Outcome> send(RenderedDelivery.FunctionCall call) {
     Arn arn = Arn.split(call.function()).orElse(null);
     List<String> pieces = arn == null ? List.of() : arn.resourcePieces();
     if (arn == null || pieces.size() <= NAME_PART || pieces.get(NAME_PART).isEmpty()) {

@@ -1,6 +1,6 @@
 package io.tern.node.delivery;
 
-import io.tern.node.leader.ReceivedNotification;
+import io.tern.node.queues.ReceivedNotification;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;

@@ -79,7 +79,7 @@ final class MailSender implements AutoCloseable {
     pool.allowCoreThreadTimeOut(true);
   }
 
-  CompletableFuture<Outcome> send(Outgoing.Mail mail) {
+  CompletableFuture<Outcome> send(RenderedDelivery.Mail mail) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     TrackedSockets sockets = new TrackedSockets();
     try {
@@ -109,7 +109,7 @@ final class MailSender implements AutoCloseable {
     Thread.ofVirtual().start(sockets::closeAll);
   }
 
-  private Outcome submit(Outgoing.Mail mail, TrackedSockets sockets) {
+  private Outcome submit(RenderedDelivery.Mail mail, TrackedSockets sockets) {
     Session session = Session.getInstance(properties(sockets));
     MimeMessage message;
     try {
@@ -133,7 +133,7 @@ final class MailSender implements AutoCloseable {
     }
   }
 
-  private MimeMessage message(Outgoing.Mail mail, Session session)
+  private MimeMessage message(RenderedDelivery.Mail mail, Session session)
       throws MessagingException, UnsupportedEncodingException {
     MimeMessage message = new MimeMessage(session);
     InternetAddress from = new InternetAddress(config.from(), true);

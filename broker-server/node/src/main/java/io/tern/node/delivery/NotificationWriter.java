@@ -1,7 +1,7 @@
 package io.tern.node.delivery;
 
-import io.tern.node.leader.ReceivedNotification;
-import io.tern.node.routing.Notifications;
+import io.tern.node.queues.ReceivedNotification;
+import io.tern.node.topics.Notifications;
 import io.tern.state.Bytes;
 import io.tern.topics.envelope.HttpRequests;
 import io.tern.topics.envelope.Mails;
@@ -21,7 +21,7 @@ final class NotificationWriter {
 
   /** The delivery, or why there will never be one. */
   sealed interface Written {
-    record Ready(Outgoing delivery) implements Written {}
+    record Ready(RenderedDelivery delivery) implements Written {}
 
     record Impossible(String reason) implements Written {}
 
@@ -37,26 +37,28 @@ final class NotificationWriter {
       case HTTP, HTTPS -> new Written.Ready(post(target, notice, endpoint));
       case LAMBDA ->
           new Written.Ready(
-              new Outgoing.FunctionCall(
+              new RenderedDelivery.FunctionCall(
                   endpoint,
                   notifications.lambdaEvent().of(notice),
                   TraceHeader.given(notice.message().getTraceHeader())));
       case FIREHOSE ->
           new Written.Ready(
-              new Outgoing.StreamRecord(endpoint, notifications.envelope().streamRecord(notice)));
-      case EMAIL -> new Written.Ready(Outgoing.Mail.of(endpoint, mails().text(notice)));
-      case EMAIL_JSON -> new Written.Ready(Outgoing.Mail.of(endpoint, mails().json(notice)));
+              new RenderedDelivery.StreamRecord(
+                  endpoint, notifications.envelope().streamRecord(notice)));
+      case EMAIL -> new Written.Ready(RenderedDelivery.Mail.of(endpoint, mails().text(notice)));
+      case EMAIL_JSON ->
+          new Written.Ready(RenderedDelivery.Mail.of(endpoint, mails().json(notice)));
       case SMS -> phoneAndPush.textMessage(target, notice, endpoint);
       case APPLICATION -> phoneAndPush.push(notice, endpoint);
       case SQS -> new Written.Impossible("queues are not delivered to from here");
     };
   }
 
-  private Outgoing.WebPost post(DeliveryTarget target, Notice notice, String endpoint) {
+  private RenderedDelivery.WebPost post(DeliveryTarget target, Notice notice, String endpoint) {
     HttpRequests.Request request =
         new HttpRequests(notifications.envelope())
             .notification(notice, target.policy().contentType());
-    return new Outgoing.WebPost(endpoint, request.headers(), utf8(request.body()));
+    return new RenderedDelivery.WebPost(endpoint, request.headers(), utf8(request.body()));
   }
 
   private Mails mails() {

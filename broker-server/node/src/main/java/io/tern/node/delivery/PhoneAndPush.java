@@ -1,8 +1,8 @@
 package io.tern.node.delivery;
 
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.delivery.NotificationWriter.Written;
-import io.tern.node.routing.ResourceMirror;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -53,7 +53,7 @@ final class PhoneAndPush {
             .map(ResourceDefinition::attributes)
             .orElseGet(TreeMap::new);
     return new Written.Ready(
-        new Outgoing.TextMessage(
+        new RenderedDelivery.TextMessage(
             number,
             TextMessage.of(notice).text(),
             attribute(notice, SENDER_ID).orElse(settings.getOrDefault("DefaultSenderID", "")),
@@ -98,7 +98,7 @@ final class PhoneAndPush {
       return new Written.Needless("its time to live is over");
     }
     return new Written.Ready(
-        new Outgoing.PushMessage(
+        new RenderedDelivery.PushMessage(
             endpoint,
             payload.platform(),
             names[1],

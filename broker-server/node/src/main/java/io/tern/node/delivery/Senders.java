@@ -113,19 +113,20 @@ public final class Senders implements Sender, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Outcome> send(Outgoing delivery) {
+  public CompletableFuture<Outcome> send(RenderedDelivery delivery) {
     return switch (delivery) {
-      case Outgoing.WebPost post -> post(post);
-      case Outgoing.FunctionCall call ->
+      case RenderedDelivery.WebPost post -> post(post);
+      case RenderedDelivery.FunctionCall call ->
           functions == null ? missing("URL for functions") : functions.send(call);
-      case Outgoing.Mail letter -> mail == null ? missing("mail server") : mail.send(letter);
-      case Outgoing.TextMessage text ->
+      case RenderedDelivery.Mail letter ->
+          mail == null ? missing("mail server") : mail.send(letter);
+      case RenderedDelivery.TextMessage text ->
           textMessages == null
               ? missing("gateway for text messages")
               : textMessages.send(values(text));
-      case Outgoing.PushMessage message ->
+      case RenderedDelivery.PushMessage message ->
           push == null ? missing("gateway for push notifications") : push.send(values(message));
-      case Outgoing.StreamRecord line ->
+      case RenderedDelivery.StreamRecord line ->
           streams == null ? missing("place for delivery streams") : streams.send(line);
     };
   }
@@ -148,7 +149,7 @@ public final class Senders implements Sender, AutoCloseable {
     lookups.shutdownNow();
   }
 
-  private CompletableFuture<Outcome> post(Outgoing.WebPost post) {
+  private CompletableFuture<Outcome> post(RenderedDelivery.WebPost post) {
     Optional<WebAddress> address = WebAddress.parse(post.url());
     if (address.isEmpty()) {
       return CompletableFuture.completedFuture(
@@ -189,7 +190,7 @@ public final class Senders implements Sender, AutoCloseable {
             request.method(), request.address(), headers, request.body(), request.isTrusted()));
   }
 
-  private static Map<String, String> values(Outgoing.TextMessage text) {
+  private static Map<String, String> values(RenderedDelivery.TextMessage text) {
     return Map.of(
         "to", text.to(),
         "text", text.text(),
@@ -198,7 +199,7 @@ public final class Senders implements Sender, AutoCloseable {
         "messageId", text.messageId());
   }
 
-  private static Map<String, String> values(Outgoing.PushMessage message) {
+  private static Map<String, String> values(RenderedDelivery.PushMessage message) {
     return Map.of(
         "endpointArn", message.endpoint(),
         "platform", message.platform(),

@@ -1,8 +1,8 @@
 package io.tern.node.delivery;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.tern.node.leader.ReceivedNotification;
 import io.tern.node.metrics.DeliveryMetrics;
+import io.tern.node.queues.ReceivedNotification;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Command;
 import io.tern.state.Delivery;

@@ -76,7 +76,7 @@ final class StreamSender implements AutoCloseable {
     }
   }
 
-  CompletableFuture<Outcome> send(Outgoing.StreamRecord delivery) {
+  CompletableFuture<Outcome> send(RenderedDelivery.StreamRecord delivery) {
     int slash = delivery.stream().lastIndexOf('/');
     String stream = delivery.stream().substring(slash + 1);
     if (slash < 0 || stream.isEmpty()) {

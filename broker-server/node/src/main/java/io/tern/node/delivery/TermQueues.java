@@ -1,7 +1,7 @@
 package io.tern.node.delivery;
 
-import io.tern.node.leader.LeaderTerm;
-import io.tern.node.leader.ReceivedNotification;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.queues.ReceivedNotification;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;

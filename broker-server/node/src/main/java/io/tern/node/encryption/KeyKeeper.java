@@ -1,13 +1,13 @@
 package io.tern.node.encryption;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.NodeRefused;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.proto.cluster.DescribeEncryptionResult;
 import io.tern.proto.cluster.RotateDataKeyRequest;
 import io.tern.proto.cluster.RotateDataKeyResult;
@@ -76,7 +76,7 @@ public final class KeyKeeper implements AutoCloseable {
 
   public KeyKeeper(NodeKeys keys, Ports ports) {
     this.keys = keys;
-    this.self = new PeerId(ports.folder().belonging().orElseThrow().peer());
+    this.self = new PeerId(ports.folder().enrolment().orElseThrow().peer());
     this.ports = ports;
     this.mirror = ports.mirror();
     this.reports = new KeyReports(mirror);

@@ -1,7 +1,7 @@
 package io.tern.node.encryption;
 
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.KnownCluster;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;

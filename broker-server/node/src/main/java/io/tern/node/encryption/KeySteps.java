@@ -1,9 +1,9 @@
 package io.tern.node.encryption;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.encryption.KeyReports.Report;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.proto.cluster.DescribeEncryptionResult;
 import io.tern.proto.cluster.NodeEncryption;
 import io.tern.proto.keys.StoredKeyring;

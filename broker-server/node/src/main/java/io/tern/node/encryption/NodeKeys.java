@@ -1,9 +1,9 @@
 package io.tern.node.encryption;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Aes;
 import io.tern.proto.keys.StoredKeyring;
 import io.tern.state.Bytes;

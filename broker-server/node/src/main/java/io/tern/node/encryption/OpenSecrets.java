@@ -3,8 +3,8 @@ package io.tern.node.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.access.AccessNames;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.secrets.SealedDefinitions;
 import io.tern.state.Bytes;

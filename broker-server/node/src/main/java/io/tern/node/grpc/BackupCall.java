@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.tern.disk.CheckpointManifest;
-import io.tern.node.leader.LeaderTerm;
+import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.PinnedCheckpoint;
 import io.tern.node.raft.RaftFailure;
 import io.tern.proto.cluster.BackupAnswer;

@@ -4,9 +4,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.tern.node.api.Caller;
-import io.tern.node.api.Consuming;
 import io.tern.node.api.Failures;
-import io.tern.node.leader.ReceivedMessages;
+import io.tern.node.queues.ReceivedMessages;
+import io.tern.node.sqs.Consuming;
 import io.tern.proto.messaging.ConsumeRequest;
 import io.tern.proto.messaging.ConsumeResponse;
 import io.tern.proto.messaging.Delivery;
@@ -38,7 +38,7 @@ final class ConsumeStream extends ServerCall.Listener<ConsumeRequest>
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
   private final SettleLane lane;
   private final SettleAnswers answers;
-  private Consuming.@Nullable Wishes wishes;
+  private Consuming.@Nullable Options options;
   private @Nullable ReceivePump pump;
   private @Nullable Extensions held;
   private @Nullable TernException failure;
@@ -95,11 +95,11 @@ final class ConsumeStream extends ServerCall.Listener<ConsumeRequest>
   }
 
   private void open(OpenConsume request) {
-    if (wishes != null) {
+    if (options != null) {
       throw mistake("Only the first request opens the stream.");
     }
-    Consuming.Wishes checked = consuming.check(caller, request);
-    wishes = checked;
+    Consuming.Options checked = consuming.check(caller, request);
+    options = checked;
     opening = true;
     var _ =
         consuming
@@ -108,7 +108,7 @@ final class ConsumeStream extends ServerCall.Listener<ConsumeRequest>
   }
 
   private void opened(
-      Consuming.Wishes checked, @Nullable QueueDefinition found, @Nullable Throwable problem) {
+      Consuming.Options checked, @Nullable QueueDefinition found, @Nullable Throwable problem) {
     opening = false;
     if (found == null) {
       failed(Failures.told(problem == null ? new IllegalStateException("no answer") : problem));
@@ -184,7 +184,7 @@ final class ConsumeStream extends ServerCall.Listener<ConsumeRequest>
   }
 
   private void requireOpen() {
-    if (wishes == null) {
+    if (options == null) {
       throw mistake("The first request must open the stream.");
     }
   }

@@ -1,6 +1,6 @@
 package io.tern.node.grpc;
 
-import io.tern.node.api.Consuming;
+import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;
 import io.tern.state.Command;
 import io.tern.state.catalogue.QueueDefinition;
@@ -20,7 +20,7 @@ final class Extensions {
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LEAST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final Consuming.Wishes wishes;
+  private final Consuming.Options options;
   private final Supplier<QueueDefinition> queue;
   private final SettleLane lane;
   private final GrpcPorts ports;
@@ -35,19 +35,19 @@ final class Extensions {
    * @param madeRoom runs when there is room again for deliveries
    */
   Extensions(
-      Consuming.Wishes wishes,
+      Consuming.Options options,
       Supplier<QueueDefinition> queue,
       SettleLane lane,
       GrpcPorts ports,
       Executor home,
       Runnable madeRoom) {
-    this.wishes = wishes;
+    this.options = options;
     this.queue = queue;
     this.lane = lane;
     this.ports = ports;
     this.home = home;
     this.madeRoom = madeRoom;
-    this.outstanding = new Outstanding(TimeUnit.MILLISECONDS.toNanos(wishes.extendMillis()));
+    this.outstanding = new Outstanding(TimeUnit.MILLISECONDS.toNanos(options.extendMillis()));
   }
 
   /** Notes a delivery; its number in the stream. */
@@ -115,7 +115,7 @@ final class Extensions {
   }
 
   private long visibilityNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(wishes.visibilityMillis(queue.get()));
+    return TimeUnit.MILLISECONDS.toNanos(options.visibilityMillis(queue.get()));
   }
 
   /** Looks at that time at the latest. */

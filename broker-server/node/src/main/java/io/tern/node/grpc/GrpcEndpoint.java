@@ -13,8 +13,9 @@ import io.tern.node.access.Verifier;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
-import io.tern.node.api.SqsApi;
 import io.tern.node.cluster.ClusterOperations;
+import io.tern.node.cluster.ClusterReport;
+import io.tern.node.cluster.Departures;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionRoom;
@@ -22,6 +23,7 @@ import io.tern.node.edge.BodyBudget;
 import io.tern.node.edge.HealthPages.Health;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.metrics.RequestMetrics;
+import io.tern.node.sqs.SqsApi;
 import io.tern.node.users.AccessApi;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
@@ -66,7 +68,7 @@ public final class GrpcEndpoint {
       ApiTable operations,
       QueueDirectory directory,
       SqsApi sqs,
-      ClusterView cluster,
+      ClusterReport cluster,
       ClusterOperations changes,
       KeyKeeper keys,
       Departures departures,

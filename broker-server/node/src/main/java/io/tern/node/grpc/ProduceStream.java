@@ -5,7 +5,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
-import io.tern.node.api.Producing;
+import io.tern.node.sqs.Producing;
 import io.tern.proto.messaging.ProduceRequest;
 import io.tern.proto.messaging.ProduceResponse;
 import io.tern.proto.messaging.ProduceResult;

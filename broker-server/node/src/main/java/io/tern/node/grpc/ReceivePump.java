@@ -1,9 +1,9 @@
 package io.tern.node.grpc;
 
 import io.tern.node.api.Caller;
-import io.tern.node.api.Consuming;
 import io.tern.node.api.Failures;
-import io.tern.node.leader.ReceivedMessages;
+import io.tern.node.queues.ReceivedMessages;
+import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
@@ -50,7 +50,7 @@ final class ReceivePump {
   }
 
   private final Consuming consuming;
-  private final Consuming.Wishes wishes;
+  private final Consuming.Options options;
   private final Caller caller;
   private final GrpcPorts ports;
   private final Sink sink;
@@ -67,13 +67,13 @@ final class ReceivePump {
 
   ReceivePump(
       Consuming consuming,
-      Consuming.Wishes wishes,
+      Consuming.Options options,
       QueueDefinition queue,
       Caller caller,
       GrpcPorts ports,
       Sink sink) {
     this.consuming = consuming;
-    this.wishes = wishes;
+    this.options = options;
     this.queue = queue;
     this.caller = caller;
     this.ports = ports;
@@ -105,7 +105,7 @@ final class ReceivePump {
     // What does not fit into an answer goes back unseen, received once more. Where that would soon
     // make it a dead letter, no more is asked for than always fits.
     int most =
-        consuming.receivesBeforeDeadLetter(wishes) <= GrpcLimits.CONSUME_FEW_RECEIVES
+        consuming.receivesBeforeDeadLetter(options) <= GrpcLimits.CONSUME_FEW_RECEIVES
             ? Limits.BATCH_ENTRIES
             : GrpcLimits.CONSUME_RECEIVE_MESSAGES;
     return Math.clamp(GrpcLimits.CONSUME_RECEIVE_BYTES / bytesOfOne, 1, most);
@@ -125,7 +125,7 @@ final class ReceivePump {
     asked += most;
     longPolls |= waits;
     CompletableFuture<ReceivedMessages> receive =
-        consuming.receive(caller, from, wishes, most, waits ? Limits.WAIT_MILLIS : 0);
+        consuming.receive(caller, from, options, most, waits ? Limits.WAIT_MILLIS : 0);
     long number = ++lastReceive;
     underWay.put(number, receive);
     var _ =
@@ -187,7 +187,7 @@ final class ReceivePump {
     }
     pauseMillis = FIRST_PAUSE_MILLIS;
     atOnce = count == most ? Math.min(2 * atOnce, GrpcLimits.CONSUME_RECEIVES) : 1;
-    List<Consuming.Received> rendered = consuming.render(caller, from, wishes, messages);
+    List<Consuming.Received> rendered = consuming.render(caller, from, options, messages);
     ports.metrics().done(METRIC, null, nanos, caller.trace());
     long bytes = 0;
     for (Consuming.Received each : rendered) {
@@ -232,7 +232,7 @@ final class ReceivePump {
     pausing = true;
     var _ =
         consuming
-            .fresh(caller, wishes)
+            .fresh(caller, options)
             .whenComplete(
                 (found, failure) -> caller.home().execute(() -> foundAgain(found, failure)));
   }

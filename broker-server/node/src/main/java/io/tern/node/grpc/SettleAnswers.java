@@ -1,6 +1,6 @@
 package io.tern.node.grpc;
 
-import io.tern.node.api.Producing;
+import io.tern.node.sqs.Producing;
 import io.tern.proto.messaging.ConsumeResponse;
 import io.tern.proto.messaging.SettleFailure;
 import io.tern.proto.messaging.Settled;

@@ -3,13 +3,13 @@ package io.tern.node.sns;
 import static io.tern.node.api.Replies.unexpected;
 
 import io.tern.node.api.Caller;
-import io.tern.node.routing.PartitionRouter;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.InspectTopic;
 import io.tern.state.TopicReply.TopicStands;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.topic.Replay;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -33,7 +33,7 @@ final class Archives {
 
   /** From when on the topic's messages can be replayed; empty without an archive. */
   CompletableFuture<String> beginning(Caller caller, TopicDefinition topic) {
-    return topic.attributes().containsKey(TopicAttributes.ARCHIVE_POLICY)
+    return topic.attributes().containsKey(TopicAttributeChecks.ARCHIVE_POLICY)
         ? stands(caller, topic)
             .thenApply(stands ->
                 stands.oldestArchivedMillis() < 0
@@ -44,7 +44,7 @@ final class Archives {
 
   /** The wall clock of the same, -1 without an archive. */
   CompletableFuture<Long> beginningMillis(Caller caller, TopicDefinition topic) {
-    return topic.attributes().containsKey(TopicAttributes.ARCHIVE_POLICY)
+    return topic.attributes().containsKey(TopicAttributeChecks.ARCHIVE_POLICY)
         ? stands(caller, topic).thenApply(TopicStands::oldestArchivedMillis)
         : CompletableFuture.completedFuture(NOTHING.oldestArchivedMillis());
   }

@@ -3,8 +3,8 @@ package io.tern.node.sns;
 import static io.tern.node.api.Replies.unexpected;
 
 import io.tern.node.api.Caller;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;

@@ -31,14 +31,14 @@ final class ConfirmationApi {
   private final TopicDirectory directory;
   private final CatalogueEdits catalogue;
   private final ConfirmationTokens tokens;
-  private final Questions questions;
+  private final ConfirmationRequests questions;
   private final WallClock clock;
 
   ConfirmationApi(
       TopicDirectory directory,
       CatalogueEdits catalogue,
       ConfirmationTokens tokens,
-      Questions questions,
+      ConfirmationRequests questions,
       WallClock clock) {
     this.directory = directory;
     this.catalogue = catalogue;

@@ -5,7 +5,7 @@ import static io.tern.node.sns.Refusals.good;
 import static io.tern.node.sns.Refusals.invalid;
 
 import io.tern.node.api.Caller;
-import io.tern.node.routing.PartitionRouter;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.sns.OutgoingPublish.Parts;
 import io.tern.node.sns.OutgoingPublish.Published;
 import io.tern.proto.content.ContentAttribute;

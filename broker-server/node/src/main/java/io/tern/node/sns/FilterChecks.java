@@ -1,8 +1,8 @@
 package io.tern.node.sns;
 
-import static io.tern.topics.policy.SubscriptionAttributes.FILTER_POLICY;
-import static io.tern.topics.policy.SubscriptionAttributes.FILTER_POLICY_SCOPE;
-import static io.tern.topics.policy.SubscriptionAttributes.SCOPE_ATTRIBUTES;
+import static io.tern.topics.policy.SubscriptionAttributeChecks.FILTER_POLICY;
+import static io.tern.topics.policy.SubscriptionAttributeChecks.FILTER_POLICY_SCOPE;
+import static io.tern.topics.policy.SubscriptionAttributeChecks.SCOPE_ATTRIBUTES;
 
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.FilterScope;

@@ -5,7 +5,7 @@ import static io.tern.node.sns.Refusals.invalid;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.Protocol;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import io.tern.topics.policy.TopicLimits;
 import java.util.Collection;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class LargeTopics {
   /** One more subscription of a topic; one that is there already may be asked for again. */
   static void checkSubscription(
       TopicDirectory directory, TopicDefinition topic, Protocol protocol, String endpoint) {
-    if (!isLarge(TopicAttributes.messageBytes(topic.attributes()))) {
+    if (!isLarge(TopicAttributeChecks.messageBytes(topic.attributes()))) {
       return;
     }
     if (!PROTOCOLS.contains(protocol)) {

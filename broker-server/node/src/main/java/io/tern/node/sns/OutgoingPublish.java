@@ -3,7 +3,7 @@ package io.tern.node.sns;
 import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.Deduplications;
+import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.ContentAttribute;
@@ -16,7 +16,7 @@ import io.tern.state.TopicCommand.Publish;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.envelope.Notice;
 import io.tern.topics.policy.FifoIds;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,10 +108,11 @@ final class OutgoingPublish {
         .addAllAttributes(parts.attributes())
         .setPublishedMillis(clock.wallMillis())
         .setGroup(parts.group())
-        .setSignatureVersion("2".equals(attributes.get(TopicAttributes.SIGNATURE_VERSION)) ? 2 : 1)
+        .setSignatureVersion(
+            "2".equals(attributes.get(TopicAttributeChecks.SIGNATURE_VERSION)) ? 2 : 1)
         .setTraceHeader(caller.trace().header(given, id))
         .setSenderId(caller.senderId())
-        .setDisplayName(attributes.getOrDefault(TopicAttributes.DISPLAY_NAME, ""));
+        .setDisplayName(attributes.getOrDefault(TopicAttributeChecks.DISPLAY_NAME, ""));
   }
 
   /** What the publisher is told; of a message that repeats another, what was told of that. */
@@ -134,11 +135,12 @@ final class OutgoingPublish {
   }
 
   static boolean deduplicatesByContent(TopicDefinition topic) {
-    return "true".equals(topic.attributes().get(TopicAttributes.CONTENT_BASED_DEDUPLICATION));
+    return "true".equals(topic.attributes().get(TopicAttributeChecks.CONTENT_BASED_DEDUPLICATION));
   }
 
   private static boolean isPerGroup(TopicDefinition topic) {
-    return "MessageGroup".equals(topic.attributes().get(TopicAttributes.FIFO_THROUGHPUT_SCOPE));
+    return "MessageGroup"
+        .equals(topic.attributes().get(TopicAttributeChecks.FIFO_THROUGHPUT_SCOPE));
   }
 
   /** A random UUID; it must be unique, not unguessable. */

@@ -7,8 +7,8 @@ import static io.tern.node.sns.Refusals.require;
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.routing.PartitionRouter;
 import io.tern.node.sns.OutgoingPublish.Parts;
 import io.tern.node.sns.OutgoingPublish.Published;
 import io.tern.proto.content.ContentAttribute;
@@ -28,11 +28,11 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.ErrorFault;
 import io.tern.topics.policy.ArnChecks;
-import io.tern.topics.policy.BatchChecks;
 import io.tern.topics.policy.FifoIds;
 import io.tern.topics.policy.MessageAttributeChecks;
+import io.tern.topics.policy.PublishBatchChecks;
 import io.tern.topics.policy.PublishChecks;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -98,7 +98,7 @@ final class PublishApi {
               PublishChecks.size(
                   parts.message(),
                   parts.attributes(),
-                  TopicAttributes.messageBytes(topic.attributes())));
+                  TopicAttributeChecks.messageBytes(topic.attributes())));
           Publish command = outgoing.toTopic(caller, topic, parts);
           return caller
               .bringHome(router.send(topic.partition(), command))
@@ -175,7 +175,9 @@ final class PublishApi {
         name,
         Refusals::topicMissing,
         topic -> {
-          check(BatchChecks.ids(entries.stream().map(PublishBatchRequestEntry::getId).toList()));
+          check(
+              PublishBatchChecks.ids(
+                  entries.stream().map(PublishBatchRequestEntry::getId).toList()));
           List<Parts> parts = new ArrayList<>(entries.size());
           long bytes = 0;
           for (PublishBatchRequestEntry entry : entries) {
@@ -183,7 +185,9 @@ final class PublishApi {
             bytes += PublishChecks.bytes(each.message(), each.attributes());
             parts.add(each);
           }
-          check(BatchChecks.size(bytes, TopicAttributes.messageBytes(topic.attributes())));
+          check(
+              PublishBatchChecks.size(
+                  bytes, TopicAttributeChecks.messageBytes(topic.attributes())));
           return publishAll(caller, topic, entries, parts);
         });
   }

@@ -1,9 +1,9 @@
 package io.tern.node.sns;
 
 import io.tern.node.api.ApiTable;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
 import io.tern.state.limits.Limits;
@@ -42,7 +42,8 @@ public final class SnsApi {
     Archives archives = new Archives(ports.router());
     Pages pages = new Pages(sealingKey);
     ConfirmationTokens tokens = new ConfirmationTokens(sealingKey);
-    Questions questions = new Questions(directory, tokens, ports.questions(), ports.clock());
+    ConfirmationRequests questions =
+        new ConfirmationRequests(directory, tokens, ports.questions(), ports.clock());
     OutgoingPublish outgoing = new OutgoingPublish(ports.clock(), ports.mirror().keyring());
     DirectPublishing direct =
         new DirectPublishing(

@@ -6,8 +6,8 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.catalogue.OrphanedSubscriptions;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.OrphanedSubscriptions;
 import io.tern.node.sns.CatalogueEdits.Edit;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetSubscriptionAttributesResult;
@@ -28,8 +28,8 @@ import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.AttributeCall;
 import io.tern.topics.policy.Endpoints;
 import io.tern.topics.policy.Protocol;
-import io.tern.topics.policy.SubscriptionAttributes;
-import io.tern.topics.policy.SubscriptionAttributes.Subject;
+import io.tern.topics.policy.SubscriptionAttributeChecks;
+import io.tern.topics.policy.SubscriptionAttributeChecks.Subject;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -44,14 +44,14 @@ final class SubscriptionApi {
   private final TopicDirectory directory;
   private final CatalogueEdits catalogue;
   private final Archives archives;
-  private final Questions questions;
+  private final ConfirmationRequests questions;
   private final WallClock clock;
 
   SubscriptionApi(
       TopicDirectory directory,
       CatalogueEdits catalogue,
       Archives archives,
-      Questions questions,
+      ConfirmationRequests questions,
       WallClock clock) {
     this.directory = directory;
     this.catalogue = catalogue;
@@ -177,7 +177,7 @@ final class SubscriptionApi {
   private SortedMap<String, String> wanted(
       TopicDefinition topic, Subject subject, Map<String, String> given) {
     SortedMap<String, String> wanted =
-        new TreeMap<>(good(SubscriptionAttributes.create(subject, given)));
+        new TreeMap<>(good(SubscriptionAttributeChecks.create(subject, given)));
     if (wanted.isEmpty()) {
       return wanted;
     }
@@ -186,15 +186,15 @@ final class SubscriptionApi {
             .subscription(topic, subject.protocol().text(), subject.endpoint())
             .map(SubscriptionDefinition::attributes)
             .orElseGet(Collections::emptySortedMap);
-    String scope = known.get(SubscriptionAttributes.FILTER_POLICY_SCOPE);
-    if (scope != null && wanted.containsKey(SubscriptionAttributes.FILTER_POLICY)) {
+    String scope = known.get(SubscriptionAttributeChecks.FILTER_POLICY_SCOPE);
+    if (scope != null && wanted.containsKey(SubscriptionAttributeChecks.FILTER_POLICY)) {
       // Whoever repeats only the policy means it in the scope that it has.
-      wanted.putIfAbsent(SubscriptionAttributes.FILTER_POLICY_SCOPE, scope);
+      wanted.putIfAbsent(SubscriptionAttributeChecks.FILTER_POLICY_SCOPE, scope);
     }
     FilterChecks.normalise(AttributeCall.CREATE, wanted);
     wanted.replaceAll((attribute, value) -> {
       SortedMap<String, String> one = new TreeMap<>(Map.of(attribute, value));
-      return SubscriptionAttributes.includes(known, one)
+      return SubscriptionAttributeChecks.includes(known, one)
           ? known.getOrDefault(attribute, value)
           : value;
     });
@@ -228,7 +228,7 @@ final class SubscriptionApi {
       Caller caller, SubscriptionDefinition subscription) {
     TopicDefinition topic = directory.topicOf(subscription);
     CompletableFuture<Optional<String>> replay =
-        subscription.attributes().containsKey(SubscriptionAttributes.REPLAY_POLICY)
+        subscription.attributes().containsKey(SubscriptionAttributeChecks.REPLAY_POLICY)
             ? archives.replayStatus(caller, topic, subscription.subscription())
             : CompletableFuture.completedFuture(Optional.empty());
     return replay.thenApply(status -> attributes(topic, subscription, status));
@@ -282,13 +282,13 @@ final class SubscriptionApi {
             topic.name(),
             Protocol.of(subscription.protocol()).orElseThrow(),
             subscription.endpoint());
-    String checked = good(SubscriptionAttributes.set(subject, name, value));
+    String checked = good(SubscriptionAttributeChecks.set(subject, name, value));
     SortedMap<String, String> attributes = new TreeMap<>(subscription.attributes());
     attributes.put(name, checked);
     FilterChecks.normalise(AttributeCall.SET, attributes);
     attributes.values().removeIf(String::isEmpty);
     Map<String, String> replay =
-        name.equals(SubscriptionAttributes.REPLAY_POLICY) ? attributes : Map.of();
+        name.equals(SubscriptionAttributeChecks.REPLAY_POLICY) ? attributes : Map.of();
     return checkReplay(caller, AttributeCall.SET, topic, replay)
         .thenApply(_ ->
             new Edit<>(

@@ -6,8 +6,8 @@ import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.DeliveryPolicies;
 import io.tern.topics.policy.Endpoints;
-import io.tern.topics.policy.SubscriptionAttributes;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.SubscriptionAttributeChecks;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,19 +23,20 @@ final class SubscriptionViews {
       String arn,
       Optional<String> replayStatus) {
     SortedMap<String, String> all = new TreeMap<>(subscription.attributes());
-    if (all.containsKey(SubscriptionAttributes.FILTER_POLICY)) {
+    if (all.containsKey(SubscriptionAttributeChecks.FILTER_POLICY)) {
       all.putIfAbsent(
-          SubscriptionAttributes.FILTER_POLICY_SCOPE, SubscriptionAttributes.SCOPE_ATTRIBUTES);
+          SubscriptionAttributeChecks.FILTER_POLICY_SCOPE,
+          SubscriptionAttributeChecks.SCOPE_ATTRIBUTES);
     } else {
-      all.remove(SubscriptionAttributes.FILTER_POLICY_SCOPE);
+      all.remove(SubscriptionAttributeChecks.FILTER_POLICY_SCOPE);
     }
-    all.putIfAbsent(SubscriptionAttributes.RAW_MESSAGE_DELIVERY, "false");
-    String policy = all.get(SubscriptionAttributes.DELIVERY_POLICY);
+    all.putIfAbsent(SubscriptionAttributeChecks.RAW_MESSAGE_DELIVERY, "false");
+    String policy = all.get(SubscriptionAttributeChecks.DELIVERY_POLICY);
     if (policy != null) {
       all.put(
           "EffectiveDeliveryPolicy",
           DeliveryPolicies.effectiveOfSubscription(
-              policy, topic.attributes().get(TopicAttributes.DELIVERY_POLICY)));
+              policy, topic.attributes().get(TopicAttributeChecks.DELIVERY_POLICY)));
     }
     replayStatus.ifPresent(status -> all.put("ReplayStatus", status));
     all.put("SubscriptionArn", arn);

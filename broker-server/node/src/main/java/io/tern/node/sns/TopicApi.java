@@ -26,7 +26,7 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.DataProtectionPolicies;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +57,7 @@ final class TopicApi {
     require(request.hasName(), "name");
     TopicName name = new TopicName(caller.region(), caller.account(), request.getName());
     SortedMap<String, String> attributes =
-        new TreeMap<>(good(TopicAttributes.create(name, request.getAttributesMap())));
+        new TreeMap<>(good(TopicAttributeChecks.create(name, request.getAttributesMap())));
     if (!request.getDataProtectionPolicy().isEmpty()) {
       attributes.put(
           TopicViews.DATA_PROTECTION_POLICY,
@@ -133,13 +133,13 @@ final class TopicApi {
                   ReplaceTopic change =
                       changed(topic, request.getAttributeName(), request.getAttributeValue());
                   LargeTopics.checkTopic(
-                      directory, topic, TopicAttributes.messageBytes(change.attributes()));
+                      directory, topic, TopicAttributeChecks.messageBytes(change.attributes()));
                   return new Edit<>(change, SetTopicAttributesResult.getDefaultInstance());
                 }));
   }
 
   private static ReplaceTopic changed(TopicDefinition topic, String attribute, String value) {
-    String checked = good(TopicAttributes.set(topic.name(), attribute, value));
+    String checked = good(TopicAttributeChecks.set(topic.name(), attribute, value));
     SortedMap<String, String> attributes = new TreeMap<>(topic.attributes());
     attributes.put(attribute, checked);
     attributes.values().removeIf(String::isEmpty);

@@ -1,8 +1,8 @@
 package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.OrphanedSubscriptions;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.OrphanedSubscriptions;
 import io.tern.node.secrets.SealedDefinitions;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;

@@ -20,7 +20,7 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.DataProtectionPolicies;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -59,11 +59,11 @@ final class TopicPermissionApi {
     return set(
         caller,
         good(ArnChecks.topic("TopicArn", request.getTopicArn(), caller.region())),
-        TopicAttributes.POLICY,
+        TopicAttributeChecks.POLICY,
         topic ->
             good(
                 TopicPermissions.withStatement(
-                    topic.attributes().get(TopicAttributes.POLICY),
+                    topic.attributes().get(TopicAttributeChecks.POLICY),
                     topic.name(),
                     request.getLabel(),
                     request.getAwsAccountIdsList(),
@@ -79,10 +79,12 @@ final class TopicPermissionApi {
     return set(
         caller,
         good(ArnChecks.topic("TopicArn", request.getTopicArn(), caller.region())),
-        TopicAttributes.POLICY,
+        TopicAttributeChecks.POLICY,
         topic ->
             TopicPermissions.withoutStatement(
-                topic.attributes().get(TopicAttributes.POLICY), topic.name(), request.getLabel()),
+                topic.attributes().get(TopicAttributeChecks.POLICY),
+                topic.name(),
+                request.getLabel()),
         RemovePermissionResult.getDefaultInstance());
   }
 

@@ -1,10 +1,10 @@
 package io.tern.node.sns;
 
-import io.tern.node.routing.SubscriptionMirror;
+import io.tern.node.catalogue.SubscriptionMirror;
 import io.tern.state.Arn;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.DeliveryPolicies;
-import io.tern.topics.policy.TopicAttributes;
+import io.tern.topics.policy.TopicAttributeChecks;
 import io.tern.topics.policy.TopicPolicy;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,10 +25,10 @@ final class TopicViews {
       TopicDefinition topic, SubscriptionMirror.Counts counts, String beginning) {
     SortedMap<String, String> all = new TreeMap<>(topic.attributes());
     all.remove(DATA_PROTECTION_POLICY);
-    all.putIfAbsent(TopicAttributes.POLICY, TopicPolicy.defaultOf(topic.name()));
-    all.putIfAbsent(TopicAttributes.DISPLAY_NAME, "");
-    if (all.containsKey(TopicAttributes.FIFO_TOPIC)) {
-      all.putIfAbsent(TopicAttributes.CONTENT_BASED_DEDUPLICATION, "false");
+    all.putIfAbsent(TopicAttributeChecks.POLICY, TopicPolicy.defaultOf(topic.name()));
+    all.putIfAbsent(TopicAttributeChecks.DISPLAY_NAME, "");
+    if (all.containsKey(TopicAttributeChecks.FIFO_TOPIC)) {
+      all.putIfAbsent(TopicAttributeChecks.CONTENT_BASED_DEDUPLICATION, "false");
     }
     if (!beginning.isEmpty()) {
       all.put(io.tern.state.limits.TopicAttributes.BEGINNING_ARCHIVE_TIME, beginning);
@@ -40,7 +40,8 @@ final class TopicViews {
     all.put("SubscriptionsDeleted", Integer.toString(counts.deleted()));
     all.put(
         "EffectiveDeliveryPolicy",
-        DeliveryPolicies.effectiveOfTopic(topic.attributes().get(TopicAttributes.DELIVERY_POLICY)));
+        DeliveryPolicies.effectiveOfTopic(
+            topic.attributes().get(TopicAttributeChecks.DELIVERY_POLICY)));
     return all;
   }
 
@@ -53,7 +54,7 @@ final class TopicViews {
     given.forEach((name, value) -> {
       SortedMap<String, String> one = new TreeMap<>();
       one.put(name, value);
-      if (!TopicAttributes.includes(known.name(), known.attributes(), one)) {
+      if (!TopicAttributeChecks.includes(known.name(), known.attributes(), one)) {
         alike.put(name, value);
       } else if (known.attributes().containsKey(name)) {
         alike.put(name, known.attributes().get(name));

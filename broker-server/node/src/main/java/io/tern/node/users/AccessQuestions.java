@@ -6,7 +6,7 @@ import io.tern.node.access.Origin;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.Wish;
 import io.tern.node.api.Caller;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.access.CheckAccessRequest;
 import io.tern.proto.access.CheckAccessResult;
 import io.tern.protocols.policy.Verdict;

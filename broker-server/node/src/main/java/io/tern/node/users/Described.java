@@ -4,8 +4,8 @@ import static io.tern.node.access.AccessNames.list;
 
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.KeyUses;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.ResourceMirror;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.ResourceMirror;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;

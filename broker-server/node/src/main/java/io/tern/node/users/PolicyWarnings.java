@@ -1,7 +1,7 @@
 package io.tern.node.users;
 
 import io.tern.node.access.AccessNames;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.protocols.policy.PolicyAdvice;
 import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.PolicyReader.Owner;

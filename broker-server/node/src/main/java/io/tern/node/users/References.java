@@ -4,7 +4,7 @@ import static io.tern.node.access.AccessNames.list;
 
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.BuiltInPolicies;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;

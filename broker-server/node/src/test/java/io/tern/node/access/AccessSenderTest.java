@@ -2,7 +2,7 @@ package io.tern.node.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.node.leader.CommandSender;
+import io.tern.node.partition.CommandSender;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;

@@ -3,8 +3,8 @@ package io.tern.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.AccessConfig;
-import io.tern.node.routing.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.protocols.TernException;

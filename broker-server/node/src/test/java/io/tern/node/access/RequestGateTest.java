@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.api.Failures;
 import io.tern.node.api.TestCaller;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.protocols.Decoded;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.tern.node.access.TestAccess;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PeerClient;
-import io.tern.node.routing.QueueRouter;
-import io.tern.node.routing.Whereabouts;
+import io.tern.node.partition.LeaderCache;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.sqs.SqsApi;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.CreateTopicResult;
 import io.tern.protocols.Operation;
@@ -34,9 +35,9 @@ class ApiTableTest {
       WallClock clock = WallClock.system();
       PeerClient peers = new PeerClient(clock);
       CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
-      Whereabouts whereabouts =
-          new Whereabouts("n1", partition -> Optional.empty(), mirror::cluster, peers);
-      PartitionRouter router = new PartitionRouter("n1", whereabouts, peers, timer, clock);
+      LeaderCache leaders =
+          new LeaderCache("n1", partition -> Optional.empty(), mirror::cluster, peers);
+      PartitionRouter router = new PartitionRouter("n1", leaders, peers, timer, clock);
       QueueDirectory directory =
           new QueueDirectory(
               mirror,

@@ -30,7 +30,7 @@ public final class TestCaller {
     return of("", null, Runnable::run);
   }
 
-  static Caller of(String accessKey, @Nullable String trace, Executor home) {
+  public static Caller of(String accessKey, @Nullable String trace, Executor home) {
     return of(VERIFIER.named(accessKey, Origin.of("127.0.0.1")), trace, home);
   }
 

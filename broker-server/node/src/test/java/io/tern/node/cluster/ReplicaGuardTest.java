@@ -2,7 +2,7 @@ package io.tern.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.node.leader.Intake;
+import io.tern.node.partition.Intake;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;

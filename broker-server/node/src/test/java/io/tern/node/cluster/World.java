@@ -2,12 +2,12 @@ package io.tern.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandSender;
+import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.KnownCluster;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;

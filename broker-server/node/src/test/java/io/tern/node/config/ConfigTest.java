@@ -3,7 +3,7 @@ package io.tern.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.node.config.NodeFolder.Belonging;
+import io.tern.node.config.NodeFolder.Enrolment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,16 +48,16 @@ class ConfigTest {
 
   @Test
   void aFolderKeepsWhatTheClusterKnowsItAs(@TempDir Path folder) throws IOException {
-    Belonging belonging = new Belonging("n1", Map.of("n1", "d1", "n2", "d2"), 3);
+    Enrolment enrolment = new Enrolment("n1", Map.of("n1", "d1", "n2", "d2"), 3);
     String disk;
     try (NodeFolder first = NodeFolder.open(config(folder, "n1", 3))) {
-      assertThat(first.belonging()).isEmpty();
+      assertThat(first.enrolment()).isEmpty();
       disk = first.disk();
-      first.belong(belonging);
+      first.belong(enrolment);
     }
     assertThat(folder.resolve("partitions")).isDirectoryContaining("glob:**3");
     try (NodeFolder again = NodeFolder.open(config(folder, "n1", 8))) {
-      assertThat(again.belonging()).contains(belonging);
+      assertThat(again.enrolment()).contains(enrolment);
       assertThat(again.disk()).isEqualTo(disk);
     }
     assertThatThrownBy(() -> NodeFolder.open(config(folder, "n2", 3)))
@@ -88,7 +88,7 @@ class ConfigTest {
       throws IOException {
     Files.writeString(folder.resolve("node.properties"), "format=1\nnode=n1\ndata-partitions=6\n");
     try (NodeFolder old = NodeFolder.open(config(folder, "n1", 2))) {
-      assertThat(old.belonging()).contains(new Belonging("n1", Map.of(), 6));
+      assertThat(old.enrolment()).contains(new Enrolment("n1", Map.of(), 6));
     }
   }
 

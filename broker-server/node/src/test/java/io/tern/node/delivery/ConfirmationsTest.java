@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.Notifications;
+import io.tern.node.topics.Notifications;
 import io.tern.state.limits.DeliveryLimits;
 import io.tern.topics.envelope.Confirmation;
 import io.tern.topics.policy.Protocol;
@@ -29,7 +29,7 @@ class ConfirmationsTest {
 
   private final LedTopic topic = new LedTopic();
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
-  private final List<Outgoing> sent = new CopyOnWriteArrayList<>();
+  private final List<RenderedDelivery> sent = new CopyOnWriteArrayList<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger(Confirmations.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private volatile Outcome outcome = new Outcome.Delivered(200, "");
@@ -64,7 +64,7 @@ class ConfirmationsTest {
   void aWebServerIsAskedWithTheDocument() {
     assertThat(ask(Protocol.HTTP, "http://a.example/x").join()).isEqualTo(outcome);
 
-    Outgoing.WebPost post = (Outgoing.WebPost) sent.getFirst();
+    RenderedDelivery.WebPost post = (RenderedDelivery.WebPost) sent.getFirst();
     assertThat(post.url()).isEqualTo("http://a.example/x");
     assertThat(post.headers()).containsEntry("x-amz-sns-message-type", "SubscriptionConfirmation");
   }
@@ -74,13 +74,14 @@ class ConfirmationsTest {
     var _ = ask(Protocol.EMAIL, "reader@example.com").join();
     var _ = ask(Protocol.EMAIL_JSON, "program@example.com").join();
 
-    Outgoing.Mail mail = (Outgoing.Mail) sent.getFirst();
+    RenderedDelivery.Mail mail = (RenderedDelivery.Mail) sent.getFirst();
     assertThat(mail.to()).isEqualTo("reader@example.com");
     assertThat(mail.fromName()).isEqualTo("Orders");
     assertThat(mail.subject()).isEqualTo("AWS Notification - Subscription Confirmation");
     assertThat(mail.text())
         .contains("http://tern.example/?Action=ConfirmSubscription&TopicArn=" + TOPIC);
-    assertThat(((Outgoing.Mail) sent.getLast()).text()).contains("\"Type\" : \"Subscription");
+    assertThat(((RenderedDelivery.Mail) sent.getLast()).text())
+        .contains("\"Type\" : \"Subscription");
   }
 
   @Test

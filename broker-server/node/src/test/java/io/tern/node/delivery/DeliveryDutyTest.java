@@ -3,7 +3,7 @@ package io.tern.node.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.SubscriptionDefinition;
@@ -36,7 +36,7 @@ class DeliveryDutyTest {
       "{\"deadLetterTargetArn\":\"arn:aws:sqs:us-east-1:000000000000:dead\"}";
 
   private final LedTopic topic = new LedTopic();
-  private final List<Outgoing> sent = new CopyOnWriteArrayList<>();
+  private final List<RenderedDelivery> sent = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stop() {
@@ -51,8 +51,8 @@ class DeliveryDutyTest {
     topic.publish("hello");
 
     await().until(() -> topic.isEmpty(subscription) && sent.size() == 1);
-    assertThat(sent.getFirst()).isInstanceOf(Outgoing.WebPost.class);
-    Outgoing.WebPost post = (Outgoing.WebPost) sent.getFirst();
+    assertThat(sent.getFirst()).isInstanceOf(RenderedDelivery.WebPost.class);
+    RenderedDelivery.WebPost post = (RenderedDelivery.WebPost) sent.getFirst();
     assertThat(post.url()).isEqualTo("http://a.example/x");
     assertThat(post.headers())
         .containsEntry("x-amz-sns-message-type", "Notification")
@@ -74,7 +74,7 @@ class DeliveryDutyTest {
     topic.lead(answering(_ -> FINE), topic.known());
 
     await().until(() -> topic.isEmpty(subscription));
-    assertThat(sent.stream().map(each -> text((Outgoing.WebPost) each)))
+    assertThat(sent.stream().map(each -> text((RenderedDelivery.WebPost) each)))
         .containsExactlyInAnyOrderElementsOf(published);
   }
 
@@ -138,7 +138,7 @@ class DeliveryDutyTest {
     topic.publish("hello");
 
     await().until(() -> topic.isEmpty(subscription));
-    assertThat(sent).singleElement().isInstanceOf(Outgoing.PushMessage.class);
+    assertThat(sent).singleElement().isInstanceOf(RenderedDelivery.PushMessage.class);
   }
 
   @Test
@@ -206,7 +206,7 @@ class DeliveryDutyTest {
     topic.lead(
         delivery -> {
           sent.add(delivery);
-          return ((Outgoing.WebPost) delivery).url().contains("dead")
+          return ((RenderedDelivery.WebPost) delivery).url().contains("dead")
               ? new CompletableFuture<>()
               : CompletableFuture.completedFuture(FINE);
         },
@@ -241,7 +241,7 @@ class DeliveryDutyTest {
     await().until(() -> topic.count("sns_number_of_notifications_redriven_to_dlq") == 30);
     assertThat(topic.count("sns_number_of_notifications_shed")).isEqualTo(30);
     await().until(() -> sent.size() == 4);
-    assertThat(sent.stream().map(each -> text((Outgoing.WebPost) each)))
+    assertThat(sent.stream().map(each -> text((RenderedDelivery.WebPost) each)))
         .as("what is delivered is newer than what was given up")
         .noneMatch(each -> each.matches("(?s).*\"m[0-9]\".*"));
     topic.publish("one more");
@@ -301,7 +301,7 @@ class DeliveryDutyTest {
     topic.publish("hello");
 
     await().until(() -> topic.isEmpty(subscription) && sent.size() == 1);
-    Outgoing.Mail mail = (Outgoing.Mail) sent.getFirst();
+    RenderedDelivery.Mail mail = (RenderedDelivery.Mail) sent.getFirst();
     assertThat(mail.subject()).isEqualTo("AWS Notification Message");
     assertThat(mail.text()).startsWith("hello\n").contains(mail.unsubscribeUrl());
     assertThat(mail.unsubscribeUrl()).startsWith("http://tern.example/?Action=Unsubscribe");
@@ -322,7 +322,7 @@ class DeliveryDutyTest {
     return gauge == null ? 0 : gauge.visible() + gauge.inFlight() + gauge.delayed();
   }
 
-  private static String text(Outgoing.WebPost post) {
+  private static String text(RenderedDelivery.WebPost post) {
     return new String(post.body().array(), StandardCharsets.UTF_8);
   }
 }

@@ -129,7 +129,7 @@ class DigestChallengeTest {
   private static Outcome post(Senders senders, Receiver receiver) {
     return senders
         .send(
-            new Outgoing.WebPost(
+            new RenderedDelivery.WebPost(
                 "http://us:pa@127.0.0.1:" + receiver.port() + "/in?x=1",
                 Map.of(),
                 Bytes.of(new byte[] {'h', 'e', 'l', 'l', 'o'})))

@@ -364,8 +364,9 @@ class EgressTest {
     return senders.send(delivery(url, headers)).join();
   }
 
-  private static Outgoing delivery(String url, Map<String, String> headers) {
-    return new Outgoing.WebPost(url, headers, Bytes.of("hello".getBytes(StandardCharsets.UTF_8)));
+  private static RenderedDelivery delivery(String url, Map<String, String> headers) {
+    return new RenderedDelivery.WebPost(
+        url, headers, Bytes.of("hello".getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Writes as long as somebody reads. */

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MailSenderTest {
   private static final long PATIENT_MILLIS = 60_000;
   private static final long BRIEF_MILLIS = 500;
-  private static final Outgoing.Mail LETTER =
-      new Outgoing.Mail(
+  private static final RenderedDelivery.Mail LETTER =
+      new RenderedDelivery.Mail(
           "reader@example.com",
           "Größe\r\nBcc: x@y",
           "Hé\r\nBcc: spy@example.com",
@@ -169,7 +169,8 @@ class MailSenderTest {
 
   @Test
   void whatIsNoAddressIsRefused() {
-    Outgoing.Mail strange = new Outgoing.Mail("a@b.example, c@d.example", "", "s", "t", "");
+    RenderedDelivery.Mail strange =
+        new RenderedDelivery.Mail("a@b.example, c@d.example", "", "s", "t", "");
 
     assertThat(sender(1, "", "", PATIENT_MILLIS).send(strange).join())
         .isInstanceOf(Outcome.Refused.class);

@@ -67,14 +67,14 @@ class SendersTest {
   @Test
   void whatIsNotConfiguredIsRefusedWithAReason() throws IOException {
     Senders senders = senders(null, null, null, null);
-    List<Outgoing> all =
+    List<RenderedDelivery> all =
         List.of(
-            new Outgoing.FunctionCall(FUNCTION, "{}", ""),
-            new Outgoing.Mail("a@b.example", "", "s", "t", ""),
-            new Outgoing.TextMessage("+491", "t", "", "Promotional", "m"),
-            new Outgoing.PushMessage("arn", "GCM", "app", "tok", "{}", 60, "m"),
-            new Outgoing.StreamRecord(STREAM, "{}\n"),
-            new Outgoing.WebPost("ftp://x", Map.of(), Bytes.EMPTY));
+            new RenderedDelivery.FunctionCall(FUNCTION, "{}", ""),
+            new RenderedDelivery.Mail("a@b.example", "", "s", "t", ""),
+            new RenderedDelivery.TextMessage("+491", "t", "", "Promotional", "m"),
+            new RenderedDelivery.PushMessage("arn", "GCM", "app", "tok", "{}", 60, "m"),
+            new RenderedDelivery.StreamRecord(STREAM, "{}\n"),
+            new RenderedDelivery.WebPost("ftp://x", Map.of(), Bytes.EMPTY));
 
     assertThat(all)
         .allSatisfy(each ->
@@ -91,7 +91,9 @@ class SendersTest {
 
     Outcome outcome =
         senders
-            .send(new Outgoing.FunctionCall(FUNCTION + ":live", "{\"Records\":[]}", "Root=1-2-3"))
+            .send(
+                new RenderedDelivery.FunctionCall(
+                    FUNCTION + ":live", "{\"Records\":[]}", "Root=1-2-3"))
             .join();
 
     assertThat(outcome).isEqualTo(new Outcome.Delivered(202, "{\"lambdaRequestId\":\"id-1\"}"));
@@ -116,7 +118,7 @@ class SendersTest {
             null,
             null);
 
-    assertThat(senders.send(new Outgoing.FunctionCall(FUNCTION, "{}", "Root=1")).join())
+    assertThat(senders.send(new RenderedDelivery.FunctionCall(FUNCTION, "{}", "Root=1")).join())
         .isInstanceOf(Outcome.Delivered.class);
     assertThat(receiver.seen().getFirst().headers())
         .containsEntry("x-amzn-trace-id", "Root=1")
@@ -148,7 +150,7 @@ class SendersTest {
 
     assertThat(
             senders
-                .send(new Outgoing.FunctionCall(FUNCTION, "{}", ""))
+                .send(new RenderedDelivery.FunctionCall(FUNCTION, "{}", ""))
                 .join()
                 .getClass()
                 .getSimpleName())
@@ -167,7 +169,8 @@ class SendersTest {
 
     Outcome outcome =
         senders
-            .send(new Outgoing.TextMessage("+4917", "a&b ü", "Tern", "Transactional", "m-1"))
+            .send(
+                new RenderedDelivery.TextMessage("+4917", "a&b ü", "Tern", "Transactional", "m-1"))
             .join();
 
     assertThat(outcome).isInstanceOf(Outcome.Delivered.class);
@@ -192,7 +195,7 @@ class SendersTest {
     assertThat(
             senders
                 .send(
-                    new Outgoing.PushMessage(
+                    new RenderedDelivery.PushMessage(
                         "arn", "GCM", "app", "tok", "{\"data\":\"x\"}", 60, "m"))
                 .join())
         .isInstanceOf(Outcome.Delivered.class);
@@ -215,7 +218,7 @@ class SendersTest {
 
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      outcomes.add(senders.send(new Outgoing.StreamRecord(STREAM, "{\"n\":" + i + "}\n")));
+      outcomes.add(senders.send(new RenderedDelivery.StreamRecord(STREAM, "{\"n\":" + i + "}\n")));
     }
 
     assertThat(outcomes.subList(0, 3))
@@ -246,7 +249,7 @@ class SendersTest {
             null,
             new Streams(receiver.url("/in/{stream}"), false, "", 1 << 20, 1, null));
 
-    assertThat(senders.send(new Outgoing.StreamRecord(STREAM, "x\n")).join())
+    assertThat(senders.send(new RenderedDelivery.StreamRecord(STREAM, "x\n")).join())
         .isInstanceOf(Outcome.Retry.class);
     assertThat(receiver.seen().getFirst().uri()).isEqualTo("/in/st");
     assertThat(receiver.seen().getFirst().method()).isEqualTo("POST");

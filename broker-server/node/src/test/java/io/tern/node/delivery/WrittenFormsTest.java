@@ -26,7 +26,7 @@ class WrittenFormsTest {
       new ResourceKey(ResourceKind.PLATFORM_APPLICATION, "us-east-1", "000000000000", "GCM/app");
 
   private final LedTopic topic = new LedTopic();
-  private final List<Outgoing> sent = new CopyOnWriteArrayList<>();
+  private final List<RenderedDelivery> sent = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stop() {
@@ -40,7 +40,8 @@ class WrittenFormsTest {
   void aStreamGetsARawMessageToTheLastBlank(String text) {
     topic.subscribe("firehose", STREAM, Map.of("RawMessageDelivery", "true"));
 
-    Outgoing.StreamRecord written = (Outgoing.StreamRecord) written(m -> m.setMessage(text));
+    RenderedDelivery.StreamRecord written =
+        (RenderedDelivery.StreamRecord) written(m -> m.setMessage(text));
 
     assertThat(written.record()).isEqualTo(text + "\n");
     StreamBatch batch = new StreamBatch("s");
@@ -54,7 +55,8 @@ class WrittenFormsTest {
   void aStreamGetsTheEnvelopeInOneLine() {
     topic.subscribe("firehose", STREAM, Map.of());
 
-    Outgoing.StreamRecord written = (Outgoing.StreamRecord) written(m -> m.setMessage("x \n"));
+    RenderedDelivery.StreamRecord written =
+        (RenderedDelivery.StreamRecord) written(m -> m.setMessage("x \n"));
 
     assertThat(written.record())
         .contains("\"Message\":\"x \\n\"")
@@ -67,8 +69,9 @@ class WrittenFormsTest {
   void aFunctionGetsThePublishersTrace() {
     topic.subscribe("lambda", "arn:aws:lambda:us-east-1:0:function:f", Map.of());
 
-    Outgoing.FunctionCall written =
-        (Outgoing.FunctionCall) written(m -> m.setMessage("x").setTraceHeader("Root=1-2-3"));
+    RenderedDelivery.FunctionCall written =
+        (RenderedDelivery.FunctionCall)
+            written(m -> m.setMessage("x").setTraceHeader("Root=1-2-3"));
 
     assertThat(written.traceHeader()).isEqualTo("Root=1-2-3");
     assertThat(written.event()).contains("\"Message\":\"x\"");
@@ -78,8 +81,8 @@ class WrittenFormsTest {
   void aTelephoneGetsTheTopicsNameCutBetweenCharacters() {
     topic.subscribe("sms", NUMBER, Map.of());
 
-    Outgoing.TextMessage written =
-        (Outgoing.TextMessage)
+    RenderedDelivery.TextMessage written =
+        (RenderedDelivery.TextMessage)
             written(m -> m.setMessage("y".repeat(2_000)).setDisplayName("123456789😀more"));
 
     assertThat(written.text()).hasSize(1_601).startsWith("123456789😀> yyy");
@@ -93,8 +96,8 @@ class WrittenFormsTest {
     device("true");
     topic.subscribe("application", arn(), Map.of());
 
-    Outgoing.PushMessage written =
-        (Outgoing.PushMessage)
+    RenderedDelivery.PushMessage written =
+        (RenderedDelivery.PushMessage)
             written(m ->
                 m.setMessage("say \"hi\"")
                     .addAttributes(
@@ -126,7 +129,7 @@ class WrittenFormsTest {
     topic.publish(m -> m.setMessage("new").setPublishedMillis(now - 20_000).addAttributes(minute));
 
     await().until(() -> !sent.isEmpty());
-    Outgoing.PushMessage push = (Outgoing.PushMessage) sent.getFirst();
+    RenderedDelivery.PushMessage push = (RenderedDelivery.PushMessage) sent.getFirst();
     assertThat(push.payload()).contains("new");
     assertThat(push.ttlSeconds()).isBetween(20L, 40L);
     assertThat(sent).hasSize(1);
@@ -141,8 +144,8 @@ class WrittenFormsTest {
     topic.publish(m -> m.setMessage("hello").setSubject("s").setDisplayName("Orders"));
 
     await().until(() -> sent.size() == 2);
-    for (Outgoing each : sent) {
-      Outgoing.Mail mail = (Outgoing.Mail) each;
+    for (RenderedDelivery each : sent) {
+      RenderedDelivery.Mail mail = (RenderedDelivery.Mail) each;
       assertThat(mail.subject()).isEqualTo("s");
       assertThat(mail.fromName()).isEqualTo("Orders");
       assertThat(mail.unsubscribeUrl()).contains("Action=Unsubscribe");
@@ -164,7 +167,7 @@ class WrittenFormsTest {
   }
 
   /** What the only subscriber is sent. */
-  private Outgoing written(UnaryOperator<TopicMessage.Builder> message) {
+  private RenderedDelivery written(UnaryOperator<TopicMessage.Builder> message) {
     topic.lead(sender(), topic.known());
     topic.publish(message);
     await().until(() -> !sent.isEmpty());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.config.MasterKeyConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.Deduplications;
+import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.Keyring;
 import io.tern.state.Bytes;
 import io.tern.state.MessageId;

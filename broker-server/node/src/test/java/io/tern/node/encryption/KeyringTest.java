@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.SessionClaims;
 import io.tern.node.access.SessionTokens;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.MessageContent;

@@ -6,7 +6,7 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandBatcher;
+import io.tern.node.partition.CommandBatcher;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;

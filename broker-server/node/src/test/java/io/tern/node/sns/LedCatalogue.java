@@ -1,21 +1,21 @@
 package io.tern.node.sns;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.WallClock;
-import io.tern.node.leader.CommandBatcher;
-import io.tern.node.leader.LeaderPorts;
-import io.tern.node.leader.LeaderTerm;
-import io.tern.node.leader.NoRoutes;
-import io.tern.node.leader.NoTopics;
-import io.tern.node.leader.QueueTraffic;
+import io.tern.node.partition.CommandBatcher;
+import io.tern.node.partition.LeaderCache;
+import io.tern.node.partition.LeaderPorts;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.queues.NoRoutes;
+import io.tern.node.queues.QueueTraffic;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PeerClient;
-import io.tern.node.routing.Whereabouts;
+import io.tern.node.topics.NoTopics;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
@@ -81,8 +81,8 @@ final class LedCatalogue implements AutoCloseable {
   private PartitionRouter newRouter() {
     WallClock clock = WallClock.system();
     PeerClient peers = new PeerClient(clock);
-    Whereabouts whereabouts = new Whereabouts("n1", _ -> Optional.empty(), mirror::cluster, peers);
-    return new PartitionRouter("n1", whereabouts, peers, timer, clock);
+    LeaderCache leaders = new LeaderCache("n1", _ -> Optional.empty(), mirror::cluster, peers);
+    return new PartitionRouter("n1", leaders, peers, timer, clock);
   }
 
   private LeaderTerm newTerm() {

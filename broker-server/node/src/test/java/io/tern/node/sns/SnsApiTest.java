@@ -3,11 +3,11 @@ package io.tern.node.sns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.api.ApiTable;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
-import io.tern.node.routing.CatalogueMirror;
-import io.tern.node.routing.PartitionRouter;
-import io.tern.node.routing.PeerClient;
-import io.tern.node.routing.Whereabouts;
+import io.tern.node.partition.LeaderCache;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.peers.PeerClient;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
@@ -27,9 +27,9 @@ class SnsApiTest {
       WallClock clock = WallClock.system();
       PeerClient peers = new PeerClient(clock);
       CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
-      Whereabouts whereabouts =
-          new Whereabouts("n1", partition -> Optional.empty(), mirror::cluster, peers);
-      PartitionRouter router = new PartitionRouter("n1", whereabouts, peers, timer, clock);
+      LeaderCache leaders =
+          new LeaderCache("n1", partition -> Optional.empty(), mirror::cluster, peers);
+      PartitionRouter router = new PartitionRouter("n1", leaders, peers, timer, clock);
       SnsApi.Ports ports =
           new SnsApi.Ports(
               router,

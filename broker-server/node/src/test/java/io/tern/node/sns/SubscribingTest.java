@@ -32,8 +32,9 @@ class SubscribingTest {
   private final TopicDirectory directory = catalogue.directory();
   private final ConfirmationTokens tokens = new ConfirmationTokens(LedCatalogue.SEALING_KEY);
   private final List<Confirmation> asked = new ArrayList<>();
-  private final Questions questions =
-      new Questions(directory, tokens, (_, _, question) -> asked.add(question), WallClock.system());
+  private final ConfirmationRequests questions =
+      new ConfirmationRequests(
+          directory, tokens, (_, _, question) -> asked.add(question), WallClock.system());
   private final SubscriptionApi subscriptions =
       new SubscriptionApi(
           directory,

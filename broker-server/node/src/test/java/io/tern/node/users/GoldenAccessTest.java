@@ -12,7 +12,7 @@ import io.tern.node.access.SessionTokens;
 import io.tern.node.access.TestAccess;
 import io.tern.node.access.TestIdentities;
 import io.tern.node.access.Wish;
-import io.tern.node.routing.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.access.Declaration;
 import io.tern.state.TopicDefinitionCommand.PutResource;

@@ -1,6 +1,6 @@
 package io.tern.topics.envelope;
 
-import io.tern.topics.envelope.Document.Layout;
+import io.tern.topics.envelope.EnvelopeWriter.Layout;
 
 /**
  * The documents subscribers get, as SNS writes them: order of fields, layout and escapes included.
@@ -22,7 +22,7 @@ public final class Envelope {
 
   /** The envelope for sqs, http, https and email-json. */
   public String notification(Notice notice) {
-    Document document = started(Layout.LINES, notice);
+    EnvelopeWriter document = started(Layout.LINES, notice);
     if (!notice.fifo()) {
       sign(document, notice.signatureVersion(), StringToSign.of(notice));
     }
@@ -37,8 +37,8 @@ public final class Envelope {
 
   /** The document that asks an endpoint's owner. */
   public String confirmation(Confirmation confirmation) {
-    Document document =
-        new Document(Layout.LINES, FRAME_CHARACTERS)
+    EnvelopeWriter document =
+        new EnvelopeWriter(Layout.LINES, FRAME_CHARACTERS)
             .add("Type", confirmation.kind().type())
             .add("MessageId", confirmation.messageId())
             .add("Token", confirmation.token())
@@ -55,9 +55,9 @@ public final class Envelope {
     return Utf8.bytes(new Envelope(new Unsigned(signer), links).notification(notice));
   }
 
-  private Document started(Layout layout, Notice notice) {
-    Document document =
-        new Document(layout, notice.text().length() + FRAME_CHARACTERS)
+  private EnvelopeWriter started(Layout layout, Notice notice) {
+    EnvelopeWriter document =
+        new EnvelopeWriter(layout, notice.text().length() + FRAME_CHARACTERS)
             .add("Type", NOTIFICATION)
             .add("MessageId", notice.messageId());
     if (notice.fifo()) {
@@ -70,7 +70,7 @@ public final class Envelope {
     return document.add("Message", notice.text()).add("Timestamp", notice.timestamp());
   }
 
-  private String finished(Document document, Notice notice) {
+  private String finished(EnvelopeWriter document, Notice notice) {
     document.add("UnsubscribeURL", links.unsubscribe(notice.subscriptionArn()));
     if (!notice.attributes().isEmpty()) {
       document.addAttributes("MessageAttributes", notice.attributes());
@@ -81,7 +81,7 @@ public final class Envelope {
     return document.end();
   }
 
-  private void sign(Document document, int version, String stringToSign) {
+  private void sign(EnvelopeWriter document, int version, String stringToSign) {
     document
         .add("SignatureVersion", Integer.toString(version))
         .add("Signature", signer.sign(version, stringToSign))

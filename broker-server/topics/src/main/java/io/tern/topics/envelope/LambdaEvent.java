@@ -1,7 +1,7 @@
 package io.tern.topics.envelope;
 
 import io.tern.proto.content.ContentAttribute;
-import io.tern.topics.envelope.Document.Layout;
+import io.tern.topics.envelope.EnvelopeWriter.Layout;
 import java.util.List;
 
 /** The event that a Lambda function is invoked with; one message each. Delivery uses it. */
@@ -24,7 +24,7 @@ public final class LambdaEvent {
     String signature = signer.sign(notice.signatureVersion(), StringToSign.of(notice));
     String subject = notice.message().getSubject();
     String sns =
-        new Document(Layout.COMPACT, notice.text().length() + FRAME_CHARACTERS)
+        new EnvelopeWriter(Layout.COMPACT, notice.text().length() + FRAME_CHARACTERS)
             .add("Type", Envelope.NOTIFICATION)
             .add("MessageId", notice.messageId())
             .add("TopicArn", notice.topicArn())
@@ -37,13 +37,13 @@ public final class LambdaEvent {
             .add("UnsubscribeUrl", links.unsubscribe(notice.subscriptionArn()))
             .addAttributes("MessageAttributes", asFunctionsSeeThem(notice.attributes()))
             .end();
-    return new Document(Layout.COMPACT, sns.length() + FRAME_CHARACTERS)
+    return new EnvelopeWriter(Layout.COMPACT, sns.length() + FRAME_CHARACTERS)
         .addJson("Records", "[" + entry(notice, sns) + "]")
         .end();
   }
 
   private static String entry(Notice notice, String sns) {
-    return new Document(Layout.COMPACT, sns.length() + FRAME_CHARACTERS)
+    return new EnvelopeWriter(Layout.COMPACT, sns.length() + FRAME_CHARACTERS)
         .add("EventSource", "aws:sns")
         .add("EventVersion", "1.0")
         .add("EventSubscriptionArn", notice.subscriptionArn())

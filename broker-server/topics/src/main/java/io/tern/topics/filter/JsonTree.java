@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes {@link Json}; FilterPolicy and Document use it. A text deeper than the limit is
- * refused as the parser goes, so that no text of a stranger exhausts the stack.
+ * Reads and writes {@link Json}; FilterPolicy and MessageValues use it. A text deeper than the
+ * limit is refused as the parser goes, so that no text of a stranger exhausts the stack.
  */
 final class JsonTree {
 

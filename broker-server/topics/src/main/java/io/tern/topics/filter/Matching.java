@@ -1,6 +1,6 @@
 package io.tern.topics.filter;
 
-import io.tern.topics.filter.Document.Located;
+import io.tern.topics.filter.MessageValues.Located;
 import io.tern.topics.filter.ScopeIndex.PathPatterns;
 import io.tern.topics.filter.ScopeIndex.TestsOf;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Matching {
 
   private final ScopeIndex index;
-  private final Document document;
+  private final MessageValues document;
   private final Steps steps;
   private final Set<Long> matched;
 
@@ -29,7 +29,7 @@ final class Matching {
   private final int[] holding;
   private final List<Integer> undecided = new ArrayList<>();
 
-  private Matching(ScopeIndex index, Document document, Steps steps, Set<Long> matched) {
+  private Matching(ScopeIndex index, MessageValues document, Steps steps, Set<Long> matched) {
     this.index = index;
     this.document = document;
     this.steps = steps;
@@ -40,7 +40,7 @@ final class Matching {
   }
 
   /** Adds to the matched subscriptions. */
-  static void match(ScopeIndex index, Document document, Steps steps, Set<Long> matched) {
+  static void match(ScopeIndex index, MessageValues document, Steps steps, Set<Long> matched) {
     Matching matching = new Matching(index, document, steps, matched);
     matching.absences();
     for (Map.Entry<String, List<Located>> path : document.values().entrySet()) {

@@ -1,7 +1,7 @@
 package io.tern.topics.filter;
 
-import io.tern.topics.filter.Document.Element;
-import io.tern.topics.filter.Document.Located;
+import io.tern.topics.filter.MessageValues.Element;
+import io.tern.topics.filter.MessageValues.Located;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.tern.topics.filter;
 
-import io.tern.topics.filter.Document.Element;
-import io.tern.topics.filter.Document.Located;
+import io.tern.topics.filter.MessageValues.Element;
+import io.tern.topics.filter.MessageValues.Located;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ final class SameElement {
   }
 
   /** The tests are in ascending order of path; with no steps left they do not agree. */
-  static boolean agrees(List<FieldTest> tests, Document document, Steps steps) {
+  static boolean agrees(List<FieldTest> tests, MessageValues document, Steps steps) {
     SameElement search = new SameElement(tests, steps);
     for (FieldTest test : tests) {
       if (!search.locate(test, document)) {
@@ -52,7 +52,7 @@ final class SameElement {
     return search.holdsFrom(0);
   }
 
-  private boolean locate(FieldTest test, Document document) {
+  private boolean locate(FieldTest test, MessageValues document) {
     Places satisfyingHere = new Places();
     Places presentHere = new Places();
     for (Located located : document.valuesAt(test.path())) {

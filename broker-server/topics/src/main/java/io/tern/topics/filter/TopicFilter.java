@@ -101,7 +101,7 @@ public final class TopicFilter {
       return false;
     }
     matched.addAll(index.unconditional());
-    Document document = Document.ofAttributes(attributes, index::wants);
+    MessageValues document = MessageValues.ofAttributes(attributes, index::wants);
     Matching.match(index, document, new Steps(), matched);
     return document.hasInvalidAttribute();
   }
@@ -122,7 +122,7 @@ public final class TopicFilter {
       return true;
     }
     matched.addAll(index.unconditional());
-    Optional<Document> document = Document.ofBody(body, index::wants);
+    Optional<MessageValues> document = MessageValues.ofBody(body, index::wants);
     if (document.isEmpty()) {
       return false;
     }

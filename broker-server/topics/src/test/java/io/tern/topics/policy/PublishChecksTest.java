@@ -193,29 +193,29 @@ class PublishChecksTest {
 
   @Test
   void batches() {
-    assertThat(BatchChecks.ids(List.of("a", "b_-9"))).isEmpty();
-    assertThat(BatchChecks.ids(List.of()).map(Refusal::code))
+    assertThat(PublishBatchChecks.ids(List.of("a", "b_-9"))).isEmpty();
+    assertThat(PublishBatchChecks.ids(List.of()).map(Refusal::code))
         .contains(ErrorCode.SNS_EMPTY_BATCH_REQUEST);
-    assertThat(BatchChecks.ids(Collections.nCopies(11, "a")))
+    assertThat(PublishBatchChecks.ids(Collections.nCopies(11, "a")))
         .contains(
             new Refusal(
                 ErrorCode.SNS_TOO_MANY_ENTRIES_IN_BATCH_REQUEST,
                 "The batch request contains more entries than permissible."));
-    assertThat(BatchChecks.ids(List.of("a", "a")))
+    assertThat(PublishBatchChecks.ids(List.of("a", "a")))
         .contains(
             new Refusal(
                 ErrorCode.SNS_BATCH_ENTRY_IDS_NOT_DISTINCT,
                 "Two or more batch entries in the request have the same Id."));
-    assertThat(BatchChecks.ids(List.of("a", "b c")))
+    assertThat(PublishBatchChecks.ids(List.of("a", "b c")))
         .contains(
             new Refusal(
                 ErrorCode.SNS_INVALID_BATCH_ENTRY_ID,
                 "The Id of a batch entry in the batch request contains an impermissible"
                     + " character: b c"));
-    assertThat(BatchChecks.ids(List.of("a".repeat(81))).map(Refusal::text))
+    assertThat(PublishBatchChecks.ids(List.of("a".repeat(81))).map(Refusal::text))
         .contains("The Id of a batch entry in the batch request is too long: " + "a".repeat(81));
-    assertThat(BatchChecks.size(262_144, 262_144)).isEmpty();
-    assertThat(BatchChecks.size(262_145, 262_144))
+    assertThat(PublishBatchChecks.size(262_144, 262_144)).isEmpty();
+    assertThat(PublishBatchChecks.size(262_145, 262_144))
         .contains(
             new Refusal(
                 ErrorCode.SNS_BATCH_REQUEST_TOO_LONG,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
 import io.tern.state.limits.ErrorCode;
-import io.tern.topics.policy.SubscriptionAttributes.Subject;
+import io.tern.topics.policy.SubscriptionAttributeChecks.Subject;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +136,8 @@ class SubscriptionChecksTest {
             + " | {\"deadLetterTargetArn\":\"arn:aws:sqs:eu-west-1:000000000000:d\"}"
       })
   void attributes(String name, String value, String stored) {
-    assertThat(SubscriptionAttributes.set(TO_QUEUE, name, value)).isEqualTo(Checked.good(stored));
+    assertThat(SubscriptionAttributeChecks.set(TO_QUEUE, name, value))
+        .isEqualTo(Checked.good(stored));
   }
 
   @ParameterizedTest
@@ -165,35 +166,35 @@ class SubscriptionChecksTest {
             + " | SubscriptionRoleArn: Invalid value [x]. Must be the ARN of a role."
       })
   void badAttributes(String name, String value, String why) {
-    assertThat(SubscriptionAttributes.set(TO_QUEUE, name, value).refusal())
+    assertThat(SubscriptionAttributeChecks.set(TO_QUEUE, name, value).refusal())
         .contains(Refusal.invalid(why));
-    assertThat(SubscriptionAttributes.create(TO_QUEUE, Map.of(name, value)).refusal())
+    assertThat(SubscriptionAttributeChecks.create(TO_QUEUE, Map.of(name, value)).refusal())
         .contains(Refusal.invalid("Attributes Reason: " + why));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Unknown", "TopicArn", "Owner", "Token"})
   void unknownNames(String name) {
-    assertThat(SubscriptionAttributes.set(TO_QUEUE, name, "x").refusal())
+    assertThat(SubscriptionAttributeChecks.set(TO_QUEUE, name, "x").refusal())
         .contains(Refusal.invalid("AttributeName"));
   }
 
   @Test
   void rawIsForSome() {
     Subject mail = new Subject(STANDARD, Protocol.EMAIL, "a@b");
-    assertThat(SubscriptionAttributes.set(mail, "RawMessageDelivery", "true").refusal())
+    assertThat(SubscriptionAttributeChecks.set(mail, "RawMessageDelivery", "true").refusal())
         .contains(
             Refusal.invalid("Delivery protocol [email] does not support raw message delivery."));
-    assertThat(SubscriptionAttributes.set(mail, "RawMessageDelivery", "false"))
+    assertThat(SubscriptionAttributeChecks.set(mail, "RawMessageDelivery", "false"))
         .isEqualTo(Checked.good("false"));
-    assertThat(SubscriptionAttributes.set(TO_WEB, "RawMessageDelivery", "true"))
+    assertThat(SubscriptionAttributeChecks.set(TO_WEB, "RawMessageDelivery", "true"))
         .isEqualTo(Checked.good("true"));
   }
 
   @Test
   void aFifoSubscriptionNeedsAFifoDeadLetterQueue() {
     assertThat(
-            SubscriptionAttributes.set(
+            SubscriptionAttributeChecks.set(
                     TO_FIFO_QUEUE, "RedrivePolicy", "{\"deadLetterTargetArn\":\"" + QUEUE + "\"}")
                 .refusal())
         .contains(
@@ -201,26 +202,27 @@ class SubscriptionChecksTest {
                 "RedrivePolicy: must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO"
                     + " Topic."));
     String policy = "{\"deadLetterTargetArn\":\"" + FIFO_QUEUE + "\"}";
-    assertThat(SubscriptionAttributes.set(TO_FIFO_QUEUE, "RedrivePolicy", policy))
+    assertThat(SubscriptionAttributeChecks.set(TO_FIFO_QUEUE, "RedrivePolicy", policy))
         .isEqualTo(Checked.good(policy));
-    assertThat(SubscriptionAttributes.deadLetterQueue(policy))
+    assertThat(SubscriptionAttributeChecks.deadLetterQueue(policy))
         .contains(new QueueName("000000000000", "q.fifo"));
-    assertThat(SubscriptionAttributes.deadLetterQueue(null)).isEmpty();
+    assertThat(SubscriptionAttributeChecks.deadLetterQueue(null)).isEmpty();
   }
 
   @Test
   void creating() {
     assertThat(
-            SubscriptionAttributes.create(
+            SubscriptionAttributeChecks.create(
                 TO_QUEUE, Map.of("RawMessageDelivery", "TRUE", "RedrivePolicy", "")))
         .isEqualTo(
             Checked.good(new TreeMap<>(Map.of("RawMessageDelivery", "true", "RedrivePolicy", ""))));
     Subject stream = new Subject(STANDARD, Protocol.FIREHOSE, "x");
-    assertThat(SubscriptionAttributes.create(stream, Map.of()).refusal()).isPresent();
-    assertThat(SubscriptionAttributes.create(stream, Map.of("SubscriptionRoleArn", "")).refusal())
+    assertThat(SubscriptionAttributeChecks.create(stream, Map.of()).refusal()).isPresent();
+    assertThat(
+            SubscriptionAttributeChecks.create(stream, Map.of("SubscriptionRoleArn", "")).refusal())
         .isPresent();
     assertThat(
-            SubscriptionAttributes.create(
+            SubscriptionAttributeChecks.create(
                     stream, Map.of("SubscriptionRoleArn", "arn:aws:iam::1:role/r"))
                 .refusal())
         .isEmpty();
@@ -258,7 +260,7 @@ class SubscriptionChecksTest {
             + " | EndingPoint must be later than StartingPoint"
       })
   void badReplayPolicies(String policy, String why) {
-    assertThat(SubscriptionAttributes.set(TO_FIFO_QUEUE, "ReplayPolicy", policy).refusal())
+    assertThat(SubscriptionAttributeChecks.set(TO_FIFO_QUEUE, "ReplayPolicy", policy).refusal())
         .contains(Refusal.invalid("ReplayPolicy: " + why));
   }
 
@@ -267,9 +269,9 @@ class SubscriptionChecksTest {
     String policy =
         "{\"PointType\":\"Timestamp\",\"StartingPoint\":\"2025-01-01T00:00:00.000Z\","
             + "\"EndingPoint\":\"2025-01-02T01:00:00.000+01:00\"}";
-    assertThat(SubscriptionAttributes.set(TO_FIFO_QUEUE, "ReplayPolicy", policy))
+    assertThat(SubscriptionAttributeChecks.set(TO_FIFO_QUEUE, "ReplayPolicy", policy))
         .isEqualTo(Checked.good(policy));
-    assertThat(SubscriptionAttributes.set(TO_FIFO_QUEUE, "ReplayPolicy", "{}"))
+    assertThat(SubscriptionAttributeChecks.set(TO_FIFO_QUEUE, "ReplayPolicy", "{}"))
         .as("removed")
         .isEqualTo(Checked.good(""));
     long start = Instant.parse("2025-01-01T00:00:00Z").toEpochMilli();
@@ -284,6 +286,6 @@ class SubscriptionChecksTest {
   }
 
   private static boolean again(SortedMap<String, String> stored, Map<String, String> given) {
-    return SubscriptionAttributes.includes(stored, new TreeMap<>(given));
+    return SubscriptionAttributeChecks.includes(stored, new TreeMap<>(given));
   }
 }

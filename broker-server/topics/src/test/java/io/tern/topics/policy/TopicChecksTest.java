@@ -104,7 +104,7 @@ class TopicChecksTest {
         "Policy | '' | ''"
       })
   void attributesOfAStandardTopic(String name, String value, String stored) {
-    assertThat(TopicAttributes.set(STANDARD, name, value)).isEqualTo(Checked.good(stored));
+    assertThat(TopicAttributeChecks.set(STANDARD, name, value)).isEqualTo(Checked.good(stored));
   }
 
   @ParameterizedTest
@@ -118,7 +118,7 @@ class TopicChecksTest {
         "ArchivePolicy | {} | ''"
       })
   void attributesOfAFifoTopic(String name, String value, String stored) {
-    assertThat(TopicAttributes.set(FIFO, name, value)).isEqualTo(Checked.good(stored));
+    assertThat(TopicAttributeChecks.set(FIFO, name, value)).isEqualTo(Checked.good(stored));
   }
 
   @ParameterizedTest
@@ -142,7 +142,8 @@ class TopicChecksTest {
         "DeliveryPolicy | x | DeliveryPolicy: failed to parse JSON"
       })
   void badAttributes(String name, String value, String why) {
-    assertThat(TopicAttributes.set(STANDARD, name, value).refusal()).contains(Refusal.invalid(why));
+    assertThat(TopicAttributeChecks.set(STANDARD, name, value).refusal())
+        .contains(Refusal.invalid(why));
   }
 
   @ParameterizedTest
@@ -156,7 +157,7 @@ class TopicChecksTest {
         "{\"x\":\"1\"}"
       })
   void badArchivePolicies(String policy) {
-    assertThat(TopicAttributes.set(FIFO, "ArchivePolicy", policy).refusal()).isPresent();
+    assertThat(TopicAttributeChecks.set(FIFO, "ArchivePolicy", policy).refusal()).isPresent();
   }
 
   @Test
@@ -169,9 +170,11 @@ class TopicChecksTest {
 
   @Test
   void aDisplayNameIsShort() {
-    assertThat(TopicAttributes.set(STANDARD, "DisplayName", "ä".repeat(100)).refusal()).isEmpty();
-    assertThat(TopicAttributes.set(STANDARD, "DisplayName", "ä".repeat(101)).refusal()).isPresent();
-    assertThat(TopicAttributes.set(STANDARD, "DisplayName", "a\nb").refusal()).isPresent();
+    assertThat(TopicAttributeChecks.set(STANDARD, "DisplayName", "ä".repeat(100)).refusal())
+        .isEmpty();
+    assertThat(TopicAttributeChecks.set(STANDARD, "DisplayName", "ä".repeat(101)).refusal())
+        .isPresent();
+    assertThat(TopicAttributeChecks.set(STANDARD, "DisplayName", "a\nb").refusal()).isPresent();
   }
 
   @Test
@@ -181,7 +184,7 @@ class TopicChecksTest {
     assertThat(refusal(FIFO, Map.of("FifoTopic", "true", "TracingConfig", "Active")))
         .contains(
             Refusal.invalid("Attributes Reason: TracingConfig: can not be set for FIFO topics"));
-    assertThat(TopicAttributes.set(FIFO, "TracingConfig", "PassThrough").refusal())
+    assertThat(TopicAttributeChecks.set(FIFO, "TracingConfig", "PassThrough").refusal())
         .contains(Refusal.invalid("TracingConfig: can not be set for FIFO topics"));
     assertThat(created(FIFO, Map.of("FifoTopic", "True", "ContentBasedDeduplication", "True")))
         .isEqualTo(Map.of("FifoTopic", "true", "ContentBasedDeduplication", "true"));
@@ -217,14 +220,14 @@ class TopicChecksTest {
   }
 
   private static boolean again(SortedMap<String, String> stored, Map<String, String> given) {
-    return TopicAttributes.includes(STANDARD, stored, new TreeMap<>(given));
+    return TopicAttributeChecks.includes(STANDARD, stored, new TreeMap<>(given));
   }
 
   private static SortedMap<String, String> created(TopicName topic, Map<String, String> given) {
-    return TopicAttributes.create(topic, given).orThrow(PolicyTests::unexpected);
+    return TopicAttributeChecks.create(topic, given).orThrow(PolicyTests::unexpected);
   }
 
   private static Optional<Refusal> refusal(TopicName topic, Map<String, String> given) {
-    return TopicAttributes.create(topic, given).refusal();
+    return TopicAttributeChecks.create(topic, given).refusal();
   }
 }

@@ -70,9 +70,9 @@ public final class CatalogueMachine implements ReplicatedMachine {
 
   private Decision decide(TopicDefinitionCommand command) {
     return switch (command) {
-      case TopicDefinitionCommand.CreateTopic c -> TopicRules.create(state, c);
-      case TopicDefinitionCommand.DeleteTopic c -> TopicRules.delete(state, c);
-      case TopicDefinitionCommand.ReplaceTopic c -> TopicRules.replace(state, c);
+      case TopicDefinitionCommand.CreateTopic c -> TopicDefinitionRules.create(state, c);
+      case TopicDefinitionCommand.DeleteTopic c -> TopicDefinitionRules.delete(state, c);
+      case TopicDefinitionCommand.ReplaceTopic c -> TopicDefinitionRules.replace(state, c);
       case TopicDefinitionCommand.Subscribe c -> SubscriptionRules.subscribe(state, c);
       case TopicDefinitionCommand.ConfirmSubscription c -> SubscriptionRules.confirm(state, c);
       case TopicDefinitionCommand.Unsubscribe c -> SubscriptionRules.unsubscribe(state, c);
@@ -151,7 +151,7 @@ public final class CatalogueMachine implements ReplicatedMachine {
     return state.logic();
   }
 
-  public TopicsView topics() {
+  public TopicDefinitionsView topics() {
     return state.topics();
   }
 

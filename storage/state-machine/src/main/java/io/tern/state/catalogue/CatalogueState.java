@@ -56,7 +56,7 @@ final class CatalogueState implements CatalogueView {
   private final LinkedHashMap<QueueName, Deletion> deletions = new LinkedHashMap<>();
 
   private final DefinitionBytes definitionBytes = new DefinitionBytes();
-  private final TopicIndex topics;
+  private final TopicDefinitions topics;
   private final CrossingState crossing;
 
   CatalogueState(CatalogueImage image) {
@@ -69,7 +69,7 @@ final class CatalogueState implements CatalogueView {
     dataPartitions = image.dataPartitions();
     membership = new Membership(image.membership());
     load = new PartitionLoad(dataPartitions + membership.addedPartitions(), this::isOpen);
-    topics = new TopicIndex(load, definitionBytes);
+    topics = new TopicDefinitions(load, definitionBytes);
     nextQueue = image.nextQueue();
     crossing = CrossingState.of(image.crossing());
     for (QueueDefinition definition : image.queues()) {
@@ -321,7 +321,7 @@ final class CatalogueState implements CatalogueView {
   }
 
   @Override
-  public TopicsView topics() {
+  public TopicDefinitionsView topics() {
     return topics;
   }
 

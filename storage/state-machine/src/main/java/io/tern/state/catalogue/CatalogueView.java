@@ -48,7 +48,7 @@ public interface CatalogueView {
   /** The level of logic that this entry is decided with. */
   int logic();
 
-  TopicsView topics();
+  TopicDefinitionsView topics();
 
   CrossingView crossing();
 }

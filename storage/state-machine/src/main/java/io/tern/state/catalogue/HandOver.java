@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one command changes of a topic and its subscriptions, and what of it goes to the topic's
- * home, in that order; made by {@link TopicRules} and {@link SubscriptionRules}.
+ * home, in that order; made by {@link TopicDefinitionRules} and {@link SubscriptionRules}.
  */
 final class HandOver {
   private final CatalogueView state;

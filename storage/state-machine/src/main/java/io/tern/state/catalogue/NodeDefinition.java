@@ -18,7 +18,7 @@ public record NodeDefinition(
     long changedMillis) {
 
   /** The same node in that state since then. */
-  NodeDefinition in(NodeState next, long nowMillis) {
+  public NodeDefinition in(NodeState next, long nowMillis) {
     return new NodeDefinition(peer, name, zone, addresses, knownLogic, next, nowMillis);
   }
 }

@@ -53,22 +53,22 @@ public record Placement(
   }
 
   /** The first record of a new partition; its group is made after that. */
-  Placement created(List<PeerId> chosen) {
+  public Placement created(List<PeerId> chosen) {
     return next(chosen, ReplicaMove.creating());
   }
 
   /** Begins to add a replica, in place of another one if that is given. */
-  Placement adding(PeerId peer, @Nullable PeerId instead) {
+  public Placement adding(PeerId peer, @Nullable PeerId instead) {
     return next(replicas, new ReplicaMove(Step.ADDING, peer, instead));
   }
 
   /** Begins to remove a replica that no other one replaces. */
-  Placement removing(PeerId peer) {
+  public Placement removing(PeerId peer) {
     return next(replicas, ReplicaMove.removing(null, peer));
   }
 
   /** After the work of the step under way. */
-  Placement advanced() {
+  public Placement advanced() {
     ReplicaMove now = underWay();
     return switch (now.step()) {
       case CREATING -> next(replicas, null);
@@ -87,7 +87,7 @@ public record Placement(
    * may be a member already, so it is removed; one that was being removed may be a member no
    * longer, so it is added again.
    */
-  @Nullable Placement abandoned() {
+  public @Nullable Placement abandoned() {
     ReplicaMove now = underWay();
     return switch (now.step()) {
       case ADDING -> next(replicas, ReplicaMove.removing(null, now.fresh()));
@@ -100,7 +100,7 @@ public record Placement(
   }
 
   /** Whether the other may be recorded after this one. */
-  boolean mayBecome(Placement next) {
+  public boolean mayBecome(Placement next) {
     if (version == 0) {
       return next.equals(created(next.replicas)) || next.equals(configured(next.replicas));
     }
@@ -125,7 +125,7 @@ public record Placement(
   }
 
   /** The replicas when the move under way has ended well, in order of their names. */
-  TreeSet<PeerId> target() {
+  public TreeSet<PeerId> target() {
     TreeSet<PeerId> target = new TreeSet<>(replicas);
     if (move != null && move.adding() != null) {
       target.add(move.adding());
@@ -137,14 +137,14 @@ public record Placement(
   }
 
   /** The replicas and that one. */
-  List<PeerId> with(PeerId peer) {
+  public List<PeerId> with(PeerId peer) {
     TreeSet<PeerId> more = new TreeSet<>(replicas);
     more.add(peer);
     return List.copyOf(more);
   }
 
   /** The replicas but that one. */
-  List<PeerId> without(PeerId peer) {
+  public List<PeerId> without(PeerId peer) {
     return replicas.stream().filter(other -> !other.equals(peer)).toList();
   }
 

@@ -58,7 +58,7 @@ public record QueueDefinition(
   }
 
   /** The next version of the definition. */
-  QueueDefinition with(
+  public QueueDefinition with(
       SortedMap<String, String> newAttributes,
       SortedMap<String, String> newTags,
       long newModifiedMillis) {

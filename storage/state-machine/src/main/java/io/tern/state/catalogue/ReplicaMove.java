@@ -36,14 +36,14 @@ public record ReplicaMove(Step step, @Nullable PeerId adding, @Nullable PeerId r
   }
 
   /** The replica that a step of this move is about. */
-  PeerId gone() {
+  public PeerId gone() {
     if (removing == null) {
       throw new IllegalStateException("A move that removes nothing: " + this);
     }
     return removing;
   }
 
-  PeerId fresh() {
+  public PeerId fresh() {
     if (adding == null) {
       throw new IllegalStateException("A move that adds nothing: " + this);
     }

@@ -40,7 +40,7 @@ final class SecretRules {
     return change == null ? Decision.reply(new Reply.Outdated()) : Decision.done(List.of(change));
   }
 
-  private static @Nullable Change signingKey(TopicsView topics, String id, Bytes sealed) {
+  private static @Nullable Change signingKey(TopicDefinitionsView topics, String id, Bytes sealed) {
     for (SigningKey key : topics.signingKeys()) {
       if (key.id().equals(id)) {
         return new SigningKeyAdded(new SigningKey(id, sealed, key.certificate()));
@@ -50,7 +50,8 @@ final class SecretRules {
   }
 
   /** It means what it meant, so neither it nor its topic becomes another version. */
-  private static @Nullable Change endpoint(TopicsView topics, SubscriptionId id, String sealed) {
+  private static @Nullable Change endpoint(
+      TopicDefinitionsView topics, SubscriptionId id, String sealed) {
     SubscriptionDefinition known = topics.subscription(id);
     return known == null || topics.subscription(known.topic(), known.protocol(), sealed) != null
         ? null

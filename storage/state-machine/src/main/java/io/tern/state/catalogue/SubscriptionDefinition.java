@@ -33,7 +33,7 @@ public record SubscriptionDefinition(
     long changedMillis) {
 
   /** Confirmed, with the queue that its deliveries wait in. */
-  SubscriptionDefinition confirmed(
+  public SubscriptionDefinition confirmed(
       boolean newAuthenticated,
       boolean newProtected,
       @Nullable QueueId newDeliveryQueue,
@@ -87,7 +87,7 @@ public record SubscriptionDefinition(
         changedMillis);
   }
 
-  SubscriptionDefinition with(SortedMap<String, String> newAttributes) {
+  public SubscriptionDefinition with(SortedMap<String, String> newAttributes) {
     return new SubscriptionDefinition(
         subscription,
         topic,

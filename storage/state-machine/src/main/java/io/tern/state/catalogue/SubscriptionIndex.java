@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Subscriptions in memory: by number, by topic, by endpoint, and those that time ends; {@link
- * TopicIndex} keeps it.
+ * TopicDefinitions} keeps it.
  */
 final class SubscriptionIndex {
   private record Address(TopicId topic, String protocol, String endpoint) {

@@ -225,7 +225,7 @@ final class SubscriptionRules {
   }
 
   /** Queue time when the next one is to be forgotten, or {@link Long#MAX_VALUE}. */
-  static long nextToForgetMillis(TopicsView topics) {
+  static long nextToForgetMillis(TopicDefinitionsView topics) {
     List<SubscriptionDefinition> oldest = topics.unconfirmedUpTo(Long.MAX_VALUE, 1);
     return oldest.isEmpty()
         ? Long.MAX_VALUE

@@ -25,13 +25,14 @@ public record TopicDefinition(
     long createdMillis) {
 
   /** With a confirmed subscription changed, which makes it another version. */
-  TopicDefinition next() {
+  public TopicDefinition next() {
     return new TopicDefinition(
         topic, name, version + 1, revision, partition, attributes, tags, createdMillis);
   }
 
   /** With other attributes and tags; only the attributes make it another version. */
-  TopicDefinition with(SortedMap<String, String> newAttributes, SortedMap<String, String> newTags) {
+  public TopicDefinition with(
+      SortedMap<String, String> newAttributes, SortedMap<String, String> newTags) {
     return new TopicDefinition(
         topic,
         name,

@@ -22,7 +22,7 @@ final class CrossingRules {
         state.crossing().fresh(command.source(), command.previous(), command.entries());
     DefinitionRules definitions = new DefinitionRules(state);
     TopicRules topics = new TopicRules(state, definitions.changes());
-    Intake intake = new Intake(state, definitions);
+    ArrivalNumbers intake = new ArrivalNumbers(state, definitions);
     Parking parking = new Parking(state);
     List<Effect> effects = new ArrayList<>();
     MovedMessageRules messages =

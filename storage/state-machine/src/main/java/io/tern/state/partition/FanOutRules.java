@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class FanOutRules {
   private final PartitionView state;
   private final DefinitionRules definitions;
-  private final Intake intake;
+  private final ArrivalNumbers intake;
   private final Parking parking;
   private final List<Change> changes;
   private final List<Effect> effects;
@@ -42,7 +42,7 @@ final class FanOutRules {
   FanOutRules(
       PartitionView state,
       DefinitionRules definitions,
-      Intake intake,
+      ArrivalNumbers intake,
       Parking parking,
       List<Effect> effects) {
     this.state = state;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MovedMessageRules {
   private final PartitionView state;
   private final DefinitionRules definitions;
-  private final Intake intake;
+  private final ArrivalNumbers intake;
   private final Parking parking;
   private final PartitionId source;
   private final List<Change> changes;
@@ -38,7 +38,7 @@ final class MovedMessageRules {
   MovedMessageRules(
       PartitionView state,
       DefinitionRules definitions,
-      Intake intake,
+      ArrivalNumbers intake,
       Parking parking,
       List<Effect> effects,
       PartitionId source) {

@@ -81,7 +81,8 @@ final class PublishRules {
     Parking parking = new Parking(state);
     List<Effect> effects = new ArrayList<>();
     FanOutRules rules =
-        new FanOutRules(state, definitions, new Intake(state, definitions), parking, effects);
+        new FanOutRules(
+            state, definitions, new ArrivalNumbers(state, definitions), parking, effects);
     FanOutRules.Plan plan =
         rules.plan(command.topic(), live(topic, command.targets()), command.group());
     if (!rules.hasRoom(plan)) {

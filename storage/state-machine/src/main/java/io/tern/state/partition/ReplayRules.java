@@ -36,7 +36,7 @@ final class ReplayRules {
 
   private final PartitionView state;
   private final DefinitionRules definitions;
-  private final Intake intake;
+  private final ArrivalNumbers intake;
   private final Parking parking;
   private final List<Change> changes = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
@@ -44,7 +44,7 @@ final class ReplayRules {
   private ReplayRules(PartitionView state) {
     this.state = state;
     this.definitions = new DefinitionRules(state);
-    this.intake = new Intake(state, definitions);
+    this.intake = new ArrivalNumbers(state, definitions);
     this.parking = new Parking(state);
   }
 

@@ -44,7 +44,7 @@ final class TopicCatalogue {
     return machine;
   }
 
-  TopicsView topics() {
+  TopicDefinitionsView topics() {
     return machine.topics();
   }
 

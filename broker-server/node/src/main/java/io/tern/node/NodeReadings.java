@@ -1,0 +1,76 @@
+package io.tern.node;
+
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.cluster.ReplicaReadings;
+import io.tern.node.config.PeriodicTask;
+import io.tern.node.config.WallClock;
+import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.queues.OldestMessages;
+import io.tern.node.queues.QueueReadings;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.queues.QueueTraffic;
+import io.tern.node.raft.RaftNode;
+import io.tern.state.limits.Limits;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * Reads the figures of queues and partitions every few seconds, on a thread of its own; a page of
+ * metrics then only prints them. The node starts and closes it.
+ */
+public final class NodeReadings implements AutoCloseable {
+  private final Path data;
+  private final NodeMetrics metrics;
+  private final WallClock clock;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("figures").factory());
+
+  public NodeReadings(Path data, NodeMetrics metrics, WallClock clock) {
+    this.data = data;
+    this.metrics = metrics;
+    this.clock = clock;
+  }
+
+  /** Begins to read what these parts of the node know. */
+  public void start(
+      CatalogueMirror mirror,
+      PartitionRouter router,
+      QueueRouter queues,
+      RaftNode raft,
+      QueueTraffic traffic) {
+    metrics.gauge(MeterName.QUEUES, mirror::queues);
+    metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
+    metrics.gauge(MeterName.PARTITIONS_LED, () -> router.leading().size());
+    metrics.gauge(
+        MeterName.PARKED_POLLS,
+        () ->
+            queues.parkedPolls()
+                + router.leading().stream().mapToInt(LeaderTerm::parkedPolls).sum());
+    metrics.gauge(MeterName.DISK_FREE, () -> data.toFile().getUsableSpace());
+    metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());
+    metrics.counter(MeterName.BATCHER_ENTRIES, traffic, QueueTraffic::entries);
+    metrics.counter(MeterName.BATCHER_COMMANDS, traffic, QueueTraffic::commands);
+    OldestMessages oldest = new OldestMessages(raft::reader, clock);
+    QueueReadings ofQueues =
+        new QueueReadings(mirror, router::term, traffic, oldest, metrics.queues());
+    ReplicaReadings ofPartitions = new ReplicaReadings(raft, router::term, metrics.partitions());
+    PeriodicTask.start(
+        thread,
+        "reading the metrics",
+        Limits.METERS_MILLIS,
+        () -> {
+          ofQueues.read();
+          ofPartitions.read();
+        });
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

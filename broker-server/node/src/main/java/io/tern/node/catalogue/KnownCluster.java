@@ -1,0 +1,52 @@
+package io.tern.node.catalogue;
+
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.MembershipView;
+import io.tern.state.catalogue.NodeDefinition;
+import io.tern.state.catalogue.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a node's replica of the catalogue says about nodes and placements at one moment. Read by
+ * whoever looks for a node, by the controller and by the API of the cluster.
+ *
+ * @param firstPartitions data partitions of the first start; 0 until the cluster is initialized
+ * @param logic the catalogue's level of logic
+ */
+public record KnownCluster(MembershipView membership, int firstPartitions, int logic) {
+
+  public int dataPartitions() {
+    return firstPartitions + membership.addedPartitions();
+  }
+
+  /** The catalogue and all data partitions, those to be created too. */
+  public List<PartitionId> partitions() {
+    List<PartitionId> all = new ArrayList<>();
+    for (int number = 0; number <= dataPartitions(); number++) {
+      all.add(new PartitionId(number));
+    }
+    return all;
+  }
+
+  /** Whether the node is gone for good and holds nothing; not one that was never heard of. */
+  public boolean hasLeft(PeerId peer) {
+    NodeDefinition node = membership.node(peer);
+    return node != null && node.state().isGone() && !membership.isPlaced(peer);
+  }
+
+  /** The node that has the name now; one that is gone only when no other has taken the name. */
+  public Optional<NodeDefinition> named(String name) {
+    NodeDefinition gone = null;
+    for (NodeDefinition node : membership.nodes()) {
+      if (node.name().equals(name)) {
+        if (!node.state().isGone()) {
+          return Optional.of(node);
+        }
+        gone = gone == null || gone.changedMillis() < node.changedMillis() ? node : gone;
+      }
+    }
+    return Optional.ofNullable(gone);
+  }
+}

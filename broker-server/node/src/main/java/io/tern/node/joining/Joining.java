@@ -1,0 +1,117 @@
+package io.tern.node.joining;
+
+import io.tern.node.config.Member;
+import io.tern.node.config.NodeFolder;
+import io.tern.node.config.NodeFolder.Enrolment;
+import io.tern.node.config.TernConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.peers.PeerClient;
+import io.tern.proto.peer.GreetAnswer;
+import io.tern.state.Bytes;
+import io.tern.state.limits.ClusterLimits;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out which peer of which cluster this node is, by asking the others when its disk is empty.
+ * The node does it first of all, since a disk that was lost must not vote under its old name. Why
+ * so: docs/decisions/0042-replicas-that-move.md.
+ */
+public final class Joining {
+  private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+
+  /** Tries the node's master key on what the cluster has, so that it does not join in vain. */
+  @FunctionalInterface
+  public interface Keys {
+    void adopt(List<Bytes> keyrings, NodeFolder folder) throws IOException;
+  }
+
+  private final Keys keys;
+  private final TernConfig config;
+  private final NodeFolder folder;
+  private final WallClock clock;
+
+  private Joining(TernConfig config, NodeFolder folder, Keys keys, WallClock clock) {
+    this.keys = keys;
+    this.config = config;
+    this.folder = folder;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns at once for a disk that was used before, and for a node that has no others. Otherwise
+   * it waits until one of a cluster answers, or all others that are new as well.
+   */
+  public static Enrolment of(TernConfig config, NodeFolder folder, Keys keys, WallClock clock)
+      throws IOException {
+    Enrolment known = folder.enrolment().orElse(null);
+    if (known != null) {
+      return known;
+    }
+    Enrolment found = new Joining(config, folder, keys, clock).find();
+    folder.belong(found);
+    return found;
+  }
+
+  private Enrolment find() throws IOException {
+    if (config.members().size() == 1) {
+      return founder(Map.of(config.nodeId(), folder.disk()));
+    }
+    GreetingService answers = new GreetingService(config, folder, List::of);
+    try (Greetings greetings =
+        new Greetings(config, folder, answers, PeerClient.of(config, clock), clock)) {
+      return ask(greetings);
+    }
+  }
+
+  private Enrolment ask(Greetings greetings) throws IOException {
+    Set<String> others = new TreeSet<>(config.members().stream().map(Member::id).toList());
+    others.remove(config.nodeId());
+    while (true) {
+      Map<String, GreetAnswer> answers = greetings.exchange(others);
+      keys.adopt(
+          answers.values().stream().map(each -> Bytes.of(each.getKeyring().toByteArray())).toList(),
+          folder);
+      switch (JoiningVerdict.of(config.nodeId(), folder.disk(), others, answers)) {
+        case JoiningVerdict.Founder _ when differInKeys(answers.values()) ->
+            greetings.pause("only some of the nodes of this new cluster have a master key");
+        case JoiningVerdict.Founder founder -> {
+          LOG.info("this node founds the cluster with {}", others);
+          return founder(founder.disks());
+        }
+        case JoiningVerdict.Newcomer _ -> {
+          String peer = config.nodeId() + "-" + folder.disk();
+          LOG.info("the cluster exists: this node joins it as peer={}", peer);
+          return new Enrolment(peer, Map.of(), 0);
+        }
+        case JoiningVerdict.Unknown unknown -> greetings.pause(unknown.reason());
+      }
+    }
+  }
+
+  /** A founder without a master key could lead first, and would store the cluster's key plain. */
+  private boolean differInKeys(Collection<GreetAnswer> answers) {
+    boolean own = config.security().masterKey().isGiven();
+    return answers.stream().noneMatch(GreetAnswer::getBelongs)
+        && answers.stream().anyMatch(each -> each.getWithMasterKey() != own);
+  }
+
+  private Enrolment founder(Map<String, String> disks) throws IOException {
+    // Each founder begins with all partitions.
+    if (config.dataPartitions() > ClusterLimits.NODE_REPLICAS) {
+      throw new IOException(
+          "a cluster begins with "
+              + ClusterLimits.NODE_REPLICAS
+              + " partitions at most, not "
+              + config.dataPartitions()
+              + "; more can be added when there are more nodes");
+    }
+    return new Enrolment(config.nodeId(), disks, config.dataPartitions());
+  }
+}

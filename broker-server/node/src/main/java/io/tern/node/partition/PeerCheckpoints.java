@@ -1,0 +1,178 @@
+package io.tern.node.partition;
+
+import io.grpc.ManagedChannel;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import io.tern.node.peers.OneAnswer;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.raft.CheckpointFetcher;
+import io.tern.node.raft.Standing;
+import io.tern.proto.peer.CheckpointChunk;
+import io.tern.proto.peer.CheckpointRequest;
+import io.tern.proto.peer.PeerGrpc;
+import io.tern.proto.peer.PreparedCheckpoint;
+import io.tern.state.Bytes;
+import io.tern.state.PartitionId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asks leaders for checkpoints and fetches them into a local folder, file by file. */
+public final class PeerCheckpoints implements CheckpointFetcher {
+  /** A leader needs that long at most to make a checkpoint. */
+  private static final long PREPARE_SECONDS = 65;
+
+  /** A node that sends checkpoints to others, too, may need a while to begin. */
+  private static final long SILENCE_MILLIS = 30_000;
+
+  private final PeerClient peers;
+  private final long silenceMillis;
+
+  public PeerCheckpoints(PeerClient peers) {
+    this(peers, SILENCE_MILLIS);
+  }
+
+  /** For tests, which cannot wait that long. */
+  public PeerCheckpoints(PeerClient peers, long silenceMillis) {
+    this.peers = peers;
+    this.silenceMillis = silenceMillis;
+  }
+
+  @Override
+  public CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into) {
+    ManagedChannel channel = peers.channel(leader).orElse(null);
+    if (channel == null) {
+      return CompletableFuture.failedFuture(new IOException("unknown node " + leader));
+    }
+    Arrival arrival = new Arrival(into, silenceMillis);
+    PeerGrpc.newStub(channel)
+        .fetchCheckpoint(
+            CheckpointRequest.newBuilder().setPartition(partition.number()).build(), arrival);
+    return arrival.done;
+  }
+
+  @Override
+  public CompletableFuture<Standing> prepare(PartitionId partition, String node) {
+    ManagedChannel channel = peers.channel(node).orElse(null);
+    if (channel == null) {
+      return CompletableFuture.failedFuture(new IOException("unknown node " + node));
+    }
+    OneAnswer<PreparedCheckpoint> answer = new OneAnswer<>();
+    PeerGrpc.newStub(channel)
+        .withDeadlineAfter(PREPARE_SECONDS, TimeUnit.SECONDS)
+        .prepareCheckpoint(
+            CheckpointRequest.newBuilder().setPartition(partition.number()).build(), answer);
+    return answer.future().thenApply(PeerCheckpoints::standing);
+  }
+
+  private static Standing standing(PreparedCheckpoint told) {
+    return new Standing(
+        told.getLeads(),
+        told.getTerm(),
+        told.getLeader().isEmpty() ? null : told.getLeader(),
+        told.getIndex(),
+        Bytes.of(told.getMembers().toByteArray()));
+  }
+
+  /**
+   * The chunks as they come; the files are made durable when the checkpoint is installed. Ends when
+   * none comes for a while: the next try may meet another leader.
+   */
+  private static final class Arrival
+      implements ClientResponseObserver<CheckpointRequest, CheckpointChunk> {
+    private final Path into;
+    private final CompletableFuture<Path> done = new CompletableFuture<>();
+    private String file = "";
+    private @Nullable OutputStream out;
+    private final long silenceMillis;
+    private volatile boolean cameLately;
+
+    Arrival(Path into, long silenceMillis) {
+      this.into = into;
+      this.silenceMillis = silenceMillis;
+    }
+
+    @Override
+    public void beforeStart(ClientCallStreamObserver<CheckpointRequest> call) {
+      lookLater(call);
+    }
+
+    private void lookLater(ClientCallStreamObserver<CheckpointRequest> call) {
+      CompletableFuture.delayedExecutor(silenceMillis, TimeUnit.MILLISECONDS)
+          .execute(() -> look(call));
+    }
+
+    private void look(ClientCallStreamObserver<CheckpointRequest> call) {
+      if (done.isDone()) {
+        return;
+      }
+      if (cameLately) {
+        cameLately = false;
+        lookLater(call);
+      } else {
+        call.cancel("nothing came for " + silenceMillis + " ms", null);
+      }
+    }
+
+    @Override
+    public void onNext(CheckpointChunk chunk) {
+      cameLately = true;
+      try {
+        if (!chunk.getFile().equals(file)) {
+          close();
+          file = chunk.getFile();
+          out = open(file);
+        }
+        if (out != null) {
+          chunk.getData().writeTo(out);
+        }
+      } catch (IOException failure) {
+        done.completeExceptionally(failure);
+      }
+    }
+
+    private OutputStream open(String name) throws IOException {
+      Path path = into.resolve(name).normalize();
+      if (!path.startsWith(into)) {
+        throw new IOException("a checkpoint's file leaves its folder: " + name);
+      }
+      Files.createDirectories(path.getParent());
+      return Files.newOutputStream(path);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      closeQuietly();
+      done.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      try {
+        close();
+        done.complete(into.resolve(file.substring(0, Math.max(0, file.indexOf('/')))));
+      } catch (IOException failure) {
+        done.completeExceptionally(failure);
+      }
+    }
+
+    private void close() throws IOException {
+      if (out != null) {
+        out.close();
+        out = null;
+      }
+    }
+
+    private void closeQuietly() {
+      try {
+        close();
+      } catch (IOException failure) {
+        done.completeExceptionally(failure);
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The runtime of a partition: term, batcher, outbox, forwarding. It knows no tenant. */
+@NullMarked
+package io.tern.node.partition;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package io.tern.node.peers;
+
+import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.tern.node.tls.Certificates;
+import io.tern.node.tls.PortTls;
+import io.tern.state.limits.ConnectionLimits;
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+
+/** TLS for our servers of gRPC, beside plain text on the same port, and for calls to nodes. */
+public final class GrpcTls implements ProtocolNegotiator {
+  private final PortTls tls;
+
+  private GrpcTls(PortTls tls) {
+    this.tls = tls;
+  }
+
+  /** Lets the server speak TLS. */
+  public static void serve(NettyServerBuilder server, PortTls tls) {
+    server
+        .protocolNegotiator(new GrpcTls(tls))
+        .handshakeTimeout(ConnectionLimits.HANDSHAKE_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Lets the channel prove this node, and ask the same of the other. */
+  static NettyChannelBuilder call(NettyChannelBuilder channel, Certificates certificates) {
+    try {
+      return channel.sslContext(
+          GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+              .protocols(PortTls.VERSIONS)
+              .keyManager(certificates.keys())
+              .trustManager(certificates.trust())
+              .build());
+    } catch (SSLException missing) {
+      throw new UncheckedIOException(missing);
+    }
+  }
+
+  @Override
+  public AsciiString scheme() {
+    return AsciiString.of("https");
+  }
+
+  @Override
+  public ChannelHandler newHandler(GrpcHttp2ConnectionHandler calls) {
+    return new FirstByte(calls);
+  }
+
+  @Override
+  public void close() {}
+
+  private SslContext context() {
+    return new JdkSslContext(
+        tls.certificates().context(),
+        /* isClient= */ false,
+        Http2SecurityUtil.CIPHERS,
+        SupportedCipherSuiteFilter.INSTANCE,
+        new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            "h2"),
+        tls.certificates().isMutual() ? ClientAuth.REQUIRE : ClientAuth.NONE,
+        PortTls.VERSIONS.toArray(String[]::new),
+        /* startTls= */ false);
+  }
+
+  /** Holds gRPC back until the caller has shown what he speaks. */
+  private final class FirstByte extends ChannelInboundHandlerAdapter {
+    private final GrpcHttp2ConnectionHandler calls;
+
+    FirstByte(GrpcHttp2ConnectionHandler calls) {
+      this.calls = calls;
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (!(event instanceof ProtocolNegotiationEvent)) {
+        context.fireUserEventTriggered(event);
+      }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      boolean isTls = PortTls.isHandshake(bytes.getByte(bytes.readerIndex()));
+      if (!isTls && !tls.takesPlain()) {
+        bytes.release();
+        tls.certificates().refused("it came without TLS, and --node-tls is require");
+        var _ = context.close();
+        return;
+      }
+      ProtocolNegotiator chosen =
+          isTls
+              ? InternalProtocolNegotiators.serverTls(context())
+              : InternalProtocolNegotiators.serverPlaintext();
+      context
+          .pipeline()
+          .replace(this, null, chosen.newHandler(calls))
+          .fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault())
+          .fireChannelRead(bytes);
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package io.tern.node.peers;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.stub.StreamObserver;
+import io.tern.disk.PeekedRows;
+import io.tern.node.config.Member;
+import io.tern.node.config.TernConfig;
+import io.tern.node.config.TlsConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.queues.PeekCodec;
+import io.tern.node.queues.PeekedMessages;
+import io.tern.node.queues.QueueCounts;
+import io.tern.node.queues.ReceiveRequest;
+import io.tern.node.queues.ReceivedMessages;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.tls.Certificates;
+import io.tern.proto.peer.AdmissionGrpc;
+import io.tern.proto.peer.GreetAnswer;
+import io.tern.proto.peer.GreetRequest;
+import io.tern.proto.peer.PeerAnswer;
+import io.tern.proto.peer.PeerCall;
+import io.tern.proto.peer.PeerGrpc;
+import io.tern.proto.peer.ReplicaChanged;
+import io.tern.proto.peer.ReplicaOrder;
+import io.tern.proto.peer.ReplicasDescribed;
+import io.tern.proto.peer.ReplicasRequest;
+import io.tern.state.Command;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.Reply;
+import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.Limits;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls to the leaders on other nodes. A call whose node is unknown to it fails as not served.
+ * Nodes are called by the names of their peers.
+ */
+public final class PeerClient implements AutoCloseable {
+  private final Map<String, PeerConnection> connections = new ConcurrentSkipListMap<>();
+  private final WallClock clock;
+  private final @Nullable Certificates certificates;
+
+  /** One that calls without TLS. */
+  public PeerClient(WallClock clock) {
+    this(TlsConfig.NONE, clock);
+  }
+
+  public PeerClient(TlsConfig tls, WallClock clock) {
+    this.certificates = tls.calls();
+    this.clock = clock;
+  }
+
+  /** With the other members as they are configured; at the first start peers are called so. */
+  public static PeerClient of(TernConfig config, WallClock clock) {
+    PeerClient client = new PeerClient(config.security().tls(), clock);
+    for (Member member : config.members()) {
+      if (!member.id().equals(config.nodeId())) {
+        client.know(member.id(), member.host() + ":" + member.peerPort());
+      }
+    }
+    return client;
+  }
+
+  /** From now on that node is reached there: host:port. */
+  public void know(String node, String address) {
+    PeerConnection known = connections.get(node);
+    if (known == null || !known.address().equals(address)) {
+      PeerConnection former =
+          connections.put(node, new PeerConnection(address, connect(address), clock));
+      if (former != null) {
+        former.close();
+      }
+    }
+  }
+
+  /** That node will not be called any more. */
+  public void forget(String node) {
+    PeerConnection former = connections.remove(node);
+    if (former != null) {
+      former.close();
+    }
+  }
+
+  private ManagedChannel connect(String address) {
+    int colon = address.lastIndexOf(':');
+    NettyChannelBuilder channel =
+        NettyChannelBuilder.forAddress(
+            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
+        .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
+        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS)
+        .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(ClusterLimits.PEER_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .build();
+  }
+
+  /** The nodes that can be called. */
+  public Set<String> known() {
+    return connections.keySet();
+  }
+
+  /** Asks a node who it is; see {@code Joining}. */
+  public CompletableFuture<GreetAnswer> greet(String node, String self, String disk) {
+    GreetRequest request = GreetRequest.newBuilder().setNode(self).setDisk(disk).build();
+    return unary(
+        node,
+        (channel, answer) ->
+            AdmissionGrpc.newStub(channel)
+                .withDeadlineAfter(ClusterLimits.GREET_MILLIS, TimeUnit.MILLISECONDS)
+                .greet(request, answer));
+  }
+
+  /** Has a node work on its replica, or as leader on the members. */
+  public CompletableFuture<ReplicaChanged> order(String node, ReplicaOrder order) {
+    return unary(
+        node,
+        (channel, answer) ->
+            PeerGrpc.newStub(channel)
+                .withDeadlineAfter(ClusterLimits.ORDER_MILLIS, TimeUnit.MILLISECONDS)
+                .changeReplica(order.toBuilder().setPeer(node).build(), answer));
+  }
+
+  /** Where the replicas of a node stand. */
+  public CompletableFuture<ReplicasDescribed> replicas(String node) {
+    return unary(
+        node,
+        (channel, answer) ->
+            PeerGrpc.newStub(channel)
+                .withDeadlineAfter(ClusterLimits.GREET_MILLIS, TimeUnit.MILLISECONDS)
+                .describeReplicas(ReplicasRequest.newBuilder().setPeer(node).build(), answer));
+  }
+
+  private <T> CompletableFuture<T> unary(
+      String node, BiConsumer<ManagedChannel, StreamObserver<T>> call) {
+    PeerConnection connection = connections.get(node);
+    if (connection == null) {
+      return CompletableFuture.failedFuture(
+          RaftFailure.unavailable("The node " + node + " is not known here"));
+    }
+    OneAnswer<T> answer = new OneAnswer<>();
+    call.accept(connection.channel(), answer);
+    return answer.future();
+  }
+
+  public CompletableFuture<List<Reply>> execute(
+      String node, PartitionId partition, List<Command> commands) {
+    return call(node, partition, Limits.CALL_MILLIS, c -> c.setExecute(PeerCodec.execute(commands)))
+        .thenApply(answer -> PeerCodec.replies(answer.getExecuted()));
+  }
+
+  /** Once {@code enough} is done the other node is told to wait no longer. */
+  public CompletableFuture<ReceivedMessages> receive(
+      String node, PartitionId partition, ReceiveRequest request, CompletableFuture<Void> enough) {
+    PeerConnection connection = connections.get(node);
+    if (connection == null) {
+      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
+    }
+    CompletableFuture<PeerAnswer> answer =
+        connection.receive(
+            partition,
+            Limits.CALL_MILLIS + request.waitMillis(),
+            c -> c.setReceive(PeerCodec.receive(request)),
+            enough);
+    CompletableFuture<ReceivedMessages> received =
+        answer.thenApply(told -> PeerCodec.received(request.queue(), told.getReceived()));
+    var _ =
+        received.whenComplete((messages, failure) -> {
+          if (received.isCancelled()) {
+            answer.cancel(false);
+          }
+        });
+    return received;
+  }
+
+  public CompletableFuture<Boolean> look(
+      String node, PartitionId partition, QueueId queue, long waitMillis) {
+    return call(
+            node,
+            partition,
+            Limits.CALL_MILLIS + waitMillis,
+            c -> c.setReceive(PeerCodec.receive(ReceiveRequest.look(queue, waitMillis))))
+        .thenApply(answer -> answer.getReceived().getReady());
+  }
+
+  public CompletableFuture<Optional<QueueCounts>> inspect(
+      String node, PartitionId partition, QueueId queue) {
+    return call(
+            node,
+            partition,
+            Limits.CALL_MILLIS,
+            c -> c.getInspectBuilder().setQueue(queue.number()))
+        .thenApply(answer -> PeerCodec.counts(answer.getInspected()));
+  }
+
+  public CompletableFuture<PeekedMessages> peek(
+      String node, PartitionId partition, PeekedRows.Look look) {
+    return call(node, partition, Limits.CALL_MILLIS, c -> c.setPeek(PeekCodec.call(look)))
+        .thenApply(answer -> PeekCodec.peeked(answer.getPeeked()));
+  }
+
+  /** The channel to a node, for transfers that have a call of their own. */
+  public Optional<ManagedChannel> channel(String node) {
+    return Optional.ofNullable(connections.get(node)).map(PeerConnection::channel);
+  }
+
+  /** Ends calls whose time is over; called about once a second. */
+  public void endOverdue() {
+    connections.values().forEach(PeerConnection::endOverdue);
+  }
+
+  /** What ends the calls about a partition that are pending now, except those to that node. */
+  public Runnable callsToOthers(PartitionId partition, String node) {
+    List<Runnable> endings =
+        connections.entrySet().stream()
+            .filter(connection -> !connection.getKey().equals(node))
+            .map(connection -> connection.getValue().callsOf(partition))
+            .toList();
+    return () -> endings.forEach(Runnable::run);
+  }
+
+  @Override
+  public void close() {
+    connections.values().forEach(PeerConnection::close);
+  }
+
+  private CompletableFuture<PeerAnswer> call(
+      String node, PartitionId partition, long patienceMillis, Consumer<PeerCall.Builder> fill) {
+    PeerConnection connection = connections.get(node);
+    if (connection == null) {
+      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
+    }
+    return connection.call(partition, patienceMillis, fill);
+  }
+}

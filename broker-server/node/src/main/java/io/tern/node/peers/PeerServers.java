@@ -1,0 +1,59 @@
+package io.tern.node.peers;
+
+import io.grpc.BindableService;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.tern.node.config.TernConfig;
+import io.tern.node.connections.ConnectionRoom;
+import io.tern.node.tls.PortTls;
+import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.ConnectionLimits;
+import io.tern.state.limits.Limits;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Makes the server that answers other nodes, for {@code Greetings} and then for the node. */
+public final class PeerServers {
+  private static final int STOP_SECONDS = 5;
+
+  private PeerServers() {}
+
+  /** A server of these services on the node's peer port; not started. */
+  public static Server of(TernConfig config, BindableService... services) {
+    EventLoopGroup loops = GrpcDoor.loops("peer-", Runtime.getRuntime().availableProcessors());
+    ChannelFactory<ServerChannel> doors =
+        GrpcDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS));
+    NettyServerBuilder server =
+        NettyServerBuilder.forAddress(
+            new InetSocketAddress(config.peerHost(), config.self().peerPort()));
+    PortTls tls = config.security().tls().nodes();
+    if (tls != null) {
+      GrpcTls.serve(server, tls);
+    }
+    return server
+        .channelFactory(() -> endingWith(doors.newChannel(), loops))
+        .bossEventLoopGroup(loops)
+        .workerEventLoopGroup(loops)
+        .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
+        .permitKeepAliveTime(5, TimeUnit.SECONDS)
+        // A node that lost its power says nothing, and would keep what sends it a checkpoint.
+        .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(ClusterLimits.PEER_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .addServices(Stream.of(services).map(BindableService::bindService).toList())
+        .build();
+  }
+
+  /** The threads end soon after the port is closed, when the last calls are. */
+  private static ServerChannel endingWith(ServerChannel port, EventLoopGroup loops) {
+    var _ =
+        port.closeFuture()
+            .addListener(closed -> {
+              var _ = loops.shutdownGracefully(1, STOP_SECONDS, TimeUnit.SECONDS);
+            });
+    return port;
+  }
+}

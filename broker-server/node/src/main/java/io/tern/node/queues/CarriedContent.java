@@ -1,0 +1,76 @@
+package io.tern.node.queues;
+
+import io.tern.disk.StoredContent;
+import io.tern.disk.StoredMessage;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.secrets.SealedMessages;
+import io.tern.proto.content.MessageContent;
+import io.tern.state.Bytes;
+import io.tern.state.crossing.Crossing.ParkedMessage;
+import java.util.UUID;
+
+/**
+ * What a message's content becomes on its way to another queue; the rules cannot look into it. The
+ * courier asks for each message it loads.
+ */
+public final class CarriedContent {
+  private final NotificationRendering rendering;
+  private final Keyring keyring;
+  private final SealedMessages messages;
+
+  public CarriedContent(NotificationRendering rendering, Keyring keyring) {
+    this.rendering = rendering;
+    this.keyring = keyring;
+    this.messages = keyring.messages();
+  }
+
+  /**
+   * A redriven message is a new one and gets an id of its own. A dead letter of a FIFO queue is
+   * known there by its message id, so that the target takes it whatever it remembers.
+   */
+  public Bytes of(ParkedMessage parked, StoredMessage stored) {
+    return switch (stored.content()) {
+      case StoredContent.Plain plain -> of(parked, stored.group(), plain.content());
+      case StoredContent.Inline inline -> ofNotification(parked, inline.content());
+      case StoredContent.Reference reference ->
+          throw new IllegalStateException(
+              "a parked notification without its message: " + reference);
+    };
+  }
+
+  private Bytes of(ParkedMessage parked, String group, Bytes content) {
+    return switch (parked.reason()) {
+      case REDRIVE -> withNewId(content);
+      case DEAD_LETTER -> group.isEmpty() ? messages.again(content) : knownByItsId(content);
+      case UNDELIVERED, RETURN -> messages.again(content);
+    };
+  }
+
+  /** A redriven notification is a message like any other from then on. */
+  private Bytes ofNotification(ParkedMessage parked, Bytes inline) {
+    return switch (parked.reason()) {
+      case REDRIVE ->
+          withNewId(rendering.plain(messages.open(StoredNotifications.content(inline))));
+      case DEAD_LETTER, UNDELIVERED, RETURN ->
+          keyring.seals() ? messages.seal(StoredNotifications.content(inline)) : inline;
+    };
+  }
+
+  private Bytes withNewId(Bytes content) {
+    UUID id = UUID.randomUUID();
+    return messages.seal(
+        messages.ofQueue(content).toBuilder()
+            .setIdHigh(id.getMostSignificantBits())
+            .setIdLow(id.getLeastSignificantBits())
+            .build());
+  }
+
+  private Bytes knownByItsId(Bytes content) {
+    MessageContent message = messages.ofQueue(content);
+    if (message.getDeduplicationId().isEmpty()) {
+      return messages.again(content);
+    }
+    UUID id = new UUID(message.getIdHigh(), message.getIdLow());
+    return messages.seal(message.toBuilder().setDeduplicationId(id.toString()).build());
+  }
+}

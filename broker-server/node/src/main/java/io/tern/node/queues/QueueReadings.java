@@ -1,0 +1,121 @@
+package io.tern.node.queues;
+
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.metrics.GroupsReading;
+import io.tern.node.metrics.QueueMeters;
+import io.tern.node.metrics.QueueReading;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
+import io.tern.state.queue.QueueGauge;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Reads all queues that this node leads, from what their leaders publish anyway: the apply threads
+ * are asked only where that is out of date or groups may be noisy. Used by one thread.
+ */
+public final class QueueReadings {
+  private final CatalogueMirror mirror;
+  private final Function<PartitionId, Optional<LeaderTerm>> terms;
+  private final QueueTraffic traffic;
+  private final OldestMessages oldest;
+  private final GroupReadings groups = new GroupReadings();
+  private final QueueMeters meters;
+
+  public QueueReadings(
+      CatalogueMirror mirror,
+      Function<PartitionId, Optional<LeaderTerm>> terms,
+      QueueTraffic traffic,
+      OldestMessages oldest,
+      QueueMeters meters) {
+    this.mirror = mirror;
+    this.terms = terms;
+    this.traffic = traffic;
+    this.oldest = oldest;
+    this.meters = meters;
+  }
+
+  /** What one reading gathers. */
+  private static final class Round {
+    private final List<QueueReading> readings = new ArrayList<>();
+    private final Map<QueueReading.Name, List<QueuePart>> led = new HashMap<>();
+    private final Set<QueueId> parts = new HashSet<>();
+
+    /** For each partition one queue of which its leader does not know how it is by now. */
+    private final Map<PartitionId, QueueId> stale = new HashMap<>();
+  }
+
+  public void read() {
+    Round round = new Round();
+    for (QueueDefinition queue : mirror.allQueues()) {
+      read(queue, round);
+    }
+    meters.show(
+        round.readings,
+        name ->
+            round.led.getOrDefault(name, List.of()).stream()
+                .mapToDouble(part -> ageSeconds(part, name.isFifo()))
+                .max()
+                .orElse(0));
+    traffic.retain(round.parts::contains);
+    oldest.retain(round.parts);
+    groups.retain(round.parts);
+    // One tick brings all gauges of a partition up to date, for the next reading.
+    round.stale.forEach((partition, queue) ->
+        terms
+            .apply(partition)
+            .ifPresent(term -> {
+              var _ = term.inspect(queue);
+            }));
+  }
+
+  private double ageSeconds(QueuePart part, boolean fifo) {
+    return terms
+        .apply(part.partition())
+        .map(term -> oldest.ageSeconds(part, fifo, term.queueMillis()))
+        .orElse(0.0);
+  }
+
+  private void read(QueueDefinition queue, Round round) {
+    QueueReading.Name name = new QueueReading.Name(queue.name().account(), queue.name().name());
+    QueueReading sum = null;
+    for (int index = 0; index < queue.parts(); index++) {
+      QueuePart part = queue.part(index);
+      Optional<LeaderTerm> term = terms.apply(part.partition());
+      if (term.isPresent()) {
+        QueueReading reading = read(name, part, term.get(), round);
+        sum = sum == null ? reading : sum.plus(reading);
+        round.parts.add(part.queue());
+        round.led.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
+      }
+    }
+    if (sum != null) {
+      round.readings.add(sum);
+    }
+  }
+
+  private QueueReading read(QueueReading.Name name, QueuePart part, LeaderTerm term, Round round) {
+    Optional<QueueGauge> gauge = term.gauge(part.queue());
+    if (gauge.isEmpty() || gauge.get().nextVisibleAtMillis() <= term.queueMillis()) {
+      round.stale.putIfAbsent(part.partition(), part.queue());
+    }
+    return new QueueReading(
+        name,
+        gauge.map(QueueGauge::visible).orElse(0L),
+        gauge.map(QueueGauge::inFlight).orElse(0L),
+        gauge.map(QueueGauge::delayed).orElse(0L),
+        gauge
+            .map(known -> groups.read(known, name.isFifo(), term::inspectQuiet))
+            .orElse(GroupsReading.NONE),
+        traffic.take(part.queue()));
+  }
+}

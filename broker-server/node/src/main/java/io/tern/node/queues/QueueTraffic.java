@@ -1,0 +1,108 @@
+package io.tern.node.queues;
+
+import io.tern.node.metrics.QueueFlow;
+import io.tern.node.partition.CommandBatcher;
+import io.tern.state.AppliedEntry;
+import io.tern.state.Change;
+import io.tern.state.Command;
+import io.tern.state.QueueId;
+import io.tern.state.Reply;
+import io.tern.state.TopicChange;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * What goes through the queues that this node leads, for its metrics. Counted by the batchers'
+ * threads after each entry, and taken by a thread that reads all figures.
+ */
+public final class QueueTraffic implements CommandBatcher.Witness {
+
+  private static final class Counts {
+    private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong sentBytes = new AtomicLong();
+    private final AtomicLong deduplicated = new AtomicLong();
+    private final AtomicLong received = new AtomicLong();
+    private final AtomicLong emptyReceives = new AtomicLong();
+    private final AtomicLong deleted = new AtomicLong();
+
+    QueueFlow take() {
+      return new QueueFlow(
+          sent.getAndSet(0),
+          sentBytes.getAndSet(0),
+          deduplicated.getAndSet(0),
+          received.getAndSet(0),
+          emptyReceives.getAndSet(0),
+          deleted.getAndSet(0));
+    }
+  }
+
+  private final ConcurrentHashMap<QueueId, Counts> queues = new ConcurrentHashMap<>();
+  private final AtomicLong entries = new AtomicLong();
+  private final AtomicLong commands = new AtomicLong();
+
+  @Override
+  public void applied(List<Command> asked, AppliedEntry entry) {
+    entries.incrementAndGet();
+    commands.addAndGet(asked.size());
+    for (Change change : entry.changes()) {
+      if (change instanceof Change.MessageStored stored) {
+        Counts counts = counts(stored.queue());
+        counts.sent.incrementAndGet();
+        counts.sentBytes.addAndGet(stored.content().size());
+      } else if (change instanceof TopicChange.NotificationStored stored) {
+        counts(stored.queue()).sent.incrementAndGet();
+      }
+    }
+    for (int i = 0; i < asked.size(); i++) {
+      Reply reply = entry.replies().get(i);
+      if (reply instanceof Reply.MessagesReceived received
+          && asked.get(i) instanceof Command.ReceiveMessages receive) {
+        counts(receive.queue()).received.addAndGet(received.deliveries().size());
+      } else if (reply instanceof Reply.Done
+          && asked.get(i) instanceof Command.DeleteMessage delete) {
+        counts(delete.queue()).deleted.incrementAndGet();
+      } else if (reply instanceof Reply.MessageRepeated
+          && asked.get(i) instanceof Command.SendMessage send) {
+        counts(send.queue()).deduplicated.incrementAndGet();
+      }
+    }
+  }
+
+  /** Called for a receiver that gets no message. */
+  public void foundNothing(QueueId queue) {
+    counts(queue).emptyReceives.incrementAndGet();
+  }
+
+  /** What went through the queue since it was last taken. */
+  public QueueFlow take(QueueId queue) {
+    Counts counts = queues.get(queue);
+    return counts == null ? QueueFlow.NONE : counts.take();
+  }
+
+  /**
+   * Forgets queues that are none any more; those that still have traffic stay until the next time.
+   */
+  public void retain(Predicate<QueueId> isQueue) {
+    queues
+        .entrySet()
+        .removeIf(entry ->
+            !isQueue.test(entry.getKey()) && entry.getValue().take().equals(QueueFlow.NONE));
+  }
+
+  /** Entries that were put into logs here. */
+  public long entries() {
+    return entries.get();
+  }
+
+  /** Commands in them. */
+  public long commands() {
+    return commands.get();
+  }
+
+  private Counts counts(QueueId queue) {
+    Counts known = queues.get(queue);
+    return known == null ? queues.computeIfAbsent(queue, _ -> new Counts()) : known;
+  }
+}

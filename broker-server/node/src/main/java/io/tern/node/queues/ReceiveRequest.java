@@ -1,0 +1,31 @@
+package io.tern.node.queues;
+
+import io.tern.state.Command;
+import io.tern.state.QueueId;
+
+/**
+ * A receive as the leader takes it.
+ *
+ * @param maxMessages 0 for a look
+ * @param visibilityMillis or Command.QUEUE_DEFAULT
+ * @param waitMillis 0 for a short poll
+ * @param attemptId on a FIFO queue, the same id gets the same messages again; empty for none
+ */
+public record ReceiveRequest(
+    QueueId queue, int maxMessages, long visibilityMillis, long waitMillis, String attemptId) {
+
+  /** The same with another time to wait. */
+  public ReceiveRequest waiting(long millis) {
+    return new ReceiveRequest(queue, maxMessages, visibilityMillis, millis, attemptId);
+  }
+
+  /** Only waits until there is something to receive, and leaves it there. */
+  public static ReceiveRequest look(QueueId queue, long waitMillis) {
+    return new ReceiveRequest(queue, 0, Command.QUEUE_DEFAULT, waitMillis, "");
+  }
+
+  /** Whether it is one that {@link #look} made. */
+  public boolean isLook() {
+    return maxMessages == 0;
+  }
+}

@@ -1,0 +1,28 @@
+package io.tern.node.queues;
+
+import io.tern.disk.StoredMessage;
+import io.tern.state.Delivery;
+import io.tern.state.QueueId;
+import io.tern.state.limits.ErrorCode;
+import java.util.List;
+
+/** What a receive brought: messages, perhaps none, or a rejection. */
+public sealed interface ReceivedMessages {
+
+  /**
+   * The messages now hidden for this receiver.
+   *
+   * @param part the part of the queue that they are in, which their numbers count for
+   */
+  record Messages(QueueId part, List<Message> messages) implements ReceivedMessages {
+    public static Messages none(QueueId part) {
+      return new Messages(part, List.of());
+    }
+  }
+
+  /** Nothing was done, and why. */
+  record Refused(ErrorCode code, String detail) implements ReceivedMessages {}
+
+  /** One message with what the receive made of it. */
+  record Message(Delivery delivery, StoredMessage stored) {}
+}

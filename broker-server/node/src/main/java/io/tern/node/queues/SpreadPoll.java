@@ -1,0 +1,168 @@
+package io.tern.node.queues;
+
+import io.tern.node.queues.ReceivedMessages.Messages;
+import io.tern.node.queues.ReceivedMessages.Refused;
+import io.tern.node.raft.RaftFailure;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One receive of a queue that is spread: asks one part after the other, then waits among {@link
+ * SpreadPolls}. Only one part is asked at a time, so its fields need no lock.
+ */
+final class SpreadPoll {
+  /** Where a poll waits that found nothing. */
+  @FunctionalInterface
+  interface Room {
+    void park(SpreadPoll poll, boolean again);
+  }
+
+  private final SpreadPolls.Leaders leaders;
+  private final Room room;
+  private final QueueDefinition queue;
+  private final ReceiveRequest request;
+  private final CompletableFuture<ReceivedMessages> answer = new CompletableFuture<>();
+  private final int first;
+  private int asked;
+  private int full;
+
+  /** Parts that nobody leads, and what the last of them said. */
+  private int headless;
+
+  private @Nullable RaftFailure lastHeadless;
+  private boolean waited;
+
+  /** It will not wait any more; the lock of {@link SpreadPolls} guards this. */
+  boolean over;
+
+  private volatile @Nullable CompletableFuture<?> attempt;
+
+  SpreadPoll(
+      SpreadPolls.Leaders leaders,
+      Room room,
+      Turns turns,
+      QueueDefinition queue,
+      ReceiveRequest request) {
+    this.leaders = leaders;
+    this.room = room;
+    this.queue = queue;
+    this.request = request;
+    // An attempt that is repeated must come to the part that knows it.
+    this.first =
+        isAttempt()
+            ? Math.floorMod(request.attemptId().hashCode(), queue.parts())
+            : turns.next(queue.parts());
+    var _ = answer.whenComplete((_, _) -> cancelAttempt());
+  }
+
+  QueueDefinition queue() {
+    return queue;
+  }
+
+  CompletableFuture<ReceivedMessages> answer() {
+    return answer;
+  }
+
+  /** The timer that ends the wait is not needed after the answer. */
+  void endsWith(Future<?> end) {
+    var _ = answer.whenComplete((_, _) -> end.cancel(false));
+  }
+
+  void endWithNothing() {
+    answer.complete(Messages.none(queue.queue()));
+  }
+
+  void refuse(ErrorCode code, String detail) {
+    answer.complete(new Refused(code, detail));
+  }
+
+  /** One part is enough for a poll that can wait; a short one must find what there is. */
+  void askNext() {
+    boolean asksAll = request.waitMillis() == 0 || isAttempt();
+    RaftFailure failure = lastHeadless;
+    if (headless == Math.min(ClusterLimits.HEADLESS_PARTS, queue.parts()) && failure != null) {
+      answer.completeExceptionally(failure);
+    } else if (asked < (asksAll ? queue.parts() : Math.min(queue.parts(), 1 + headless))) {
+      QueuePart part = queue.part((first + asked) % queue.parts());
+      asked++;
+      receive(part);
+    } else if (request.waitMillis() > 0) {
+      boolean again = waited;
+      waited = true;
+      room.park(this, again);
+    } else if (full == queue.parts()) {
+      refuse(ErrorCode.OVER_LIMIT, "");
+    } else {
+      endWithNothing();
+    }
+  }
+
+  /** Asks this part, which has something or whose turn it is. */
+  void receive(QueuePart part) {
+    if (answer.isDone()) {
+      return;
+    }
+    CompletableFuture<ReceivedMessages> receive =
+        leaders.receive(
+            part.partition(),
+            new ReceiveRequest(
+                part.queue(),
+                request.maxMessages(),
+                request.visibilityMillis(),
+                0,
+                request.attemptId()));
+    attempt = receive;
+    if (answer.isDone()) {
+      cancelAttempt();
+    }
+    var _ = receive.whenComplete((found, failure) -> received(part, found, failure));
+  }
+
+  private void received(
+      QueuePart part, @Nullable ReceivedMessages found, @Nullable Throwable failure) {
+    switch (found) {
+      case null -> failed(failure == null ? new IllegalStateException("no answer") : failure);
+      case Messages messages when messages.messages().isEmpty() -> askNext();
+      case Messages messages -> {
+        if (!answer.complete(messages) && !isAttempt()) {
+          leaders.giveBack(part.partition(), messages);
+        }
+      }
+      case Refused limited when limited.code() == ErrorCode.OVER_LIMIT -> {
+        full++;
+        askNext();
+      }
+      case Refused other -> answer.complete(other);
+    }
+  }
+
+  /** A part that nobody leads has hidden nothing, and the others may have messages. */
+  private void failed(Throwable failure) {
+    Throwable cause = RaftFailure.causeOf(failure);
+    if (cause instanceof RaftFailure told
+        && told.kind() == RaftFailure.Kind.NOT_LEADER
+        && !isAttempt()) {
+      headless++;
+      lastHeadless = told;
+      askNext();
+    } else {
+      answer.completeExceptionally(cause);
+    }
+  }
+
+  private boolean isAttempt() {
+    return !request.attemptId().isEmpty();
+  }
+
+  private void cancelAttempt() {
+    CompletableFuture<?> last = attempt;
+    if (answer.isCancelled() && last != null) {
+      last.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.tern.node.queues;
+
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * This node's receivers of queues that are spread. A message is hidden by a receive only, and a
+ * receiver asks one part at a time, so none is hidden that nobody gets. Waiting hides nothing: the
+ * node looks at every part for all its receivers together, and each part that has something gets
+ * the receiver that has waited longest.
+ *
+ * <p>Called by {@link QueueRouter} on event loops, by the timer, and on threads that have an
+ * answer.
+ */
+final class SpreadPolls {
+  private static final long PAUSE_MILLIS = 50;
+
+  /** The leaders of the parts; {@code PartitionRouter} is the way to them. */
+  interface Leaders {
+
+    /** Receives, or finds nothing; never waits for messages when the request does not. */
+    CompletableFuture<ReceivedMessages> receive(PartitionId partition, ReceiveRequest request);
+
+    /** Ends with true once there is something to receive, with false at the end of the wait. */
+    CompletableFuture<Boolean> look(PartitionId partition, QueueId queue, long waitMillis);
+
+    /** Makes messages visible again that nobody got. */
+    void giveBack(PartitionId partition, ReceivedMessages.Messages messages);
+  }
+
+  /** The receivers that wait for one queue, and the parts that are being looked at. */
+  private static final class Waiting {
+    final LinkedHashSet<SpreadPoll> polls = new LinkedHashSet<>();
+    final BitSet looks = new BitSet();
+
+    void add(SpreadPoll poll, boolean first) {
+      if (first) {
+        polls.addFirst(poll);
+      } else {
+        polls.addLast(poll);
+      }
+    }
+  }
+
+  private final Leaders leaders;
+  private final ScheduledExecutorService timer;
+  private final Turns turns = new Turns();
+  private final Map<QueueId, Waiting> waiting = new HashMap<>();
+  private int parked;
+
+  SpreadPolls(Leaders leaders, ScheduledExecutorService timer) {
+    this.leaders = leaders;
+    this.timer = timer;
+  }
+
+  /** Receives from any of the queue's parts; cancelling the future ends the wait. */
+  CompletableFuture<ReceivedMessages> receive(QueueDefinition queue, ReceiveRequest request) {
+    SpreadPoll poll = new SpreadPoll(leaders, this::park, turns, queue, request);
+    if (request.waitMillis() > 0) {
+      poll.endsWith(
+          timer.schedule(() -> waitEnded(poll), request.waitMillis(), TimeUnit.MILLISECONDS));
+      var _ = poll.answer().whenComplete((_, _) -> leave(poll));
+    }
+    poll.askNext();
+    return poll.answer();
+  }
+
+  /** Ends every wait with what there is: nothing. The node is about to stop. */
+  void answerAll() {
+    List<SpreadPoll> all = new ArrayList<>();
+    synchronized (this) {
+      for (Waiting queue : waiting.values()) {
+        all.addAll(queue.polls);
+        parked -= queue.polls.size();
+        queue.polls.clear();
+      }
+    }
+    all.forEach(SpreadPoll::endWithNothing);
+  }
+
+  synchronized int parkedPolls() {
+    return parked;
+  }
+
+  /** The poll found nothing where it asked; one that waited before comes first again. */
+  private void park(SpreadPoll poll, boolean again) {
+    List<QueuePart> unseen = new ArrayList<>();
+    boolean isOver;
+    boolean isFull;
+    synchronized (this) {
+      isOver = poll.over;
+      isFull = parked >= Limits.PARKED_POLLS;
+      if (!isOver && !isFull) {
+        Waiting queue = waiting.computeIfAbsent(poll.queue().queue(), _ -> new Waiting());
+        queue.add(poll, again);
+        parked++;
+        for (int index = 0; index < poll.queue().parts(); index++) {
+          if (!queue.looks.get(index)) {
+            queue.looks.set(index);
+            unseen.add(poll.queue().part(index));
+          }
+        }
+      }
+    }
+    if (isOver) {
+      // Its time came to an end while it asked.
+      poll.endWithNothing();
+    } else if (isFull) {
+      poll.refuse(ErrorCode.REQUEST_THROTTLED, "Too many requests wait at this node.");
+    }
+    unseen.forEach(this::look);
+  }
+
+  /** A poll that is not parked is asking, and what it finds decides the answer. */
+  private void waitEnded(SpreadPoll poll) {
+    if (leave(poll)) {
+      poll.endWithNothing();
+    }
+  }
+
+  /** The poll does not wait any more, nor again; false when it was not waiting. */
+  private synchronized boolean leave(SpreadPoll poll) {
+    poll.over = true;
+    Waiting queue = waiting.get(poll.queue().queue());
+    boolean found = queue != null && queue.polls.remove(poll);
+    parked -= found ? 1 : 0;
+    return found;
+  }
+
+  /** Looks at the part for as long as somebody waits and there is something at once. */
+  private void look(QueuePart part) {
+    boolean again = true;
+    while (again) {
+      CompletableFuture<Boolean> look =
+          leaders.look(part.partition(), part.queue(), Limits.WAIT_MILLIS);
+      if (!look.isDone()) {
+        var _ =
+            look.whenComplete((ready, failure) -> {
+              if (looked(part, failure == null && ready)) {
+                look(part);
+              }
+            });
+        return;
+      }
+      again = looked(part, !look.isCompletedExceptionally() && look.join());
+    }
+  }
+
+  /**
+   * Sends the receiver that has waited longest to a part that has something. The next look follows
+   * it to the same leader, which counts who is on the way: n messages take n receivers.
+   */
+  private boolean looked(QueuePart part, boolean ready) {
+    SpreadPoll next;
+    boolean again;
+    synchronized (this) {
+      Waiting queue = waiting.get(part.queue().whole());
+      if (queue == null) {
+        return false;
+      }
+      next = ready && !queue.polls.isEmpty() ? queue.polls.removeFirst() : null;
+      parked -= next == null ? 0 : 1;
+      again = !queue.polls.isEmpty();
+      queue.looks.set(part.queue().partIndex(), again);
+      if (queue.polls.isEmpty() && queue.looks.isEmpty()) {
+        waiting.remove(part.queue().whole());
+      }
+    }
+    if (next != null) {
+      next.receive(part);
+    } else if (again) {
+      // The wait is over, or nobody leads there: not at once, for it may be so again.
+      var _ = timer.schedule(() -> look(part), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      return false;
+    }
+    return again;
+  }
+}

@@ -1,0 +1,199 @@
+package io.tern.node.sqs;
+
+import static io.tern.node.api.Replies.unexpected;
+
+import io.tern.node.api.ApiTable;
+import io.tern.node.api.Caller;
+import io.tern.node.api.QueueDirectory;
+import io.tern.node.api.Replies;
+import io.tern.node.api.RequiredParameters;
+import io.tern.node.queues.QueueCounts;
+import io.tern.node.queues.QueueRouter;
+import io.tern.proto.sqs.CreateQueueRequest;
+import io.tern.proto.sqs.CreateQueueResult;
+import io.tern.proto.sqs.DeleteQueueRequest;
+import io.tern.proto.sqs.DeleteQueueResult;
+import io.tern.proto.sqs.GetQueueAttributesRequest;
+import io.tern.proto.sqs.GetQueueAttributesResult;
+import io.tern.proto.sqs.GetQueueUrlRequest;
+import io.tern.proto.sqs.GetQueueUrlResult;
+import io.tern.proto.sqs.PurgeQueueRequest;
+import io.tern.proto.sqs.PurgeQueueResult;
+import io.tern.proto.sqs.SetQueueAttributesRequest;
+import io.tern.proto.sqs.SetQueueAttributesResult;
+import io.tern.protocols.TernException;
+import io.tern.state.Command;
+import io.tern.state.QueueName;
+import io.tern.state.Reply;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
+import io.tern.state.limits.QueueAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** The operations on queues themselves: create, find, describe, change, purge, delete. */
+final class QueueApi {
+  /** Two are enough unless the queue's attributes change at the same time. */
+  private static final int SPREAD_TRIES = 5;
+
+  private final QueueRouter queues;
+  private final QueueDirectory directory;
+  private final CatalogueCalls catalogue;
+  private final long ruleMillis;
+
+  /**
+   * Makes the operations.
+   *
+   * @param relaxed true turns off the 60-second rules of purge and re-create
+   */
+  QueueApi(
+      QueueRouter queues, QueueDirectory directory, CatalogueCalls catalogue, boolean relaxed) {
+    this.queues = queues;
+    this.directory = directory;
+    this.catalogue = catalogue;
+    this.ruleMillis = relaxed ? 0 : Limits.PURGE_INTERVAL_MILLIS;
+  }
+
+  /** Enters the operations. */
+  void addTo(ApiTable table) {
+    table.add("CreateQueue", CreateQueueRequest.class, this::createQueue);
+    table.add("DeleteQueue", DeleteQueueRequest.class, this::deleteQueue);
+    table.add("GetQueueUrl", GetQueueUrlRequest.class, this::getQueueUrl);
+    table.add("GetQueueAttributes", GetQueueAttributesRequest.class, this::getQueueAttributes);
+    table.add("SetQueueAttributes", SetQueueAttributesRequest.class, this::setQueueAttributes);
+    table.add("PurgeQueue", PurgeQueueRequest.class, this::purgeQueue);
+  }
+
+  CompletableFuture<CreateQueueResult> createQueue(Caller caller, CreateQueueRequest request) {
+    Replies.require(request.getQueueName(), "QueueName");
+    QueueNames.check(request.getQueueName(), request.getAttributesMap());
+    QueueName name = new QueueName(caller.account(), request.getQueueName());
+    Map<String, String> given =
+        directory
+            .mirror()
+            .find(name)
+            .map(existing -> QueueAttributeViews.alike(existing, request.getAttributesMap()))
+            .orElse(request.getAttributesMap());
+    SortedMap<String, String> attributes = QueueAttributeViews.normalised(name.name(), given);
+    TagChecks.check(name.name(), request.getTagsMap());
+    return catalogue
+        .run(
+            caller,
+            new Command.CreateQueue(
+                name, attributes, new TreeMap<>(request.getTagsMap()), ruleMillis))
+        .thenApply(done ->
+            CreateQueueResult.newBuilder().setQueueUrl(directory.url(caller, name)).build());
+  }
+
+  CompletableFuture<DeleteQueueResult> deleteQueue(Caller caller, DeleteQueueRequest request) {
+    return directory
+        .fresh(caller, directory.named(caller, request.getQueueUrl()))
+        .thenCompose(queue -> catalogue.run(caller, new Command.DeleteQueue(queue.queue())))
+        .thenApply(done -> DeleteQueueResult.getDefaultInstance());
+  }
+
+  CompletableFuture<GetQueueUrlResult> getQueueUrl(Caller caller, GetQueueUrlRequest request) {
+    Replies.require(request.getQueueName(), "QueueName");
+    String owner =
+        request.getQueueOwnerAwsAccountId().isEmpty()
+            ? caller.account()
+            : request.getQueueOwnerAwsAccountId();
+    return directory
+        .find(caller, new QueueName(owner, request.getQueueName()))
+        .thenApply(queue ->
+            GetQueueUrlResult.newBuilder()
+                .setQueueUrl(directory.url(caller, queue.name()))
+                .build());
+  }
+
+  CompletableFuture<GetQueueAttributesResult> getQueueAttributes(
+      Caller caller, GetQueueAttributesRequest request) {
+    QueueName name = directory.named(caller, request.getQueueUrl());
+    List<String> wanted = request.getAttributeNamesList();
+    return directory
+        .fresh(caller, name)
+        .thenCompose(queue -> {
+          QueueAttributeViews.checkWanted(wanted);
+          if (!QueueAttributeViews.wantsCounts(wanted)) {
+            return CompletableFuture.completedFuture(
+                QueueAttributeViews.view(
+                    queue,
+                    QueueDirectory.arn(caller, name),
+                    new QueueCounts(0, 0, 0, List.of()),
+                    wanted));
+          }
+          return caller
+              .bringHome(queues.inspect(queue))
+              .thenApply(counts ->
+                  QueueAttributeViews.view(
+                      queue,
+                      QueueDirectory.arn(caller, name),
+                      counts.orElseThrow(
+                          () -> new TernException(ErrorCode.QUEUE_DOES_NOT_EXIST, "")),
+                      wanted));
+        })
+        .thenApply(attributes ->
+            GetQueueAttributesResult.newBuilder().putAllAttributes(attributes).build());
+  }
+
+  CompletableFuture<SetQueueAttributesResult> setQueueAttributes(
+      Caller caller, SetQueueAttributesRequest request) {
+    QueueName name = directory.named(caller, request.getQueueUrl());
+    RequiredParameters.check(request);
+    return directory
+        .fresh(caller, name)
+        .thenCompose(queue ->
+            change(
+                caller,
+                queue,
+                QueueAttributeViews.changes(queue, request.getAttributesMap()),
+                SPREAD_TRIES))
+        .thenApply(done -> SetQueueAttributesResult.getDefaultInstance());
+  }
+
+  /**
+   * Changes the attributes. A queue that is to be spread over more partitions is so after two steps
+   * or more of the same command: its new parts must be there before messages go to them.
+   */
+  private CompletableFuture<Void> change(
+      Caller caller, QueueDefinition queue, SortedMap<String, String> attributes, int tries) {
+    CompletableFuture<Void> done =
+        catalogue.run(caller, new Command.SetQueueAttributes(queue.queue(), attributes));
+    String partitions = attributes.getOrDefault(QueueAttributes.PARTITIONS, "");
+    if (partitions.isEmpty()) {
+      return done;
+    }
+    return done.thenCompose(_ -> directory.fresh(caller, queue.name()))
+        .thenCompose(now -> {
+          if (partitions.equals(Integer.toString(now.parts()))) {
+            return CompletableFuture.completedFuture(null);
+          }
+          return tries > 1
+              ? change(caller, queue, attributes, tries - 1)
+              : CompletableFuture.failedFuture(new TernException(ErrorCode.SERVICE_UNAVAILABLE));
+        });
+  }
+
+  CompletableFuture<PurgeQueueResult> purgeQueue(Caller caller, PurgeQueueRequest request) {
+    QueueName name = directory.named(caller, request.getQueueUrl());
+    return directory
+        .find(caller, name)
+        .thenCompose(queue -> caller.bringHome(queues.purge(queue, ruleMillis)))
+        .thenApply(reply ->
+            switch (reply) {
+              case Reply.Done _ -> PurgeQueueResult.getDefaultInstance();
+              case Reply.Rejected rejected
+                  when rejected.code() == ErrorCode.PURGE_QUEUE_IN_PROGRESS ->
+                  throw new TernException(
+                      rejected.code(),
+                      "Only one PurgeQueue operation on "
+                          + name.name()
+                          + " is allowed every 60 seconds.");
+              default -> throw unexpected(reply);
+            });
+  }
+}

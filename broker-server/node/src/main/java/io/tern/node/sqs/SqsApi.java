@@ -1,0 +1,50 @@
+package io.tern.node.sqs;
+
+import io.tern.node.api.ApiTable;
+import io.tern.node.api.QueueDirectory;
+import io.tern.node.api.RequestGate;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.queues.QueueRouter;
+import io.tern.protocols.MessageDigests;
+import io.tern.protocols.OperationTable;
+import io.tern.state.Bytes;
+
+/**
+ * All of SQS that this node answers, put together.
+ *
+ * @param table the operations
+ * @param producing what streams of producers need
+ * @param consuming what streams of consumers need
+ * @param peeking what those need who only look
+ */
+public record SqsApi(ApiTable table, Producing producing, Consuming consuming, Peeking peeking) {
+
+  /** Makes everything over routing and directory. */
+  public static SqsApi of(
+      PartitionRouter router,
+      QueueRouter queues,
+      QueueDirectory directory,
+      RequestGate gate,
+      Bytes sealingKey,
+      boolean relaxed) {
+    MessageDigests digests = new MessageDigests();
+    ReceiptHandles receipts = new ReceiptHandles(sealingKey);
+    NewMessages outgoing = new NewMessages(digests, directory.keyring());
+    Settling settling = new Settling(receipts);
+    CatalogueCalls catalogue = new CatalogueCalls(router, directory);
+    MessageContents contents = new MessageContents(digests, receipts, directory.keyring());
+    ApiTable table = new ApiTable(OperationTable.SQS);
+    new QueueApi(queues, directory, catalogue, relaxed).addTo(table);
+    new QueueListApi(directory).addTo(table);
+    new TagApi(directory, catalogue).addTo(table);
+    new PermissionApi(directory, catalogue).addTo(table);
+    new MoveTaskApi(queues, directory).addTo(table);
+    new MessageApi(queues, directory, contents, outgoing, settling).addTo(table);
+    new BatchApi(queues, directory, outgoing, settling).addTo(table);
+    return new SqsApi(
+        table,
+        new Producing(queues, directory, outgoing, gate),
+        new Consuming(queues, directory, contents, gate),
+        new Peeking(queues, directory, contents));
+  }
+}

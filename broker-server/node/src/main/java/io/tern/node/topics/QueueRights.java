@@ -1,0 +1,26 @@
+package io.tern.node.topics;
+
+import io.tern.state.TopicName;
+import io.tern.state.catalogue.QueueDefinition;
+
+/** Whether notifications of a topic may go to a queue; access control says it. */
+public interface QueueRights {
+  /** Everything may go everywhere. */
+  QueueRights ALL =
+      new QueueRights() {
+        @Override
+        public boolean mayDeliver(TopicName topic, QueueDefinition queue) {
+          return true;
+        }
+
+        @Override
+        public long changes() {
+          return 0;
+        }
+      };
+
+  boolean mayDeliver(TopicName topic, QueueDefinition queue);
+
+  /** Another number than before when answers may be others by now. */
+  long changes();
+}

@@ -1,0 +1,5 @@
+/** The tenant for topics: matching, rendering of notifications, replays. */
+@NullMarked
+package io.tern.node.topics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tern.node.figures;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tern.node.leader;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package io.tern.node.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of receives that wait when their node leaves. */
+class OpenWaitsTest {
+  private final OpenWaits waits = new OpenWaits();
+
+  @Test
+  void aNodeThatLeavesEndsItsWaitsAndAllowsShortOnesOnly() {
+    CompletableFuture<Void> waiting = waits.begin(waits.allowed(20_000));
+    CompletableFuture<Void> over = waits.begin(waits.allowed(20_000));
+    waits.ended(over);
+    assertThat(waiting).isNotDone();
+
+    waits.shorten(1_000);
+
+    assertThat(waiting).isDone();
+    assertThat(over).isNotDone();
+    assertThat(waits.allowed(20_000)).isEqualTo(1_000);
+    assertThat(waits.begin(waits.allowed(20_000))).isNotDone();
+    assertThat(waits.begin(20_000)).as("allowed before, begun after").isDone();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tern.node.routing;
-
-import org.jspecify.annotations.NullMarked;
