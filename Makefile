@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := $(JDK) mvn -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image warm run cluster bench
 
 build: ## Builds the jar of the server and of the command tern.
 	@$(MVN) package -DskipTests -pl broker-server/node -am
@@ -71,11 +71,14 @@ kubernetes: ## Installs and upgrades the chart on the Kubernetes of KUBECONFIG: 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local
 	@deploy/image/build.sh $(or $(TAG),tern:local)
 
+warm: build ## Trains the JVM for this build, so that nodes of this checkout start warm: make warm TRAINING_SECONDS=40
+	@$(JDK) deploy/local/node-cache.sh || echo 'No AOT cache: nodes start cold.'
+
 run: build ## Serves one durable node with data in ./data: make run ARGS="--port 9324"
 	@$(JDK) deploy/local/serve.sh $(ARGS)
 
-cluster: build ## Serves three nodes in three zones on this machine.
+cluster: warm ## Serves three nodes in three zones on this machine.
 	@$(JDK) deploy/local/cluster.sh $(ARGS)
 
-bench: build ## Measures one node, three nodes, ElasticMQ and RabbitMQ in one run: make bench ARGS="--quick"
+bench: warm ## Measures one node, three nodes, ElasticMQ and RabbitMQ in one run: make bench ARGS="--quick"
 	@$(JDK) chaos-tests/load/bench.sh $(ARGS)

@@ -11,7 +11,9 @@ COPY broker-server/node/src/main/launch/jvm.options /opt/tern/jvm.options
 COPY broker-server/node/target/tern.jar /opt/tern/tern.jar
 # RocksDB would start a process to ask for the C library at each start; the native folder has the one for glibc.
 ENV ROCKSDB_MUSL_LIBC=false
-# One start and a few requests, so that the runtime keeps what it loaded: later starts take a third of the work.
+# A start, and three nodes under load: the runtime keeps the classes that it loaded, and which code was hot.
+# tern serve finds the argument in its environment. With 0 the image is built sooner, and its nodes warm up slower.
+ARG TERN_TRAINING_SECONDS=40
 RUN ["java", "@/opt/tern/jvm.options", "-XX:AOTCacheOutput=/opt/tern/tern.aot", "-Xlog:aot=off", "-jar", "/opt/tern/tern.jar", "serve", "--data", "/tmp/training", "--stop-when-ready"]
 # The data folder belongs to nobody's account, which is all that a node needs; a new volume takes that over.
 COPY --chown=10001:10001 deploy/image/data/ /data/

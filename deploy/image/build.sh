@@ -2,6 +2,7 @@
 # Builds the image of a node from what `make build` built:
 #   deploy/image/build.sh tern:local [base image]
 # Without a base image it makes one of this machine's JDK; nothing is fetched from a registry.
+# TRAINING_SECONDS, if set, is how long the JVM is trained under load.
 set -euo pipefail
 tag=${1:?the name for the image}
 here=$(cd "$(dirname "$0")" && pwd)
@@ -15,4 +16,5 @@ if [ -z "$base" ]; then
 fi
 # The old builder is everywhere; the new one would ask a registry for the base image.
 DOCKER_BUILDKIT=0 docker build -q -f "$root/deploy/Dockerfile" -t "$tag" --build-arg "BASE_IMAGE=$base" \
+  ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
   --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" "$root"

@@ -3,6 +3,7 @@
 #   deploy/image/tar.sh tern.tar tern:local [base image]
 # `docker load`, `podman load` and `ctr image import` read it. Needs buildah, and the rights to use it.
 # Without a base image it makes one of this machine's JDK; nothing is fetched from a registry.
+# TRAINING_SECONDS, if set, is how long the JVM is trained under load.
 set -euo pipefail
 file=${1:?the file to write}
 tag=${2:?the name for the image}
@@ -25,6 +26,7 @@ fi
 # OCI's own format knows no health checks.
 "${tool[@]}" build -q --isolation chroot --format docker -f "$root/deploy/Dockerfile" -t "$tag" \
   --build-arg "BASE_IMAGE=$base" --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" \
+  ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
   "$root" >/dev/null
 rm -f "$file"
 "${tool[@]}" push -q "$tag" "docker-archive:$file:$tag"

@@ -12,12 +12,7 @@ flags=(-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
   -Djdk.reflect.useNativeAccessorOnly=true --sun-misc-unsafe-memory-access=allow
   "-D$netty.transport.noNative=true" "-D$netty.jfr.enabled=false" -Dpicocli.disable.closures=true)
 if [ "$cache" -nt "$target/tern.jar" ]; then exit 0; fi
-free() { ! (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
-for _ in 1 2 3 4 5 6 7 8 9 10; do
-  port=$((12000 + RANDOM % 20000))
-  for offset in 0 1 2 3 4; do free $((port + offset)) || continue 2; done
-  break
-done
+port=$("$here/free-ports.sh")
 work=$(mktemp -d)
 node=
 stop() {

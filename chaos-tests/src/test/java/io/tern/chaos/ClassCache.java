@@ -48,6 +48,8 @@ final class ClassCache {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(command.jvmFlags());
+    // Profiles of a start alone make later starts compile what they need only once.
+    line.add("-XX:-AOTRecordTraining");
     line.addAll(List.of("-XX:AOTCacheOutput=" + made, "-jar", command.jar().toString(), "serve"));
     line.addAll(List.of("--data", data.resolve("data").toString(), "--stop-when-ready"));
     line.addAll(

@@ -1,15 +1,19 @@
 package io.tern.node;
 
+import io.tern.node.config.AccessConfig;
 import io.tern.node.config.Member;
+import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.training.TrainingLoad;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,6 +30,9 @@ final class ClusterTraining {
   private static final long STOP_MILLIS = 60_000;
   private static final String HOST = "127.0.0.1";
 
+  /** So little that the load meets checkpoints. */
+  private static final long SNAPSHOT_LOG_BYTES = 4 << 20;
+
   private final TernConfig alone;
   private final Supplier<NodeMetrics> metrics;
 
@@ -37,13 +44,23 @@ final class ClusterTraining {
     this.metrics = metrics;
   }
 
-  void run() throws Exception {
-    List<TernConfig> configs = configs();
+  /**
+   * @param loadSeconds of load, so that the JVM keeps profiles too; 0 for the classes alone
+   */
+  void run(int loadSeconds) throws Exception {
+    List<TernConfig> configs = configs(loadSeconds > 0 ? verifying() : alone.security());
     // Each waits for the others before it is there.
     List<TernNode> nodes = together(configs, this::started);
     try {
       for (TernConfig config : configs) {
         new ServeTraining(config).run();
+      }
+      if (loadSeconds > 0) {
+        TrainingLoad.run(configs, loadSeconds);
+        // As in a rolling upgrade: hand over, begin from what is on disk, catch up.
+        stopped(nodes.removeFirst());
+        nodes.add(started(configs.getFirst()));
+        new ServeTraining(configs.getFirst()).run();
       }
     } finally {
       together(nodes, ClusterTraining::stopped);
@@ -64,7 +81,16 @@ final class ClusterTraining {
     return node;
   }
 
-  private List<TernConfig> configs() throws IOException {
+  /** Signatures are verified, and requests without one are served too: both ways are trained. */
+  private static Security verifying() {
+    String secret = UUID.randomUUID().toString();
+    return new Security(
+        new AccessConfig("log", TrainingLoad.ACCESS_KEY, secret, null, "", false),
+        Security.NONE.tls(),
+        Security.NONE.masterKey());
+  }
+
+  private List<TernConfig> configs(Security security) throws IOException {
     List<Integer> ports = freePorts();
     List<Member> members = new ArrayList<>();
     for (int number = 0; number < NODES; number++) {
@@ -90,9 +116,9 @@ final class ClusterTraining {
               alone.dataPartitions(),
               alone.identity(),
               true,
-              alone.snapshotLogBytes(),
+              SNAPSHOT_LOG_BYTES,
               alone.delivery(),
-              alone.security()));
+              security));
     }
     return configs;
   }

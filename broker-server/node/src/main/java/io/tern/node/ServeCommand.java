@@ -142,6 +142,12 @@ final class ServeCommand implements Callable<Integer> {
       description = "Starts, serves some requests of its own, and stops.")
   private boolean stopWhenReady;
 
+  @CommandLine.Option(
+      names = "--training-seconds",
+      hidden = true,
+      description = "With --stop-when-ready: serves a load of its own for so long.")
+  private int trainingSeconds;
+
   @CommandLine.Mixin private StopOptions stop = new StopOptions();
 
   @CommandLine.Mixin private TracingOptions tracing = new TracingOptions();
@@ -183,7 +189,7 @@ final class ServeCommand implements Callable<Integer> {
         new ServeTraining(config).run();
         Runtime.getRuntime().removeShutdownHook(hook);
         node.stop();
-        new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId()))).run();
+        new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId()))).run(trainingSeconds);
       }
       node.awaitStop();
       return 0;

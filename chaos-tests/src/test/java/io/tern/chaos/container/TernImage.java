@@ -28,7 +28,7 @@ public final class TernImage {
     private static String build() {
       Shell.run(
           BUILT_WITHIN,
-          Map.of("JAVA_HOME", System.getProperty("java.home")),
+          Map.of("JAVA_HOME", System.getProperty("java.home"), "TRAINING_SECONDS", "0"),
           List.of(ROOT.resolve("deploy/image/build.sh").toString(), NAME));
       return NAME;
     }
