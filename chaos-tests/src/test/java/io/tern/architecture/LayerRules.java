@@ -31,7 +31,11 @@ final class LayerRules {
           "cluster",
           "joining",
           "delivery",
-          "[topics|queues|catalogue|partition|peers]",
+          "topics",
+          "queues",
+          "catalogue",
+          "partition",
+          "peers",
           "raft");
 
   /** Packages of a node that all others may use and that use none of them. */

@@ -85,6 +85,27 @@ class LayersTest {
   }
 
   @Test
+  void theRuntimeKnowsNoTenantsStateEither() {
+    for (String runtime : List.of("io.tern.node.partition..", "io.tern.node.peers..")) {
+      mustNotUse(
+              runtime,
+              List.of(
+                  "io.tern.state.queue..",
+                  "io.tern.state.topic..",
+                  "io.tern.state.partition..",
+                  "io.tern.topics.."))
+          .check(shipped);
+    }
+  }
+
+  @Test
+  void theRuntimeAndItsTenantsSeeRaftThroughItsPort() {
+    assertThat(shipped.get("io.tern.node.raft.RaftNode").getDirectDependenciesToSelf())
+        .extracting(use -> use.getOriginClass().getPackageName())
+        .isSubsetOf(NODE, NODE + ".cluster", NODE + ".raft");
+  }
+
+  @Test
   void thePackagesOfTheCoreFormNoCircle() {
     noCycles(STATE).check(shipped);
   }
@@ -92,9 +113,7 @@ class LayersTest {
   @Test
   void everyPackageOfTheNodeHasItsPlace() {
     TreeSet<String> places = new TreeSet<>(List.of(NODE));
-    LayerRules.LINE.stream()
-        .flatMap(layer -> Stream.of(layer.replaceAll("[\\[\\]]", "").split("\\|")))
-        .forEach(name -> places.add(NODE + "." + name));
+    LayerRules.LINE.forEach(name -> places.add(NODE + "." + name));
     LayerRules.FOR_ALL.forEach(name -> places.add(NODE + "." + name));
 
     TreeSet<String> packages = new TreeSet<>();

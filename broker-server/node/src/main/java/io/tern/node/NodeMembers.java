@@ -3,7 +3,7 @@ package io.tern.node;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.CatalogueListeners;
 import io.tern.node.cluster.ClusterOperations;
-import io.tern.node.cluster.ControllerTerm;
+import io.tern.node.cluster.ControllerDuty;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReach;
 import io.tern.node.cluster.NodeRefused;
@@ -54,7 +54,7 @@ final class NodeMembers {
   private final CatalogueListeners listeners;
   private final Registration registration;
   private final ClusterOperations operations;
-  private final Supplier<ControllerTerm> controllers;
+  private final Supplier<ControllerDuty> controllers;
 
   /**
    * Makes the parts; nothing runs yet.
@@ -95,7 +95,7 @@ final class NodeMembers {
             clock,
             raft::statuses,
             (partition, state) ->
-                router.term(partition).ifPresent(term -> term.takeMessages(state)));
+                router.term(partition).ifPresent(term -> term.intake().is(state)));
     this.listeners =
         new CatalogueListeners(
             peer, mirror::cluster, raft::status, this::catalogue, everywhere, replicas);
@@ -111,7 +111,7 @@ final class NodeMembers {
             mirror::cluster,
             new PatientBarrier(() -> raft.barrier(PartitionId.CATALOGUE), clock));
     this.controllers =
-        () -> new ControllerTerm(mirror::cluster, config.members(), work, router, clock);
+        () -> new ControllerDuty(mirror::cluster, config.members(), work, router, clock);
   }
 
   void start(ScheduledExecutorService timer, NodeMetrics metrics) {
@@ -125,8 +125,8 @@ final class NodeMembers {
   }
 
   /** Gives the catalogue's term its controller, before it begins. */
-  void join(PartitionId partition, LeaderTerm term) {
-    if (partition.isCatalogue()) {
+  void join(LeaderTerm term) {
+    if (term.partition().isCatalogue()) {
       term.add(controllers.get());
     }
   }

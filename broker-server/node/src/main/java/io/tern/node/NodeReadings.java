@@ -6,12 +6,8 @@ import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.queues.OldestMessages;
-import io.tern.node.queues.QueueReadings;
-import io.tern.node.queues.QueueRouter;
-import io.tern.node.queues.QueueTraffic;
+import io.tern.node.partition.Tenants;
 import io.tern.node.raft.RaftNode;
 import io.tern.state.limits.Limits;
 import java.nio.file.Path;
@@ -19,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Reads the figures of queues and partitions every few seconds, on a thread of its own; a page of
+ * Reads the metrics of tenants and replicas every few seconds, on a thread of its own; a page of
  * metrics then only prints them. The node starts and closes it.
  */
 public final class NodeReadings implements AutoCloseable {
@@ -28,7 +24,7 @@ public final class NodeReadings implements AutoCloseable {
   private final WallClock clock;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("figures").factory());
+          Thread.ofPlatform().daemon().name("readings").factory());
 
   public NodeReadings(Path data, NodeMetrics metrics, WallClock clock) {
     this.data = data;
@@ -38,33 +34,21 @@ public final class NodeReadings implements AutoCloseable {
 
   /** Begins to read what these parts of the node know. */
   public void start(
-      CatalogueMirror mirror,
-      PartitionRouter router,
-      QueueRouter queues,
-      RaftNode raft,
-      QueueTraffic traffic) {
+      CatalogueMirror mirror, PartitionRouter router, RaftNode raft, Tenants tenants) {
+
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
     metrics.gauge(MeterName.PARTITIONS_LED, () -> router.leading().size());
-    metrics.gauge(
-        MeterName.PARKED_POLLS,
-        () ->
-            queues.parkedPolls()
-                + router.leading().stream().mapToInt(LeaderTerm::parkedPolls).sum());
     metrics.gauge(MeterName.DISK_FREE, () -> data.toFile().getUsableSpace());
     metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());
-    metrics.counter(MeterName.BATCHER_ENTRIES, traffic, QueueTraffic::entries);
-    metrics.counter(MeterName.BATCHER_COMMANDS, traffic, QueueTraffic::commands);
-    OldestMessages oldest = new OldestMessages(raft::reader, clock);
-    QueueReadings ofQueues =
-        new QueueReadings(mirror, router::term, traffic, oldest, metrics.queues());
+    tenants.show(metrics);
     ReplicaReadings ofPartitions = new ReplicaReadings(raft, router::term, metrics.partitions());
     PeriodicTask.start(
         thread,
         "reading the metrics",
         Limits.METERS_MILLIS,
         () -> {
-          ofQueues.read();
+          tenants.read();
           ofPartitions.read();
         });
   }

@@ -1,6 +1,5 @@
 package io.tern.node;
 
-import io.tern.disk.MessageReader;
 import io.tern.node.api.ApiTable;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.Member;
@@ -9,13 +8,13 @@ import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.node.partition.Tenant;
 import io.tern.node.sns.QuestionSender;
 import io.tern.node.sns.SnsApi;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.QueueRights;
-import io.tern.node.topics.ReaderBodies;
 import io.tern.node.topics.TopicMatcher;
-import io.tern.node.topics.TopicPorts;
+import io.tern.node.topics.TopicTenant;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SigningKey;
@@ -73,15 +72,8 @@ final class NodeTopics implements AutoCloseable {
     return notifications;
   }
 
-  TopicPorts ports(Supplier<MessageReader> reader) {
-    return new TopicPorts(
-        new ReaderBodies(reader),
-        matcher,
-        matching,
-        notifications,
-        matcher,
-        metrics::dropped,
-        mirror.keyring());
+  Tenant tenant() {
+    return new TopicTenant(matcher, matching, matcher, metrics::dropped, mirror.keyring());
   }
 
   ApiTable operations(PartitionRouter router, QuestionSender questions, Bytes sealingKey) {

@@ -4,18 +4,14 @@ import io.tern.disk.AppliedIndex;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.TermListener;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
-import io.tern.state.catalogue.CatalogueMachine;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,30 +33,16 @@ final class PartitionDuties implements TermListener {
   private final CatalogueMirror mirror;
   private final PartitionRouter router;
   private final TermFactory terms;
-  private final Supplier<Command.InitializeCluster> founding;
-  private final SigningKeys signingKeys;
   private final Map<PartitionId, Running> running = new ConcurrentHashMap<>();
 
-  PartitionDuties(
-      CatalogueMirror mirror,
-      PartitionRouter router,
-      TermFactory terms,
-      Supplier<Command.InitializeCluster> founding,
-      SigningKeys signingKeys) {
+  PartitionDuties(CatalogueMirror mirror, PartitionRouter router, TermFactory terms) {
     this.mirror = mirror;
     this.router = router;
     this.terms = terms;
-    this.founding = founding;
-    this.signingKeys = signingKeys;
   }
 
   static void ruleFailed(Command command, RuntimeException failure) {
     LOG.error("a rule failed command={}", command.getClass().getSimpleName(), failure);
-  }
-
-  /** See {@link SigningKeys#serving}. */
-  void serving() {
-    signingKeys.serving();
   }
 
   @Override
@@ -78,16 +60,6 @@ final class PartitionDuties implements TermListener {
     running.put(partition, new Running(term, duties));
     duties.begin(machine);
     router.lead(partition, duties);
-    if (machine instanceof CatalogueMachine catalogue) {
-      initialize(catalogue, duties);
-      signingKeys.begin(catalogue, duties);
-    }
-  }
-
-  private void initialize(CatalogueMachine catalogue, LeaderTerm duties) {
-    if (catalogue.dataPartitions() == 0) {
-      var _ = duties.execute(List.of(founding.get()));
-    }
   }
 
   @Override
@@ -117,7 +89,7 @@ final class PartitionDuties implements TermListener {
     if (last != null && last.number() == term && running.remove(partition, last)) {
       LOG.info("following partition={} term={}", partition.number(), term);
       router.follow(partition);
-      last.duties().close(RaftFailure.notLeader(null));
+      last.duties().close();
     }
   }
 }

@@ -3,6 +3,9 @@ package io.tern.node;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.partition.TermDuty;
+import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.SigningKey;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * the catalogue's first leader. Called by {@link PartitionDuties} when a term of the catalogue
  * begins; one that fails is made up for by the next.
  */
-final class SigningKeys {
+final class SigningKeys implements Tenant {
   private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
 
   /** The first requests come then, and a key takes a processor for some hundred milliseconds. */
@@ -50,14 +53,26 @@ final class SigningKeys {
     var _ = serving.completeOnTimeout(null, REST_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** On the catalogue's apply thread. */
-  void begin(CatalogueMachine catalogue, LeaderTerm duties) {
+  @Override
+  public void join(LeaderTerm term) {
+    if (term.partition().isCatalogue()) {
+      term.add(
+          new TermDuty() {
+            @Override
+            public void begin(ReplicatedMachine machine) {
+              addIfMissing((CatalogueMachine) machine, term);
+            }
+          });
+    }
+  }
+
+  private void addIfMissing(CatalogueMachine catalogue, LeaderTerm term) {
     List<SigningKey> known = List.copyOf(catalogue.topics().signingKeys());
     SigningKey given = own;
     if (given != null && (known.isEmpty() || !known.getLast().id().equals(given.id()))) {
-      propose(duties, CompletableFuture.completedFuture(new AddSigningKey(given, false)));
+      propose(term, CompletableFuture.completedFuture(new AddSigningKey(given, false)));
     } else if (known.isEmpty()) {
-      propose(duties, generated().thenApply(key -> new AddSigningKey(key, true)));
+      propose(term, generated().thenApply(key -> new AddSigningKey(key, true)));
     }
   }
 
@@ -75,11 +90,11 @@ final class SigningKeys {
   }
 
   /** Not before the cluster's keys are known: a new one with a master key stores nothing plain. */
-  private void propose(LeaderTerm duties, CompletableFuture<AddSigningKey> command) {
+  private void propose(LeaderTerm term, CompletableFuture<AddSigningKey> command) {
     var _ =
         command
             .thenCombine(mirror.sealingKey(), (key, _) -> sealed(key))
-            .thenCompose(key -> duties.execute(List.of(key)))
+            .thenCompose(term::submit)
             .whenComplete((_, failure) -> {
               if (failure != null) {
                 LOG.info("no signing key added reason={}", failure.toString());

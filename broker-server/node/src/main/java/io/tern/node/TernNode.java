@@ -7,6 +7,7 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.CatalogueTenant;
 import io.tern.node.cluster.ClusterReport;
 import io.tern.node.cluster.DepartureService;
 import io.tern.node.cluster.Departures;
@@ -30,18 +31,19 @@ import io.tern.node.joining.Joining;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.CheckpointSender;
-import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.LeaderCache;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.PatientBarrier;
 import io.tern.node.partition.PeerCheckpoints;
+import io.tern.node.partition.Tenants;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.peers.PeerServers;
 import io.tern.node.queues.MirrorRoutes;
+import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueRouter;
-import io.tern.node.queues.QueueTraffic;
+import io.tern.node.queues.QueueTenant;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.Peer;
@@ -67,7 +69,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The whole node, wired by hand: disk and replication first, then routing, then the ports. */
+/**
+ * The whole node, wired by hand: disk and replication first, then partitions and their tenants,
+ * then the ports.
+ */
 public final class TernNode {
   private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
 
@@ -80,8 +85,9 @@ public final class TernNode {
   private final Connections connections = Connections.ofProcess();
   private final Vertx vertx;
   private final NodeMetrics metrics;
-  private final QueueTraffic traffic = new QueueTraffic();
-  private final NodeReadings figures;
+  private final SigningKeys signingKeys;
+  private final Tenants tenants;
+  private final NodeReadings readings;
   private final CatalogueMirror mirror = new CatalogueMirror(NodeTopics::subscriptionIds);
   private final KeyKeeper keeper;
   private final NodeAccess access;
@@ -131,7 +137,7 @@ public final class TernNode {
     String self = enrolment.peer();
     this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
     this.peers = PeerClient.of(config, clock);
-    this.leaders = new LeaderCache(self, this::leader, mirror::cluster, peers);
+    this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
     this.access = new NodeAccess(config, folder, mirror, metrics, clock);
@@ -139,22 +145,18 @@ public final class TernNode {
         new NodeTopics(config, mirror, this::caughtUp, access.deliveries(), metrics, clock);
     this.routes = new MirrorRoutes(mirror, this::catalogueBarrier);
     this.deliveries = deliveries();
-    this.duties =
-        new PartitionDuties(
-            mirror,
-            router,
-            this::beginTerm,
-            () -> keys.founding(enrolment.dataPartitions()),
-            new SigningKeys(signingKey, mirror, threads.diskReads(), clock));
+    this.signingKeys = new SigningKeys(signingKey, mirror, threads.diskReads(), clock);
+    this.duties = new PartitionDuties(mirror, router, this::beginTerm);
     this.raft =
         new RaftNode(
             RaftSettings.of(config), self, Peer.members(config, self), List.of(), raftPorts());
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
+    this.tenants = tenants(keys);
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.figures = new NodeReadings(config.dataDirectory(), metrics, clock);
+    this.readings = new NodeReadings(config.dataDirectory(), metrics, clock);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
@@ -184,6 +186,7 @@ public final class TernNode {
         config,
         new PeerService(
             router,
+            tenants.calls(),
             new CheckpointSender(raft::pinCheckpoint, threads.checkpointSends()),
             preparer(),
             members.orders()),
@@ -230,13 +233,13 @@ public final class TernNode {
     Bytes sealingKey = await(mirror.sealingKey());
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
-    figures.start(mirror, router, queues, raft, traffic);
+    readings.start(mirror, router, raft, tenants);
     ports.openAws(
         NodeThreads.eventLoops(), apis.operations(), access.verifier(), topics::certificate);
     ports.openGrpc(NodeThreads.eventLoops(), connections.grpc(), apis);
     catchUp.begin();
     nodeHealth.serving();
-    duties.serving();
+    signingKeys.serving();
     ports.tellHealth();
     AccountCheck.tell(config.identity(), mirror);
     LOG.info(
@@ -266,7 +269,7 @@ public final class TernNode {
       queues.answerPolls();
       ports.closeClients(stop.patienceMillis());
       LOG.info("closed the ports of clients node={}", config.nodeId());
-      figures.close();
+      readings.close();
       keeper.close();
       raft.close();
       deliveries.close();
@@ -295,31 +298,22 @@ public final class TernNode {
   }
 
   private LeaderTerm beginTerm(PartitionId partition, EntryTime last) {
-    CommandBatcher batcher =
-        new CommandBatcher(
-            "batcher-" + partition.number(),
-            entry -> raft.submit(partition, entry),
-            clock,
-            last.queueMillis(),
-            Limits.ENTRIES_IN_FLIGHT,
-            traffic);
-    LeaderTerm term =
-        new LeaderTerm(
-            partition,
-            batcher,
-            new LeaderPorts(
-                () -> raft.reader(partition),
-                (destination, number) -> raft.reader(partition).parked(destination, number),
-                threads.diskReads(),
-                router,
-                routes,
-                timer,
-                topics.ports(() -> raft.reader(partition)),
-                traffic,
-                memory));
-    deliveries.join(partition, term);
-    members.join(partition, term);
-    return term;
+    return tenants.newTerm(partition, last);
+  }
+
+  /** All that lives in partitions. */
+  private Tenants tenants(NodeKeys keys) {
+    OldestMessages oldest = new OldestMessages(raft::reader, clock);
+    return new Tenants(
+        raft,
+        new LeaderPorts(router, threads.diskReads(), timer, clock, memory),
+        List.of(
+            new CatalogueTenant(() -> keys.founding(enrolment.dataPartitions())),
+            signingKeys,
+            members::join,
+            new QueueTenant(queues, mirror, routes, topics.notifications(), oldest, metrics),
+            topics.tenant(),
+            deliveries));
   }
 
   private HealthPages.Health health() {
@@ -380,7 +374,7 @@ public final class TernNode {
   }
 
   private CheckpointPreparer preparer() {
-    return new CheckpointPreparer(router, raft::status, raft::members, raft::takeCheckpoint);
+    return new CheckpointPreparer(router, raft);
   }
 
   private static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {

@@ -14,6 +14,7 @@ import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -158,6 +159,11 @@ public final class CatalogueMirror {
   /** Nodes, placements and settings, as they stand now. */
   public KnownCluster cluster() {
     return cluster.now();
+  }
+
+  /** Where the replicas of the partition are. */
+  public Placement placement(PartitionId partition) {
+    return cluster().membership().placement(partition);
   }
 
   /** Counts changes of queues, so that whoever keeps what he found knows when to look again. */

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /**
  * Makes the cluster as it should be, one small step after another, while this node leads the
- * catalogue: {@link ControllerTerm} calls it about once a second, on one thread.
+ * catalogue: {@link ControllerDuty} calls it about once a second, on one thread.
  *
  * <p>It keeps nothing that matters: what is to be done is planned anew in each round from what the
  * catalogue says and the nodes answer, and everything may be done again. Another controller goes on

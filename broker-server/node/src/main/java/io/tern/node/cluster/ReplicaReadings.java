@@ -81,7 +81,7 @@ public final class ReplicaReadings {
   }
 
   private static void addDuties(LeaderTerm term, Map<MeterName, Double> values) {
-    values.put(MeterName.BATCHER_WAITING, (double) term.waitingCommands());
-    values.put(MeterName.COURIER_WAITING, (double) term.waitingCrossings());
+    values.put(MeterName.BATCHER_WAITING, (double) term.batcher().waitingCommands());
+    values.put(MeterName.COURIER_WAITING, (double) term.courier().waiting());
   }
 }

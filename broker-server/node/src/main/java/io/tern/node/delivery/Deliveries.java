@@ -5,11 +5,12 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.partition.LeaderPorts.QueueRoutes;
 import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.queues.QueueDuty;
+import io.tern.node.queues.QueueRoutes;
 import io.tern.node.topics.Notifications;
 import io.tern.state.Command.CatalogueCommand;
-import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.limits.DeliveryLimits;
 import io.vertx.core.Vertx;
@@ -27,7 +28,7 @@ import java.util.function.Function;
  * All of a node that delivers to the world: the senders, the duties of its terms, the questions to
  * owners of endpoints. The node makes it once and closes it when the terms are over.
  */
-public final class Deliveries implements AutoCloseable {
+public final class Deliveries implements Tenant, AutoCloseable {
   private static final int THREADS = 2;
 
   private final Senders senders;
@@ -93,10 +94,12 @@ public final class Deliveries implements AutoCloseable {
         : outcome;
   }
 
-  /** Gives the term its duty, before it begins. */
-  public void join(PartitionId partition, LeaderTerm term) {
-    if (!partition.isCatalogue()) {
-      term.add(new DeliveryDuty(partition, new TermQueues(term), ports));
+  @Override
+  public void join(LeaderTerm term) {
+    if (!term.partition().isCatalogue()) {
+      DeliveryDuty duty = new DeliveryDuty(term.partition(), new TermQueues(term), ports);
+      QueueDuty.of(term).listen(duty);
+      term.add(duty);
     }
   }
 

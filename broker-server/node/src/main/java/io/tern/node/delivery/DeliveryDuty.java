@@ -2,8 +2,10 @@ package io.tern.node.delivery;
 
 import io.tern.node.catalogue.TopicListener;
 import io.tern.node.partition.TermDuty;
+import io.tern.node.queues.QueueListener;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
+import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.partition.PartitionMachine;
@@ -17,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * What was tried when is state of the queues, so this forgets all with the term; a delivery whose
  * outcome was not recorded is made again.
  */
-public final class DeliveryDuty implements TermDuty, TopicListener {
+public final class DeliveryDuty implements TermDuty, QueueListener, TopicListener {
   private final PartitionId home;
   private final LedQueues queues;
   private final DeliveryPorts ports;
@@ -41,12 +43,12 @@ public final class DeliveryDuty implements TermDuty, TopicListener {
   }
 
   @Override
-  public void begin(PartitionMachine machine) {
+  public void begin(ReplicatedMachine machine) {
     // First, so that no subscription falls between the two.
     ports.mirror().topics().listen(this);
     for (SubscriptionDefinition subscription : targets.all()) {
       QueueId queue = subscription.deliveryQueue();
-      QueueGauge gauge = queue == null ? null : machine.gauge(queue);
+      QueueGauge gauge = queue == null ? null : ((PartitionMachine) machine).gauge(queue);
       if (gauge != null) {
         gaugeChanged(gauge);
       }

@@ -1,6 +1,7 @@
 package io.tern.node.delivery;
 
 import io.tern.node.partition.LeaderTerm;
+import io.tern.node.queues.QueueDuty;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
@@ -16,21 +17,21 @@ record TermQueues(LeaderTerm term) implements LedQueues {
   @Override
   public CompletableFuture<List<ReceivedNotification>> receive(
       QueueId queue, int mostMessages, long visibilityMillis) {
-    return term.receiveNotifications(queue, mostMessages, visibilityMillis);
+    return QueueDuty.of(term).receiveNotifications(queue, mostMessages, visibilityMillis);
   }
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
-    return term.execute(List.of(command)).thenApply(List::getFirst);
+    return term.submit(command);
   }
 
   @Override
   public Optional<QueueGauge> gauge(QueueId queue) {
-    return term.gauge(queue);
+    return QueueDuty.of(term).gauge(queue);
   }
 
   @Override
   public long queueMillis() {
-    return term.queueMillis();
+    return term.batcher().queueMillis();
   }
 }

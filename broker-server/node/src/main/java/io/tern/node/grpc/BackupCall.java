@@ -177,7 +177,7 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
       }
       case HOLD -> {
         require(!holds);
-        begun().holdCrossings();
+        begun().courier().hold();
         holds = true;
         holdEndNanos =
             node.clock().monotonicNanos()
@@ -247,7 +247,7 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
   private void release() {
     if (holds) {
       holds = false;
-      begun().releaseCrossings();
+      begun().courier().release();
     }
   }
 

@@ -6,14 +6,12 @@ import io.grpc.stub.StreamObserver;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
+import io.tern.node.raft.Replication;
 import io.tern.proto.peer.PreparedCheckpoint;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Answers a node whose replica is damaged. As leader it commits an entry, which only a majority
@@ -21,19 +19,11 @@ import java.util.function.Function;
  */
 public final class CheckpointPreparer {
   private final PartitionRouter router;
-  private final Function<PartitionId, ReplicaStatus> status;
-  private final Function<PartitionId, Bytes> members;
-  private final Function<PartitionId, CompletableFuture<Void>> takeCheckpoint;
+  private final Replication replication;
 
-  public CheckpointPreparer(
-      PartitionRouter router,
-      Function<PartitionId, ReplicaStatus> status,
-      Function<PartitionId, Bytes> members,
-      Function<PartitionId, CompletableFuture<Void>> takeCheckpoint) {
+  public CheckpointPreparer(PartitionRouter router, Replication replication) {
     this.router = router;
-    this.status = status;
-    this.members = members;
-    this.takeCheckpoint = takeCheckpoint;
+    this.replication = replication;
   }
 
   public void prepare(PartitionId partition, StreamObserver<PreparedCheckpoint> answer) {
@@ -41,7 +31,7 @@ public final class CheckpointPreparer {
     CompletableFuture<PreparedCheckpoint> preparing =
         term.isPresent()
             ? asLeader(partition, term.get())
-            : CompletableFuture.completedFuture(status.apply(partition))
+            : CompletableFuture.completedFuture(replication.status(partition))
                 .thenApply(CheckpointPreparer::asFollower);
     var _ =
         preparing.whenComplete((prepared, failure) -> {
@@ -75,15 +65,15 @@ public final class CheckpointPreparer {
    * it reaches at least. Fails when this node has lost the partition.
    */
   public CompletableFuture<Long> take(PartitionId partition, LeaderTerm term) {
-    return term.execute(List.of(new Command.Tick()))
+    return term.submit(new Command.Tick())
         .thenCompose(_ -> {
-          long committed = status.apply(partition).appliedIndex();
-          return takeCheckpoint.apply(partition).thenApply(_ -> taken(partition, committed));
+          long committed = replication.status(partition).appliedIndex();
+          return replication.takeCheckpoint(partition).thenApply(_ -> taken(partition, committed));
         });
   }
 
   private long taken(PartitionId partition, long committed) {
-    if (status.apply(partition).checkpointIndex() < committed) {
+    if (replication.status(partition).checkpointIndex() < committed) {
       // Another checkpoint was under way when this one was asked for.
       throw RaftFailure.unavailable("The checkpoint is older than the question");
     }
@@ -91,14 +81,14 @@ public final class CheckpointPreparer {
   }
 
   private PreparedCheckpoint prepared(PartitionId partition, long committed) {
-    ReplicaStatus now = status.apply(partition);
+    ReplicaStatus now = replication.status(partition);
     String leader = now.leader();
     return PreparedCheckpoint.newBuilder()
         .setLeads(true)
         .setTerm(now.term())
         .setLeader(leader == null ? "" : leader)
         .setIndex(committed)
-        .setMembers(ByteString.copyFrom(members.apply(partition).array()))
+        .setMembers(ByteString.copyFrom(replication.members(partition).array()))
         .build();
   }
 }

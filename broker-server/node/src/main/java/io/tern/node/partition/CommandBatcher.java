@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandBatcher implements AutoCloseable {
 
-  /** Puts an entry into the partition's log; {@code RaftNode.submit} does. */
+  /** Puts an entry into the partition's log; {@code Replication.submit} does. */
   @FunctionalInterface
   public interface EntryLog {
     CompletableFuture<AppliedEntry> submit(EncodedEntry entry);
@@ -94,12 +94,7 @@ public final class CommandBatcher implements AutoCloseable {
 
   /** Puts one command into the log. Ends with its reply or with a {@link RaftFailure}. */
   public CompletableFuture<Reply> submit(Command command) {
-    return submit(command, CommandCodec.encode(command));
-  }
-
-  /** The same for a command whose bytes are at hand. */
-  public CompletableFuture<Reply> submit(Command command, byte[] encoded) {
-    WaitingCommands.One one = new WaitingCommands.One(command, encoded);
+    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
     enqueue(one);
     return one.reply();
   }
@@ -110,12 +105,19 @@ public final class CommandBatcher implements AutoCloseable {
    * @throws IllegalArgumentException when they are more than an entry holds
    */
   public CompletableFuture<List<Reply>> submitAll(List<Command> commands) {
+    List<byte[]> encoded = new ArrayList<>(commands.size());
+    for (Command command : commands) {
+      encoded.add(CommandCodec.encode(command));
+    }
+    return submitAll(List.copyOf(commands), encoded);
+  }
+
+  /** The same for commands whose bytes are at hand; both lists are the batcher's from now on. */
+  CompletableFuture<List<Reply>> submitAll(List<Command> commands, List<byte[]> encoded) {
     if (commands.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    WaitingCommands.Several several =
-        new WaitingCommands.Several(
-            List.copyOf(commands), commands.stream().map(CommandCodec::encode).toList());
+    WaitingCommands.Several several = new WaitingCommands.Several(commands, encoded);
     enqueue(several);
     return several.replies();
   }

@@ -1,15 +1,13 @@
 package io.tern.node.partition;
 
-import io.tern.node.queues.QueueGauges;
 import io.tern.node.raft.NodeMemory;
 import io.tern.state.Command;
 import io.tern.state.Reply;
 import io.tern.state.Room;
-import io.tern.state.TopicCommand;
 import io.tern.state.limits.ErrorCode;
-import io.tern.state.queue.QueueGauge;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,44 +40,48 @@ public final class Intake {
       new Reply.Rejected(
           State.DISK_FULL.code,
           "The disks are full: no messages are taken until some are deleted.");
-  private static final Reply.Rejected MEMORY_REFUSAL =
+
+  /** The answer to whatever finds no room. */
+  public static final Reply.Rejected MEMORY_REFUSAL =
       new Reply.Rejected(
           State.MEMORY_FULL.code,
           "The memory of the node is full: nothing new is taken until messages are deleted.");
 
   private final NodeMemory memory;
+  private final List<TermDuty> duties;
   private volatile State state = State.OPEN;
 
-  Intake(NodeMemory memory) {
+  /**
+   * @param duties know what their commands take
+   */
+  Intake(NodeMemory memory, List<TermDuty> duties) {
     this.memory = memory;
+    this.duties = duties;
   }
 
-  void is(State newState) {
+  /** Takes what is new, or refuses it while there is no room; all else goes on. */
+  public void is(State newState) {
     state = newState;
   }
 
   /** The answers to the commands if they are refused, or null when they are taken. */
-  @Nullable List<Reply> refusal(List<Command> commands, QueueGauges gauges) {
-    Room room = room();
-    if (state == State.DISK_FULL && commands.stream().anyMatch(Intake::isMessage)) {
+  @Nullable List<Reply> refusal(List<Command> commands) {
+    if (state == State.DISK_FULL && any(commands, TermDuty::fillsDisk)) {
       return Collections.nCopies(commands.size(), DISK_REFUSAL);
     }
-    return room == Room.ENOUGH || commands.stream().allMatch(c -> room.takes(c, gauges::find))
-        ? null
-        : Collections.nCopies(commands.size(), MEMORY_REFUSAL);
+    Room room = room();
+    return room != Room.ENOUGH && any(commands, (duty, command) -> !duty.fits(command, room))
+        ? Collections.nCopies(commands.size(), MEMORY_REFUSAL)
+        : null;
   }
 
-  private static boolean isMessage(Command command) {
-    return command instanceof Command.SendMessage || command instanceof TopicCommand.Publish;
-  }
-
-  /** The answer to a receive if it is refused, or null when it is taken. */
-  Reply.@Nullable Rejected refusal(@Nullable QueueGauge gauge) {
-    return room().takesReceive(gauge) ? null : MEMORY_REFUSAL;
+  private boolean any(List<Command> commands, BiPredicate<TermDuty, Command> objects) {
+    return duties.stream()
+        .anyMatch(duty -> commands.stream().anyMatch(command -> objects.test(duty, command)));
   }
 
   /** The smaller of what there is here and what the other nodes say. */
-  private Room room() {
+  public Room room() {
     Room here = memory.room();
     return state == State.MEMORY_FULL && here == Room.ENOUGH ? Room.LITTLE : here;
   }

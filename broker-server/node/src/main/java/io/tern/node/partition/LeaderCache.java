@@ -1,6 +1,5 @@
 package io.tern.node.partition;
 
-import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.peers.PeerClient;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Whom to ask for a partition. Of one that has a replica here, replication knows the leader; of
@@ -21,7 +19,7 @@ import java.util.function.Supplier;
 public final class LeaderCache {
   private final String self;
   private final Function<PartitionId, Optional<String>> replicated;
-  private final Supplier<KnownCluster> cluster;
+  private final Function<PartitionId, Placement> placements;
   private final PeerClient peers;
   private final Map<PartitionId, String> answered = new ConcurrentHashMap<>();
   private final AtomicInteger turn = new AtomicInteger();
@@ -34,11 +32,11 @@ public final class LeaderCache {
   public LeaderCache(
       String self,
       Function<PartitionId, Optional<String>> replicated,
-      Supplier<KnownCluster> cluster,
+      Function<PartitionId, Placement> placements,
       PeerClient peers) {
     this.self = self;
     this.replicated = replicated;
-    this.cluster = cluster;
+    this.placements = placements;
     this.peers = peers;
   }
 
@@ -58,11 +56,11 @@ public final class LeaderCache {
    * A replica that is being added was not told yet who leads, one that is removed is told no more.
    */
   private boolean isMoving(PartitionId partition) {
-    return cluster.get().membership().placement(partition).isMoving(new PeerId(self));
+    return placements.apply(partition).isMoving(new PeerId(self));
   }
 
   private Optional<String> anyReplica(PartitionId partition) {
-    Placement placement = cluster.get().membership().placement(partition);
+    Placement placement = placements.apply(partition);
     List<String> replicas =
         placement.replicas().isEmpty()
             ? List.copyOf(peers.known())

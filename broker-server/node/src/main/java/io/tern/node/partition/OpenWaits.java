@@ -5,20 +5,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The receives of this node's clients that wait for messages, here or at another leader. A node
- * that leaves ends them early, so that no client is cut off while it waits. Used by {@link
- * PartitionRouter}.
+ * The polls of this node's clients that wait, here or at another leader. A node that leaves ends
+ * them early, so that no client is cut off while it waits. Used by {@link PartitionRouter}.
  */
 final class OpenWaits {
   private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
   private volatile long longestMillis = Long.MAX_VALUE;
 
-  /** How long a receive may wait that asks for so long. */
+  /** How long a poll may wait that asks for so long. */
   long allowed(long waitMillis) {
     return Math.min(waitMillis, longestMillis);
   }
 
-  /** Done when this receive should wait no longer. */
+  /** Done when this poll should wait no longer. */
   CompletableFuture<Void> begin(long waitMillis) {
     CompletableFuture<Void> enough = new CompletableFuture<>();
     if (waitMillis > 0) {

@@ -1,14 +1,16 @@
 package io.tern.node.partition;
 
-import io.tern.node.queues.DeadLetterWaits;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
+import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,12 +27,11 @@ import org.slf4j.LoggerFactory;
  * <p>While a backup holds it, it begins nothing between partitions: it carries nothing more, and
  * forgets nothing that arrived.
  */
-final class OutboxCourier {
+public final class OutboxCourier {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxCourier.class);
 
   private final PartitionId source;
-  private final DeadLetterWaits deadLetters;
-  private final OutboxLoader loader;
+  private final OutboxLoader loader = new OutboxLoader();
   private final Executor diskReads;
   private final CommandSender sender;
   private final ScheduledExecutorService timer;
@@ -38,20 +39,20 @@ final class OutboxCourier {
   private boolean closed;
   private int holds;
 
-  /**
-   * @param deadLetters learns what has arrived
-   */
-  OutboxCourier(PartitionId source, LeaderPorts ports, DeadLetterWaits deadLetters) {
+  public OutboxCourier(PartitionId source, LeaderPorts ports) {
     this.source = source;
-    this.deadLetters = deadLetters;
-    this.loader = new OutboxLoader(ports.parked(), ports.topics());
     this.diskReads = ports.diskReads();
     this.sender = ports.sender();
     this.timer = ports.timer();
   }
 
+  /** Adds a kind of cargo before the term begins. */
+  public void add(Cargo cargo) {
+    loader.add(cargo);
+  }
+
   /** Starts with what waited for a destination when the term began. */
-  void begin(PartitionId destination, List<OutboxEntry> waiting) {
+  public void begin(PartitionId destination, List<OutboxEntry> waiting) {
     synchronized (this) {
       OutboxLane lane = lane(destination);
       waiting.forEach(lane::append);
@@ -59,45 +60,46 @@ final class OutboxCourier {
     carryNext(destination);
   }
 
-  void appended(Change.OutboxAppended change) {
-    appended(change.destination(), new OutboxEntry(change.number(), change.crossing()));
-  }
-
-  void parked(Change.MessageParked change) {
-    appended(change.destination(), new OutboxEntry(change.outboxNumber(), change.crossing()));
-  }
-
-  private void appended(PartitionId destination, OutboxEntry entry) {
-    synchronized (this) {
-      lane(destination).append(entry);
+  /** Hears the changes of an entry; all that it appended for a destination leaves in one call. */
+  public void applied(List<Change> changes) {
+    Set<PartitionId> destinations = new LinkedHashSet<>();
+    for (Change change : changes) {
+      if (change instanceof Change.OutboxAppended appended) {
+        append(appended.destination(), appended.number(), appended.crossing());
+        destinations.add(appended.destination());
+      } else if (change instanceof Change.MessageParked parked) {
+        append(parked.destination(), parked.outboxNumber(), parked.crossing());
+        destinations.add(parked.destination());
+      } else if (change instanceof Change.OutboxSettled settled) {
+        synchronized (this) {
+          lane(settled.destination()).settle(settled.upTo());
+        }
+      }
     }
-    carryNext(destination);
+    destinations.forEach(this::carryNext);
   }
 
-  void settled(Change.OutboxSettled change) {
-    synchronized (this) {
-      lane(change.destination()).settle(change.upTo());
-    }
-    carryNext(change.destination());
+  private synchronized void append(PartitionId destination, long number, Crossing crossing) {
+    lane(destination).append(new OutboxEntry(number, crossing));
   }
 
   /** How many crossings wait for that destination. */
-  synchronized int waiting(PartitionId destination) {
+  public synchronized int waiting(PartitionId destination) {
     OutboxLane lane = lanes.get(destination);
     return lane == null ? 0 : lane.waiting();
   }
 
   /** How many crossings wait for all destinations together. */
-  synchronized int waiting() {
+  public synchronized int waiting() {
     return lanes.values().stream().mapToInt(OutboxLane::waiting).sum();
   }
 
   /** From now on nothing new crosses to other partitions, until each hold is released. */
-  synchronized void hold() {
+  public synchronized void hold() {
     holds++;
   }
 
-  void release() {
+  public void release() {
     List<PartitionId> destinations;
     synchronized (this) {
       holds--;
@@ -111,7 +113,7 @@ final class OutboxCourier {
     return holds > 0 && !destination.equals(source);
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     closed = true;
     lanes.clear();
   }
@@ -129,7 +131,7 @@ final class OutboxCourier {
     if (load.isEmpty()) {
       return;
     }
-    if (!OutboxLoader.needsRows(load)) {
+    if (!loader.needsRows(load)) {
       carry(destination, load);
       return;
     }
@@ -171,7 +173,7 @@ final class OutboxCourier {
       @Nullable Throwable failure) {
     if (failure == null && reply instanceof Reply.DeliveriesTaken taken) {
       if (taken.upTo() >= load.getFirst().number()) {
-        deadLetters.arrived(destination, taken.upTo());
+        loader.arrived(destination, taken.upTo());
         settle(destination, taken.upTo());
         return;
       }

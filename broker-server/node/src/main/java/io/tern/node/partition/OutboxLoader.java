@@ -1,42 +1,31 @@
 package io.tern.node.partition;
 
-import io.tern.disk.StoredMessage;
-import io.tern.node.queues.CarriedContent;
-import io.tern.node.topics.TopicPorts;
 import io.tern.state.PartitionId;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
-import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the bodies of parked messages into what a courier carries. Reads rows, so it runs on the
- * pool for disk reads.
+ * Makes the load of one call of a courier whole, with the help of those who own the {@link Cargo}.
  */
 final class OutboxLoader {
-  /** More than an entry takes besides a message's content. */
+  /** More than an entry takes besides its content. */
   private static final long HEAD_BYTES = 1_024;
 
-  /** More than an encoded target of a fan-out takes. */
-  private static final int TARGET_BYTES = 128;
+  private final List<Cargo> kinds = new CopyOnWriteArrayList<>();
 
-  private final LeaderPorts.ParkedRows rows;
-  private final TopicPorts topics;
-
-  OutboxLoader(LeaderPorts.ParkedRows rows, TopicPorts topics) {
-    this.rows = rows;
-    this.topics = topics;
+  void add(Cargo cargo) {
+    kinds.add(cargo);
   }
 
   /** Whether some of these need a row. */
-  static boolean needsRows(List<OutboxEntry> entries) {
-    return entries.stream()
-        .map(OutboxEntry::crossing)
-        .anyMatch(crossing ->
-            crossing instanceof Crossing.ParkedMessage || crossing instanceof TopicCrossing.FanOut);
+  boolean needsRows(List<OutboxEntry> entries) {
+    return entries.stream().anyMatch(entry -> owner(entry.crossing()) != null);
   }
 
   /**
@@ -44,54 +33,36 @@ final class OutboxLoader {
    * row is not there; empty when that is the first.
    */
   List<OutboxEntry> load(PartitionId destination, List<OutboxEntry> entries) {
-    List<OutboxEntry> whole = new ArrayList<>(entries.size());
+    List<OutboxEntry> load = new ArrayList<>(entries.size());
     long bytes = 0;
     for (OutboxEntry entry : entries) {
-      Optional<Crossing> crossing = whole(destination, entry);
-      if (crossing.isEmpty()) {
+      Cargo cargo = owner(entry.crossing());
+      Optional<Cargo.Whole> whole =
+          cargo == null
+              ? Optional.of(new Cargo.Whole(entry.crossing(), 0))
+              : cargo.read(destination, entry);
+      if (whole.isEmpty()) {
         break;
       }
-      bytes += bytes(crossing.get());
-      if (bytes > Limits.CROSSING_BYTES_PER_CALL && !whole.isEmpty()) {
+      bytes += HEAD_BYTES + whole.get().bytes();
+      if (bytes > Limits.CROSSING_BYTES_PER_CALL && !load.isEmpty()) {
         break;
       }
-      whole.add(new OutboxEntry(entry.number(), crossing.get()));
+      load.add(new OutboxEntry(entry.number(), whole.get().crossing()));
     }
-    return whole;
+    return load;
   }
 
-  private Optional<Crossing> whole(PartitionId destination, OutboxEntry entry) {
-    return switch (entry.crossing()) {
-      case Crossing.ParkedMessage parked ->
-          rows.read(destination, entry.number()).map(stored -> moved(parked, stored));
-      case Crossing.MovedMessage moved -> Optional.of(moved);
-      case Crossing.InstallQueue install -> Optional.of(install);
-      case TopicCrossing.FanOut fanOut ->
-          topics
-              .bodies()
-              .fanOutBody(destination, entry.number(), fanOut)
-              .map(body -> new TopicCrossing.CarriedFanOut(fanOut, body));
-      case TopicCrossing other -> Optional.of(other);
-      case Crossing.RemoveQueue remove -> Optional.of(remove);
-    };
+  void arrived(PartitionId destination, long upTo) {
+    kinds.forEach(cargo -> cargo.arrived(destination, upTo));
   }
 
-  private Crossing moved(Crossing.ParkedMessage parked, StoredMessage stored) {
-    return new Crossing.MovedMessage(
-        parked,
-        stored.sentMillis(),
-        stored.group(),
-        new CarriedContent(topics.rendering(), topics.keyring()).of(parked, stored));
-  }
-
-  private static long bytes(Crossing crossing) {
-    return switch (crossing) {
-      case Crossing.MovedMessage moved -> HEAD_BYTES + moved.content().size();
-      case TopicCrossing.CarriedFanOut carried ->
-          HEAD_BYTES
-              + carried.content().size()
-              + (long) TARGET_BYTES * carried.fanOut().targets().size();
-      default -> HEAD_BYTES;
-    };
+  private @Nullable Cargo owner(Crossing crossing) {
+    for (Cargo cargo : kinds) {
+      if (cargo.owns(crossing)) {
+        return cargo;
+      }
+    }
+    return null;
   }
 }

@@ -1,16 +1,12 @@
 package io.tern.node.partition;
 
-import io.tern.disk.PeekedRows;
 import io.tern.node.config.WallClock;
 import io.tern.node.peers.PeerClient;
-import io.tern.node.queues.PeekedMessages;
-import io.tern.node.queues.QueueCounts;
-import io.tern.node.queues.ReceiveRequest;
-import io.tern.node.queues.ReceivedMessages;
+import io.tern.node.peers.PeerCodec;
 import io.tern.node.raft.RaftFailure;
+import io.tern.proto.peer.PeerAnswer;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
-import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
 import java.util.List;
@@ -20,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a command to whoever leads its partition: this node, or another in one hop. Follows hints,
- * waits out elections, gives up in time. A call that may have been applied is never sent again.
+ * Sends a command or a question to whoever leads its partition: this node, or another in one hop.
+ * Follows hints, waits out elections, gives up in time. A call that may have been applied is never
+ * sent again.
  *
  * <p>Futures complete on the thread that had the answer, often the apply thread: what follows must
  * hop to the caller's own executor.
@@ -91,13 +89,27 @@ public final class PartitionRouter implements CommandSender {
   }
 
   /** Who probably leads the partition, for nodes that asked the wrong one. */
-  public Optional<String> hint(PartitionId partition) {
+  Optional<String> hint(PartitionId partition) {
     return leaders.ask(partition).filter(node -> !node.equals(self));
   }
 
   @Override
   public CompletableFuture<Reply> send(PartitionId partition, Command command) {
-    return execute(partition, List.of(command)).thenApply(List::getFirst);
+    return route(
+        partition,
+        0,
+        new Call<>() {
+          @Override
+          public CompletableFuture<Reply> here(LeaderTerm term) {
+            return term.submit(command);
+          }
+
+          @Override
+          public CompletableFuture<Reply> there(String node) {
+            return forward(node, partition, List.of(command))
+                .thenApply(told -> PeerCodec.replies(told.getExecuted()).getFirst());
+          }
+        });
   }
 
   /** Puts the commands into the partition's log, in one entry if they fit. */
@@ -113,107 +125,102 @@ public final class PartitionRouter implements CommandSender {
 
           @Override
           public CompletableFuture<List<Reply>> there(String node) {
-            return peers.execute(node, partition, commands);
+            return forward(node, partition, commands)
+                .thenApply(told -> PeerCodec.replies(told.getExecuted()));
           }
         });
   }
 
+  private CompletableFuture<PeerAnswer> forward(
+      String node, PartitionId partition, List<Command> commands) {
+    return peers.call(node, partition, call -> call.setExecute(PeerCodec.execute(commands)));
+  }
+
+  /** Asks the partition's leader; cancelling the future takes the question back. */
+  public <Q, A> CompletableFuture<A> ask(PartitionId partition, LeaderCall<Q, A> call, Q question) {
+    return route(
+        partition,
+        waitMillis(question),
+        asking(partition, call, () -> question, new CompletableFuture<>()));
+  }
+
   /**
-   * Receives at the leader, waiting there, and at the next one for the rest of the time; cancelling
-   * the future ends the wait.
+   * The same for a client that waits: a later leader holds the question for the rest of the time
+   * only, and the wait ends early when this node leaves.
    */
-  public CompletableFuture<ReceivedMessages> receive(
-      PartitionId partition, ReceiveRequest request) {
-    long waitMillis = waits.allowed(request.waitMillis());
+  public <Q extends LeaderCall.Waiting<Q>, A> CompletableFuture<A> poll(
+      PartitionId partition, LeaderCall<Q, A> call, Q question) {
+    if (question.waitMillis() == 0) {
+      return ask(partition, call, question);
+    }
+    long waitMillis = waits.allowed(question.waitMillis());
     long untilNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+    Supplier<Q> left =
+        () ->
+            question.waiting(
+                Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - clock.monotonicNanos())));
     CompletableFuture<Void> enough = waits.begin(waitMillis);
-    CompletableFuture<ReceivedMessages> answer =
-        route(
-            partition,
-            waitMillis,
-            new Call<>() {
-              @Override
-              public CompletableFuture<ReceivedMessages> here(LeaderTerm term) {
-                return term.receive(left(), enough);
-              }
-
-              @Override
-              public CompletableFuture<ReceivedMessages> there(String node) {
-                return peers.receive(node, partition, left(), enough);
-              }
-
-              private ReceiveRequest left() {
-                long leftNanos = untilNanos - clock.monotonicNanos();
-                return request.waiting(Math.max(0, TimeUnit.NANOSECONDS.toMillis(leftNanos)));
-              }
-            });
+    CompletableFuture<A> answer =
+        route(partition, waitMillis, asking(partition, call, left, enough));
     var _ = answer.whenComplete((_, _) -> waits.ended(enough));
     return answer;
   }
 
   /**
-   * Answers the receives that wait, with what there is: this node leaves, and its clients should
-   * find another. Those that come all the same wait that long at most.
+   * Answers the polls that wait, with what there is: this node leaves, and its clients should find
+   * another. Those that come all the same wait that long at most.
    */
   public void shortenWaits(long longestMillis) {
     waits.shorten(longestMillis);
   }
 
-  /** Ends with true once the leader has something to receive, with false at the end of the wait. */
-  public CompletableFuture<Boolean> look(PartitionId partition, QueueId queue, long waitMillis) {
-    return route(
-        partition,
-        waitMillis,
-        new Call<>() {
-          @Override
-          public CompletableFuture<Boolean> here(LeaderTerm term) {
-            return term.look(queue, waitMillis);
-          }
+  private <Q, A> Call<A> asking(
+      PartitionId partition,
+      LeaderCall<Q, A> call,
+      Supplier<Q> questions,
+      CompletableFuture<Void> enough) {
+    return new Call<>() {
+      @Override
+      public CompletableFuture<A> here(LeaderTerm term) {
+        try {
+          return call.handler().answer(term, questions.get(), enough);
+        } catch (RuntimeException fault) {
+          return CompletableFuture.failedFuture(fault);
+        }
+      }
 
-          @Override
-          public CompletableFuture<Boolean> there(String node) {
-            return peers.look(node, partition, queue, waitMillis);
+      @Override
+      public CompletableFuture<A> there(String node) {
+        Q question = questions.get();
+        CallForm<Q, A> form = call.form();
+        CompletableFuture<PeerAnswer> told =
+            peers.call(
+                node,
+                partition,
+                asked -> form.writeQuestion().accept(asked, question),
+                waitMillis(question),
+                enough);
+        CompletableFuture<A> answer = told.thenApply(it -> form.readAnswer().apply(question, it));
+        cancelWith(answer, told);
+        return answer;
+      }
+    };
+  }
+
+  private static long waitMillis(Object question) {
+    return question instanceof LeaderCall.Waiting<?> waiting ? waiting.waitMillis() : 0;
+  }
+
+  private static void cancelWith(CompletableFuture<?> answer, CompletableFuture<?> source) {
+    var _ =
+        answer.whenComplete((_, _) -> {
+          if (answer.isCancelled()) {
+            source.cancel(false);
           }
         });
   }
 
-  /** Counts of a queue at its leader; empty when the partition does not hold it. */
-  public CompletableFuture<Optional<QueueCounts>> inspect(PartitionId partition, QueueId queue) {
-    return route(
-        partition,
-        0,
-        new Call<>() {
-          @Override
-          public CompletableFuture<Optional<QueueCounts>> here(LeaderTerm term) {
-            return term.inspect(queue).thenApply(found -> found.map(QueueCounts::of));
-          }
-
-          @Override
-          public CompletableFuture<Optional<QueueCounts>> there(String node) {
-            return peers.inspect(node, partition, queue);
-          }
-        });
-  }
-
-  /** Shows messages of a queue as they lie at its leader. */
-  public CompletableFuture<PeekedMessages> peek(PartitionId partition, PeekedRows.Look look) {
-    return route(
-        partition,
-        0,
-        new Call<>() {
-          @Override
-          public CompletableFuture<PeekedMessages> here(LeaderTerm term) {
-            return term.peek(look);
-          }
-
-          @Override
-          public CompletableFuture<PeekedMessages> there(String node) {
-            return peers.peek(node, partition, look);
-          }
-        });
-  }
-
-  /** A receive that waited for long at a leader that fell has time to find the next. */
+  /** A question that waited for long at a leader that fell has time to find the next. */
   private <T> CompletableFuture<T> route(PartitionId partition, long waitMillis, Call<T> call) {
     long patienceMillis = Limits.ROUTE_MILLIS + waitMillis;
     long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
@@ -264,12 +271,7 @@ public final class PartitionRouter implements CommandSender {
               failed(failure);
             }
           });
-      var _ =
-          answer.whenComplete((value, failure) -> {
-            if (answer.isCancelled()) {
-              attempt.cancel(false);
-            }
-          });
+      cancelWith(answer, attempt);
     }
 
     private void failed(Throwable failure) {

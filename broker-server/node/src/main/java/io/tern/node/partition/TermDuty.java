@@ -1,24 +1,50 @@
 package io.tern.node.partition;
 
-import io.tern.state.QueueId;
-import io.tern.state.partition.PartitionMachine;
-import io.tern.state.queue.QueueGauge;
+import io.tern.state.AppliedEntry;
+import io.tern.state.Command;
+import io.tern.state.ReplicatedMachine;
+import io.tern.state.Reply;
+import io.tern.state.Room;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A duty of a term that packages above this one bring along; {@link LeaderTerm} drives it, on the
- * apply thread but for the end. All calls must be quick.
+ * What a {@link Tenant} does during one term. {@link LeaderTerm} calls it along the way of a
+ * command, in the order of these methods. None of them may block or fail.
  */
 public interface TermDuty {
 
-  /** The term begins; the machine may be read during the call. */
-  void begin(PartitionMachine machine);
+  /** The term begins. On the apply thread; the machine may be read during the call. */
+  default void begin(ReplicatedMachine machine) {}
 
-  /** A queue is another than before. */
-  void gaugeChanged(QueueGauge gauge);
+  /** Whether the command is refused while the disks are full. On the caller's thread. */
+  default boolean fillsDisk(Command command) {
+    return false;
+  }
 
-  /** A queue is gone. */
-  void queueRemoved(QueueId queue);
+  /** Whether the command is taken although memory is short. On the caller's thread. */
+  default boolean fits(Command command, Room room) {
+    return true;
+  }
+
+  /**
+   * Takes over commands that need work before they enter the log, and returns their replies; null
+   * leaves them to the runtime. On the caller's thread.
+   */
+  default @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
+    return null;
+  }
+
+  /**
+   * Hears the changes of an entry before its callers are answered. On the apply thread; the machine
+   * may be read during the call.
+   */
+  default void applied(AppliedEntry entry, ReplicatedMachine machine) {}
+
+  /** Sees the entry once more for metrics, off the apply thread. */
+  default void count(List<Command> commands, AppliedEntry entry) {}
 
   /** The term is over; nothing more will come of what the duty asks. */
-  void close();
+  default void close() {}
 }

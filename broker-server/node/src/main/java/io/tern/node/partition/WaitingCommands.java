@@ -73,8 +73,11 @@ sealed interface WaitingCommands {
     Several(List<Command> commands, List<byte[]> encoded) {
       this.commands = commands;
       this.encoded = encoded;
-      this.entryBytes =
-          encoded.stream().mapToInt(each -> CommandCodec.entryBytes(each.length)).sum();
+      int bytes = 0;
+      for (byte[] each : encoded) {
+        bytes += CommandCodec.entryBytes(each.length);
+      }
+      this.entryBytes = bytes;
     }
 
     CompletableFuture<List<Reply>> replies() {

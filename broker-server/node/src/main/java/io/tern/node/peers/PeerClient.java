@@ -4,16 +4,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.stub.StreamObserver;
-import io.tern.disk.PeekedRows;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.queues.PeekCodec;
-import io.tern.node.queues.PeekedMessages;
-import io.tern.node.queues.QueueCounts;
-import io.tern.node.queues.ReceiveRequest;
-import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.tls.Certificates;
 import io.tern.proto.peer.AdmissionGrpc;
@@ -26,10 +20,7 @@ import io.tern.proto.peer.ReplicaChanged;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.proto.peer.ReplicasDescribed;
 import io.tern.proto.peer.ReplicasRequest;
-import io.tern.state.Command;
 import io.tern.state.PartitionId;
-import io.tern.state.QueueId;
-import io.tern.state.Reply;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.List;
@@ -154,60 +145,26 @@ public final class PeerClient implements AutoCloseable {
     return answer.future();
   }
 
-  public CompletableFuture<List<Reply>> execute(
-      String node, PartitionId partition, List<Command> commands) {
-    return call(node, partition, Limits.CALL_MILLIS, c -> c.setExecute(PeerCodec.execute(commands)))
-        .thenApply(answer -> PeerCodec.replies(answer.getExecuted()));
-  }
-
-  /** Once {@code enough} is done the other node is told to wait no longer. */
-  public CompletableFuture<ReceivedMessages> receive(
-      String node, PartitionId partition, ReceiveRequest request, CompletableFuture<Void> enough) {
+  /** One call on the stream to that node; cancelling the future tells the other side. */
+  public CompletableFuture<PeerAnswer> call(
+      String node, PartitionId partition, Consumer<PeerCall.Builder> fill) {
     PeerConnection connection = connections.get(node);
-    if (connection == null) {
-      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
-    }
-    CompletableFuture<PeerAnswer> answer =
-        connection.receive(
-            partition,
-            Limits.CALL_MILLIS + request.waitMillis(),
-            c -> c.setReceive(PeerCodec.receive(request)),
-            enough);
-    CompletableFuture<ReceivedMessages> received =
-        answer.thenApply(told -> PeerCodec.received(request.queue(), told.getReceived()));
-    var _ =
-        received.whenComplete((messages, failure) -> {
-          if (received.isCancelled()) {
-            answer.cancel(false);
-          }
-        });
-    return received;
+    return connection == null
+        ? CompletableFuture.failedFuture(RaftFailure.notLeader(null))
+        : connection.call(partition, Limits.CALL_MILLIS, fill);
   }
 
-  public CompletableFuture<Boolean> look(
-      String node, PartitionId partition, QueueId queue, long waitMillis) {
-    return call(
-            node,
-            partition,
-            Limits.CALL_MILLIS + waitMillis,
-            c -> c.setReceive(PeerCodec.receive(ReceiveRequest.look(queue, waitMillis))))
-        .thenApply(answer -> answer.getReceived().getReady());
-  }
-
-  public CompletableFuture<Optional<QueueCounts>> inspect(
-      String node, PartitionId partition, QueueId queue) {
-    return call(
-            node,
-            partition,
-            Limits.CALL_MILLIS,
-            c -> c.getInspectBuilder().setQueue(queue.number()))
-        .thenApply(answer -> PeerCodec.counts(answer.getInspected()));
-  }
-
-  public CompletableFuture<PeekedMessages> peek(
-      String node, PartitionId partition, PeekedRows.Look look) {
-    return call(node, partition, Limits.CALL_MILLIS, c -> c.setPeek(PeekCodec.call(look)))
-        .thenApply(answer -> PeekCodec.peeked(answer.getPeeked()));
+  /** The same for a call that may wait there: so long, or until {@code enough} is done. */
+  public CompletableFuture<PeerAnswer> call(
+      String node,
+      PartitionId partition,
+      Consumer<PeerCall.Builder> fill,
+      long waitMillis,
+      CompletableFuture<Void> enough) {
+    PeerConnection connection = connections.get(node);
+    return connection == null
+        ? CompletableFuture.failedFuture(RaftFailure.notLeader(null))
+        : connection.receive(partition, Limits.CALL_MILLIS + waitMillis, fill, enough);
   }
 
   /** The channel to a node, for transfers that have a call of their own. */
@@ -233,14 +190,5 @@ public final class PeerClient implements AutoCloseable {
   @Override
   public void close() {
     connections.values().forEach(PeerConnection::close);
-  }
-
-  private CompletableFuture<PeerAnswer> call(
-      String node, PartitionId partition, long patienceMillis, Consumer<PeerCall.Builder> fill) {
-    PeerConnection connection = connections.get(node);
-    if (connection == null) {
-      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
-    }
-    return connection.call(partition, patienceMillis, fill);
   }
 }

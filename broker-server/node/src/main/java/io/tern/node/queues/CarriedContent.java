@@ -13,12 +13,12 @@ import java.util.UUID;
  * What a message's content becomes on its way to another queue; the rules cannot look into it. The
  * courier asks for each message it loads.
  */
-public final class CarriedContent {
+final class CarriedContent {
   private final NotificationRendering rendering;
   private final Keyring keyring;
   private final SealedMessages messages;
 
-  public CarriedContent(NotificationRendering rendering, Keyring keyring) {
+  CarriedContent(NotificationRendering rendering, Keyring keyring) {
     this.rendering = rendering;
     this.keyring = keyring;
     this.messages = keyring.messages();
@@ -28,7 +28,7 @@ public final class CarriedContent {
    * A redriven message is a new one and gets an id of its own. A dead letter of a FIFO queue is
    * known there by its message id, so that the target takes it whatever it remembers.
    */
-  public Bytes of(ParkedMessage parked, StoredMessage stored) {
+  Bytes of(ParkedMessage parked, StoredMessage stored) {
     return switch (stored.content()) {
       case StoredContent.Plain plain -> of(parked, stored.group(), plain.content());
       case StoredContent.Inline inline -> ofNotification(parked, inline.content());

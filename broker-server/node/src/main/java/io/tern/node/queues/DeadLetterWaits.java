@@ -15,16 +15,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * Dead letters on their way to their queues. The receive that sends one there is answered when it
  * has arrived: whoever looks for it then finds it. Told by the apply thread and by {@code
- * OutboxCourier}, asked by {@code LeaderTerm}.
+ * OutboxCourier}, asked by {@link QueueDuty}.
  */
-public final class DeadLetterWaits {
+final class DeadLetterWaits {
   /** Someone waits until a lane has come so far. */
   private record Wait(long number, CompletableFuture<Void> arrived) {}
 
   private final Map<QueueId, Map<PartitionId, Long>> newest = new HashMap<>();
   private final Map<PartitionId, List<Wait>> waits = new HashMap<>();
 
-  public synchronized void parked(Change.MessageParked parked) {
+  synchronized void parked(Change.MessageParked parked) {
     if (parked.crossing().reason() == MoveReason.DEAD_LETTER) {
       newest
           .computeIfAbsent(parked.queue(), _ -> new HashMap<>())
@@ -33,7 +33,7 @@ public final class DeadLetterWaits {
   }
 
   /** That partition has taken everything up to this number. */
-  public void arrived(PartitionId destination, long upTo) {
+  void arrived(PartitionId destination, long upTo) {
     List<Wait> over = new ArrayList<>();
     synchronized (this) {
       newest
@@ -69,7 +69,7 @@ public final class DeadLetterWaits {
   }
 
   /** Done when all that left the queue until now has arrived, or cannot for the moment. */
-  public CompletableFuture<Void> ofQueue(QueueId queue) {
+  CompletableFuture<Void> ofQueue(QueueId queue) {
     List<CompletableFuture<Void>> all = new ArrayList<>();
     synchronized (this) {
       newest

@@ -1,7 +1,6 @@
 package io.tern.node.queues;
 
 import io.tern.node.metrics.GroupsReading;
-import io.tern.node.partition.LeaderTerm;
 import io.tern.state.QueueId;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QuietGauge;
@@ -38,7 +37,7 @@ final class GroupReadings {
   /**
    * As the gauge and the last answer say.
    *
-   * @param ask asks the apply thread about a standard queue, {@link LeaderTerm#inspectQuiet}
+   * @param ask asks the apply thread about a standard queue, {@link QueueDuty#inspectQuiet}
    */
   GroupsReading read(
       QueueGauge gauge,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * is submitted only when the gauge says that there is something, and n messages wake at most n
  * polls. Called by request threads, the timer, and the apply thread after each entry.
  */
-public final class LongPolls {
+final class LongPolls {
   private static final long AFTER_FAILURE_MILLIS = 100;
   private static final long AFTER_FRUITLESS_MILLIS = 500;
   private static final Reply NOTHING = new Reply.MessagesReceived(List.of());
@@ -39,7 +39,7 @@ public final class LongPolls {
   private int parked;
   private boolean closed;
 
-  public LongPolls(
+  LongPolls(
       Function<Command, CompletableFuture<Reply>> submit,
       QueueGauges gauges,
       LongSupplier queueMillis,
@@ -55,12 +55,12 @@ public final class LongPolls {
    * Rejected; the future fails when the term ends or the outcome is unknown, and may be cancelled.
    * A look that may find something gets Done and takes nothing.
    */
-  public CompletableFuture<Reply> receive(ReceiveRequest request) {
+  CompletableFuture<Reply> receive(ReceiveRequest request) {
     return receive(request, new CompletableFuture<>());
   }
 
   /** The same; once {@code enough} is done it waits no longer, and answers with what there is. */
-  public CompletableFuture<Reply> receive(ReceiveRequest request, CompletableFuture<Void> enough) {
+  CompletableFuture<Reply> receive(ReceiveRequest request, CompletableFuture<Void> enough) {
     Poll poll = new Poll(request, queueMillis.getAsLong() + request.waitMillis());
     boolean submitNow;
     synchronized (this) {
@@ -94,7 +94,7 @@ public final class LongPolls {
   }
 
   /** The apply thread published a new gauge of the queue, or forgot it. */
-  public void gaugeChanged(QueueId queue) {
+  void gaugeChanged(QueueId queue) {
     List<Poll> woken;
     synchronized (this) {
       WaitingPolls polls = waiting.get(queue);
@@ -107,7 +107,7 @@ public final class LongPolls {
   }
 
   /** The term ended: every waiting poll is to find the next leader. */
-  public void close(Throwable reason) {
+  void close(Throwable reason) {
     List<Poll> all = new ArrayList<>();
     synchronized (this) {
       closed = true;
@@ -124,7 +124,7 @@ public final class LongPolls {
     }
   }
 
-  public synchronized int parkedPolls() {
+  synchronized int parkedPolls() {
     return parked;
   }
 
@@ -216,7 +216,7 @@ public final class LongPolls {
    * The receiver has gone: its messages are for others at once. With an attempt id they wait for
    * it: it will ask again with the same id, and changed messages would be lost to it.
    */
-  public void giveBack(ReceiveRequest request, Reply reply) {
+  void giveBack(ReceiveRequest request, Reply reply) {
     if (request.attemptId().isEmpty() && reply instanceof Reply.MessagesReceived received) {
       for (Delivery delivery : received.deliveries()) {
         var _ =

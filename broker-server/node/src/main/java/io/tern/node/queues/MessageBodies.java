@@ -5,7 +5,7 @@ import io.tern.disk.PeekedRows;
 import io.tern.disk.StoredBody;
 import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
-import io.tern.node.partition.LeaderPorts;
+import io.tern.node.partition.LeaderTerm;
 import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.NotificationContent;
 import io.tern.state.Bytes;
@@ -18,54 +18,59 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives received messages their bodies: from memory, or else from the disk and on its pool, where
- * notifications become plain messages too. A part of {@code LeaderTerm}.
+ * notifications become plain messages too. A part of {@link QueueDuty}.
  */
-public final class MessageBodies {
+final class MessageBodies {
   private static final Logger LOG = LoggerFactory.getLogger(MessageBodies.class);
 
-  private final LeaderPorts ports;
+  private final LeaderTerm term;
+  private final Executor diskReads;
+  private final QueuePorts ports;
   private final RecentMessages recent;
   private final RecentBodies bodies;
 
-  public MessageBodies(LeaderPorts ports) {
+  MessageBodies(LeaderTerm term, QueuePorts ports) {
+    this.term = term;
+    this.diskReads = term.ports().diskReads();
     this.ports = ports;
-    this.recent = new RecentMessages(ports.memory().recentMessageBytes());
-    this.bodies = new RecentBodies(ports.memory().recentMessageBytes());
+    this.recent = new RecentMessages(term.ports().memory().recentMessageBytes());
+    this.bodies = new RecentBodies(term.ports().memory().recentMessageBytes());
   }
 
-  public void stored(Change.MessageStored stored) {
+  void stored(Change.MessageStored stored) {
     recent.stored(stored);
   }
 
-  public void stored(Change.MessageArrived arrived) {
+  void stored(Change.MessageArrived arrived) {
     recent.stored(arrived);
   }
 
-  public void stored(TopicChange.NotificationStored stored) {
+  void stored(TopicChange.NotificationStored stored) {
     recent.stored(stored);
   }
 
-  public void stored(TopicChange.BodyStored stored) {
+  void stored(TopicChange.BodyStored stored) {
     bodies.stored(stored);
   }
 
-  public void removed(QueueId queue, long number) {
+  void removed(QueueId queue, long number) {
     recent.removed(queue, number);
   }
 
   /** The messages as receivers get them. */
-  public CompletableFuture<ReceivedMessages> plain(QueueId queue, List<Delivery> deliveries) {
+  CompletableFuture<ReceivedMessages> plain(QueueId queue, List<Delivery> deliveries) {
     List<ReceivedMessages.Message> messages = new ArrayList<>(deliveries.size());
     for (Delivery delivery : deliveries) {
       Optional<StoredMessage> stored = recent.find(queue, delivery.number());
       if (stored.isEmpty() || !(stored.get().content() instanceof StoredContent.Plain)) {
         return CompletableFuture.supplyAsync(
-            () -> new ReceivedMessages.Messages(queue, read(queue, deliveries)), ports.diskReads());
+            () -> new ReceivedMessages.Messages(queue, read(queue, deliveries)), diskReads);
       }
       messages.add(new ReceivedMessages.Message(delivery, stored.get()));
     }
@@ -89,10 +94,10 @@ public final class MessageBodies {
    *
    * @param queueMillis says which of them are hidden
    */
-  public CompletableFuture<PeekedMessages> peek(PeekedRows.Look look, long queueMillis) {
+  CompletableFuture<PeekedMessages> peek(PeekedRows.Look look, long queueMillis) {
     return CompletableFuture.supplyAsync(
         () -> {
-          PeekedRows found = ports.messages().get().peek(look);
+          PeekedRows found = term.rows().peek(look);
           List<PeekedMessages.Message> messages = new ArrayList<>(found.rows().size());
           for (PeekedRow row : found.rows()) {
             plain(look.queue(), row.message())
@@ -100,22 +105,20 @@ public final class MessageBodies {
           }
           return new PeekedMessages(messages, found.complete());
         },
-        ports.diskReads());
+        diskReads);
   }
 
   private Optional<StoredMessage> plain(QueueId queue, StoredMessage stored) {
     return stored.content() instanceof StoredContent.Plain
         ? Optional.of(stored)
-        : whole(queue, stored)
-            .map(content -> with(stored, ports.topics().rendering().plain(content)));
+        : whole(queue, stored).map(content -> with(stored, ports.rendering().plain(content)));
   }
 
   /**
    * The notifications for delivery to the world, whole; reads the disk, on its pool. Plain messages
    * are left out: nobody sends them to such queues.
    */
-  public CompletableFuture<List<ReceivedNotification>> whole(
-      QueueId queue, List<Delivery> deliveries) {
+  CompletableFuture<List<ReceivedNotification>> whole(QueueId queue, List<Delivery> deliveries) {
     return CompletableFuture.supplyAsync(
         () -> {
           List<ReceivedNotification> notifications = new ArrayList<>(deliveries.size());
@@ -130,11 +133,11 @@ public final class MessageBodies {
           }
           return notifications;
         },
-        ports.diskReads());
+        diskReads);
   }
 
   private Optional<NotificationContent> whole(QueueId queue, StoredMessage stored) {
-    SealedMessages messages = ports.topics().keyring().messages();
+    SealedMessages messages = ports.keyring().messages();
     return switch (stored.content()) {
       case StoredContent.Plain _ -> Optional.empty();
       case StoredContent.Inline inline ->
@@ -156,18 +159,14 @@ public final class MessageBodies {
   }
 
   private Optional<StoredMessage> find(QueueId queue, long number) {
-    return recent.find(queue, number).or(() -> ports.messages().get().read(queue, number));
+    return recent.find(queue, number).or(() -> term.rows().read(queue, number));
   }
 
   private Optional<Bytes> body(Notification notification) {
     return bodies
         .find(notification.topic(), notification.body())
         .or(() ->
-            ports
-                .topics()
-                .bodies()
-                .body(notification.topic(), notification.body())
-                .map(StoredBody::content));
+            term.rows().body(notification.topic(), notification.body()).map(StoredBody::content));
   }
 
   private static StoredMessage with(StoredMessage stored, Bytes content) {

@@ -1,7 +1,6 @@
 package io.tern.node.queues;
 
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.partition.LeaderPorts;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
@@ -15,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Where queues are, as the catalogue's mirror says; for the duties of a term. */
-public final class MirrorRoutes implements LeaderPorts.QueueRoutes {
+public final class MirrorRoutes implements QueueRoutes {
   private final CatalogueMirror mirror;
   private final Turns turns = new Turns();
   private final Supplier<CompletableFuture<Void>> barrier;

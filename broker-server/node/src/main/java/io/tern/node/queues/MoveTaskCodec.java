@@ -8,11 +8,11 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.queue.MoveTask;
 
-/** Move tasks in answers between nodes; part of {@code PeerCodec}. */
-public final class MoveTaskCodec {
+/** Move tasks in answers between nodes; part of {@link QueueCodec}. */
+final class MoveTaskCodec {
   private MoveTaskCodec() {}
 
-  public static PeerMoveTask encode(MoveTask task) {
+  static PeerMoveTask encode(MoveTask task) {
     PeerMoveTask.Builder told =
         PeerMoveTask.newBuilder()
             .setTaskId(task.taskId())
@@ -33,7 +33,7 @@ public final class MoveTaskCodec {
     return told.build();
   }
 
-  public static MoveTask decode(PeerMoveTask told) {
+  static MoveTask decode(PeerMoveTask told) {
     return new MoveTask(
         told.getTaskId(),
         told.hasDestination()
@@ -51,11 +51,11 @@ public final class MoveTaskCodec {
         told.getFailureReason());
   }
 
-  public static PeerQueueName name(QueueName name) {
+  static PeerQueueName name(QueueName name) {
     return PeerQueueName.newBuilder().setAccount(name.account()).setName(name.name()).build();
   }
 
-  public static QueueName name(PeerQueueName name) {
+  static QueueName name(PeerQueueName name) {
     return new QueueName(name.getAccount(), name.getName());
   }
 

@@ -1,6 +1,6 @@
 package io.tern.node.queues;
 
-import io.tern.node.partition.LeaderPorts.QueueRoutes;
+import io.tern.node.partition.Alarm;
 import io.tern.state.Change.MoveTaskChanged;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
@@ -31,14 +31,8 @@ import org.slf4j.LoggerFactory;
  * <p>A task has one step at most under way: an alarm, a barrier or a command. Alarms and replies
  * drive it; the apply thread tells which tasks run.
  */
-public final class MoveTaskDriver {
+final class MoveTaskDriver {
   private static final Logger LOG = LoggerFactory.getLogger(MoveTaskDriver.class);
-
-  /** Runs something later; a timer does. */
-  @FunctionalInterface
-  public interface Alarm {
-    void after(long delayMillis, Runnable step);
-  }
 
   private final Function<Command, CompletableFuture<Reply>> submit;
   private final ToIntFunction<PartitionId> backlog;
@@ -51,7 +45,7 @@ public final class MoveTaskDriver {
   /**
    * @param backlog how many crossings wait for a destination
    */
-  public MoveTaskDriver(
+  MoveTaskDriver(
       Function<Command, CompletableFuture<Reply>> submit,
       ToIntFunction<PartitionId> backlog,
       QueueRoutes routes,
@@ -65,7 +59,7 @@ public final class MoveTaskDriver {
   }
 
   /** Called by the apply thread: a task began, went on or ended. */
-  public void changed(MoveTaskChanged change) {
+  void changed(MoveTaskChanged change) {
     MoveTaskRun known = runs.get(change.queue());
     boolean isKnown = known != null && known.taskId().equals(change.task().taskId());
     if (!change.task().isRunning()) {
@@ -80,7 +74,7 @@ public final class MoveTaskDriver {
   }
 
   /** Called by the apply thread: the queue is gone and its task with it. */
-  public void queueRemoved(QueueId queue) {
+  void queueRemoved(QueueId queue) {
     runs.remove(queue);
   }
 
@@ -88,7 +82,7 @@ public final class MoveTaskDriver {
     return runs.size();
   }
 
-  public void close() {
+  void close() {
     closed = true;
     runs.clear();
   }

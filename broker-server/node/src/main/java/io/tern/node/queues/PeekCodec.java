@@ -1,7 +1,6 @@
 package io.tern.node.queues;
 
 import io.tern.disk.PeekedRows;
-import io.tern.node.peers.PeerCodec;
 import io.tern.proto.peer.PeekAnswer;
 import io.tern.proto.peer.PeekCall;
 import io.tern.proto.peer.PeekedMessage;
@@ -10,10 +9,10 @@ import io.tern.state.limits.GrpcLimits;
 import java.util.List;
 
 /** A look at a queue of another node and what was seen, to and from the messages between nodes. */
-public final class PeekCodec {
+final class PeekCodec {
   private PeekCodec() {}
 
-  public static PeekCall call(PeekedRows.Look look) {
+  static PeekCall call(PeekedRows.Look look) {
     return PeekCall.newBuilder()
         .setQueue(look.queue().number())
         .setMaxMessages(look.messages())
@@ -22,7 +21,7 @@ public final class PeekCodec {
         .build();
   }
 
-  public static PeekedRows.Look look(PeekCall call) {
+  static PeekedRows.Look look(PeekCall call) {
     return new PeekedRows.Look(
         new QueueId(call.getQueue()),
         call.getNewestFirst(),
@@ -31,24 +30,24 @@ public final class PeekCodec {
         GrpcLimits.PEEK_BYTES);
   }
 
-  public static PeekAnswer answer(PeekedMessages peeked) {
+  static PeekAnswer answer(PeekedMessages peeked) {
     PeekAnswer.Builder answer = PeekAnswer.newBuilder().setIncomplete(!peeked.complete());
     for (PeekedMessages.Message message : peeked.messages()) {
       answer.addMessages(
           PeekedMessage.newBuilder()
-              .setMessage(PeerCodec.message(message.received()))
+              .setMessage(QueueCodec.message(message.received()))
               .setHiddenMillis(message.hiddenMillis())
               .setDelayed(message.delayed()));
     }
     return answer.build();
   }
 
-  public static PeekedMessages peeked(PeekAnswer answer) {
+  static PeekedMessages peeked(PeekAnswer answer) {
     List<PeekedMessages.Message> messages =
         answer.getMessagesList().stream()
             .map(message ->
                 new PeekedMessages.Message(
-                    PeerCodec.message(message.getMessage()),
+                    QueueCodec.message(message.getMessage()),
                     message.getHiddenMillis(),
                     message.getDelayed()))
             .toList();

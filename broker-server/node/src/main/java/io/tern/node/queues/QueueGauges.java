@@ -9,18 +9,18 @@ import java.util.concurrent.ConcurrentHashMap;
  * The newest gauge of each queue touched during this term. Written by the apply thread after each
  * entry, read by polls and by counts.
  */
-public final class QueueGauges {
+final class QueueGauges {
   private final ConcurrentHashMap<QueueId, QueueGauge> gauges = new ConcurrentHashMap<>();
 
-  public void publish(QueueGauge gauge) {
+  void publish(QueueGauge gauge) {
     gauges.put(gauge.queue(), gauge);
   }
 
-  public void forget(QueueId queue) {
+  void forget(QueueId queue) {
     gauges.remove(queue);
   }
 
-  public Optional<QueueGauge> find(QueueId queue) {
+  Optional<QueueGauge> find(QueueId queue) {
     return Optional.ofNullable(gauges.get(queue));
   }
 }

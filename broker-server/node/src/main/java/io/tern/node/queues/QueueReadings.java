@@ -4,7 +4,6 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.metrics.GroupsReading;
 import io.tern.node.metrics.QueueMeters;
 import io.tern.node.metrics.QueueReading;
-import io.tern.node.partition.LeaderTerm;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.QueueDefinition;
@@ -23,22 +22,22 @@ import java.util.function.Function;
  * Reads all queues that this node leads, from what their leaders publish anyway: the apply threads
  * are asked only where that is out of date or groups may be noisy. Used by one thread.
  */
-public final class QueueReadings {
+final class QueueReadings {
   private final CatalogueMirror mirror;
-  private final Function<PartitionId, Optional<LeaderTerm>> terms;
+  private final Function<PartitionId, Optional<QueueDuty>> duties;
   private final QueueTraffic traffic;
   private final OldestMessages oldest;
   private final GroupReadings groups = new GroupReadings();
   private final QueueMeters meters;
 
-  public QueueReadings(
+  QueueReadings(
       CatalogueMirror mirror,
-      Function<PartitionId, Optional<LeaderTerm>> terms,
+      Function<PartitionId, Optional<QueueDuty>> duties,
       QueueTraffic traffic,
       OldestMessages oldest,
       QueueMeters meters) {
     this.mirror = mirror;
-    this.terms = terms;
+    this.duties = duties;
     this.traffic = traffic;
     this.oldest = oldest;
     this.meters = meters;
@@ -54,7 +53,7 @@ public final class QueueReadings {
     private final Map<PartitionId, QueueId> stale = new HashMap<>();
   }
 
-  public void read() {
+  void read() {
     Round round = new Round();
     for (QueueDefinition queue : mirror.allQueues()) {
       read(queue, round);
@@ -71,17 +70,17 @@ public final class QueueReadings {
     groups.retain(round.parts);
     // One tick brings all gauges of a partition up to date, for the next reading.
     round.stale.forEach((partition, queue) ->
-        terms
+        duties
             .apply(partition)
-            .ifPresent(term -> {
-              var _ = term.inspect(queue);
+            .ifPresent(duty -> {
+              var _ = duty.inspect(queue);
             }));
   }
 
   private double ageSeconds(QueuePart part, boolean fifo) {
-    return terms
+    return duties
         .apply(part.partition())
-        .map(term -> oldest.ageSeconds(part, fifo, term.queueMillis()))
+        .map(duty -> oldest.ageSeconds(part, fifo, duty.queueMillis()))
         .orElse(0.0);
   }
 
@@ -90,9 +89,9 @@ public final class QueueReadings {
     QueueReading sum = null;
     for (int index = 0; index < queue.parts(); index++) {
       QueuePart part = queue.part(index);
-      Optional<LeaderTerm> term = terms.apply(part.partition());
-      if (term.isPresent()) {
-        QueueReading reading = read(name, part, term.get(), round);
+      Optional<QueueDuty> duty = duties.apply(part.partition());
+      if (duty.isPresent()) {
+        QueueReading reading = read(name, part, duty.get(), round);
         sum = sum == null ? reading : sum.plus(reading);
         round.parts.add(part.queue());
         round.led.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
@@ -103,9 +102,9 @@ public final class QueueReadings {
     }
   }
 
-  private QueueReading read(QueueReading.Name name, QueuePart part, LeaderTerm term, Round round) {
-    Optional<QueueGauge> gauge = term.gauge(part.queue());
-    if (gauge.isEmpty() || gauge.get().nextVisibleAtMillis() <= term.queueMillis()) {
+  private QueueReading read(QueueReading.Name name, QueuePart part, QueueDuty duty, Round round) {
+    Optional<QueueGauge> gauge = duty.gauge(part.queue());
+    if (gauge.isEmpty() || gauge.get().nextVisibleAtMillis() <= duty.queueMillis()) {
       round.stale.putIfAbsent(part.partition(), part.queue());
     }
     return new QueueReading(
@@ -114,7 +113,7 @@ public final class QueueReadings {
         gauge.map(QueueGauge::inFlight).orElse(0L),
         gauge.map(QueueGauge::delayed).orElse(0L),
         gauge
-            .map(known -> groups.read(known, name.isFifo(), term::inspectQuiet))
+            .map(known -> groups.read(known, name.isFifo(), duty::inspectQuiet))
             .orElse(GroupsReading.NONE),
         traffic.take(part.queue()));
   }

@@ -91,18 +91,19 @@ public final class QueueRouter {
   public CompletableFuture<ReceivedMessages> receive(
       QueueDefinition queue, ReceiveRequest request) {
     return queue.parts() == 1
-        ? router.receive(queue.partition(), request)
+        ? router.poll(queue.partition(), QueueCalls.RECEIVE, request)
         : polls.receive(queue, request);
   }
 
   /** Counts of all parts together; empty when a partition does not hold its part. */
   public CompletableFuture<Optional<QueueCounts>> inspect(QueueDefinition queue) {
-    CompletableFuture<Optional<QueueCounts>> sum = router.inspect(queue.partition(), queue.queue());
+    CompletableFuture<Optional<QueueCounts>> sum =
+        router.ask(queue.partition(), QueueCalls.INSPECT, queue.queue());
     for (int index = 1; index < queue.parts(); index++) {
       QueuePart part = queue.part(index);
       sum =
           sum.thenCombine(
-              router.inspect(part.partition(), part.queue()),
+              router.ask(part.partition(), QueueCalls.INSPECT, part.queue()),
               (one, other) -> one.flatMap(counts -> other.map(counts::plus)));
     }
     return sum;
@@ -110,12 +111,12 @@ public final class QueueRouter {
 
   /** Shows messages as they lie at the leaders of all parts, by the time they were sent. */
   public CompletableFuture<PeekedMessages> peek(QueueDefinition queue, PeekedRows.Look look) {
-    CompletableFuture<PeekedMessages> all = router.peek(queue.partition(), look);
+    CompletableFuture<PeekedMessages> all = router.ask(queue.partition(), QueueCalls.PEEK, look);
     for (int index = 1; index < queue.parts(); index++) {
       QueuePart part = queue.part(index);
       all =
           all.thenCombine(
-              router.peek(part.partition(), look.in(part.queue())),
+              router.ask(part.partition(), QueueCalls.PEEK, look.in(part.queue())),
               (one, other) -> one.with(other, look.newestFirst(), look.messages()));
     }
     return all;
@@ -148,7 +149,11 @@ public final class QueueRouter {
     polls.answerAll();
   }
 
-  public int parkedPolls() {
+  PartitionRouter partitions() {
+    return router;
+  }
+
+  int parkedPolls() {
     return polls.parkedPolls();
   }
 
@@ -161,12 +166,12 @@ public final class QueueRouter {
     @Override
     public CompletableFuture<ReceivedMessages> receive(
         PartitionId partition, ReceiveRequest request) {
-      return router.receive(partition, request);
+      return router.poll(partition, QueueCalls.RECEIVE, request);
     }
 
     @Override
     public CompletableFuture<Boolean> look(PartitionId partition, QueueId queue, long waitMillis) {
-      return router.look(partition, queue, waitMillis);
+      return router.ask(partition, QueueCalls.LOOK, ReceiveRequest.look(queue, waitMillis));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.tern.node.queues;
 
 import io.tern.node.metrics.QueueFlow;
-import io.tern.node.partition.CommandBatcher;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Change;
 import io.tern.state.Command;
@@ -15,9 +14,9 @@ import java.util.function.Predicate;
 
 /**
  * What goes through the queues that this node leads, for its metrics. Counted by the batchers'
- * threads after each entry, and taken by a thread that reads all figures.
+ * threads after each entry, and taken by a thread that makes all readings.
  */
-public final class QueueTraffic implements CommandBatcher.Witness {
+final class QueueTraffic {
 
   private static final class Counts {
     private final AtomicLong sent = new AtomicLong();
@@ -39,13 +38,8 @@ public final class QueueTraffic implements CommandBatcher.Witness {
   }
 
   private final ConcurrentHashMap<QueueId, Counts> queues = new ConcurrentHashMap<>();
-  private final AtomicLong entries = new AtomicLong();
-  private final AtomicLong commands = new AtomicLong();
 
-  @Override
-  public void applied(List<Command> asked, AppliedEntry entry) {
-    entries.incrementAndGet();
-    commands.addAndGet(asked.size());
+  void applied(List<Command> asked, AppliedEntry entry) {
     for (Change change : entry.changes()) {
       if (change instanceof Change.MessageStored stored) {
         Counts counts = counts(stored.queue());
@@ -71,12 +65,12 @@ public final class QueueTraffic implements CommandBatcher.Witness {
   }
 
   /** Called for a receiver that gets no message. */
-  public void foundNothing(QueueId queue) {
+  void foundNothing(QueueId queue) {
     counts(queue).emptyReceives.incrementAndGet();
   }
 
   /** What went through the queue since it was last taken. */
-  public QueueFlow take(QueueId queue) {
+  QueueFlow take(QueueId queue) {
     Counts counts = queues.get(queue);
     return counts == null ? QueueFlow.NONE : counts.take();
   }
@@ -84,21 +78,11 @@ public final class QueueTraffic implements CommandBatcher.Witness {
   /**
    * Forgets queues that are none any more; those that still have traffic stay until the next time.
    */
-  public void retain(Predicate<QueueId> isQueue) {
+  void retain(Predicate<QueueId> isQueue) {
     queues
         .entrySet()
         .removeIf(entry ->
             !isQueue.test(entry.getKey()) && entry.getValue().take().equals(QueueFlow.NONE));
-  }
-
-  /** Entries that were put into logs here. */
-  public long entries() {
-    return entries.get();
-  }
-
-  /** Commands in them. */
-  public long commands() {
-    return commands.get();
   }
 
   private Counts counts(QueueId queue) {

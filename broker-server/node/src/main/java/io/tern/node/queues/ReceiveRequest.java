@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import io.tern.node.partition.LeaderCall;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
 
@@ -12,9 +13,10 @@ import io.tern.state.QueueId;
  * @param attemptId on a FIFO queue, the same id gets the same messages again; empty for none
  */
 public record ReceiveRequest(
-    QueueId queue, int maxMessages, long visibilityMillis, long waitMillis, String attemptId) {
+    QueueId queue, int maxMessages, long visibilityMillis, long waitMillis, String attemptId)
+    implements LeaderCall.Waiting<ReceiveRequest> {
 
-  /** The same with another time to wait. */
+  @Override
   public ReceiveRequest waiting(long millis) {
     return new ReceiveRequest(queue, maxMessages, visibilityMillis, millis, attemptId);
   }

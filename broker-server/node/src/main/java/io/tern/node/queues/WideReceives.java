@@ -12,20 +12,20 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Receives of more messages than one command takes, for streams of consumers: several commands in
- * one entry of the log, and one reply. A part of {@code LeaderTerm}.
+ * one entry of the log, and one reply. A part of {@link QueueDuty}.
  */
-public final class WideReceives {
+final class WideReceives {
   /** As much as one command may bring: it must fit into an answer to another node. */
   private static final long MOST_BYTES = (long) Limits.BATCH_ENTRIES * Limits.MESSAGE_BYTES;
 
   private final CommandBatcher batcher;
 
-  public WideReceives(CommandBatcher batcher) {
+  WideReceives(CommandBatcher batcher) {
     this.batcher = batcher;
   }
 
   /** Puts a receive of any width into the log. */
-  public CompletableFuture<Reply> submit(Command command) {
+  CompletableFuture<Reply> submit(Command command) {
     return command instanceof Command.ReceiveMessages receive
             && receive.maxMessages() > Limits.BATCH_ENTRIES
         ? batcher.submitAll(parts(receive)).thenApply(WideReceives::whole)
@@ -62,7 +62,7 @@ public final class WideReceives {
    * Nobody knows how large messages are before they are read. Those that are too many for one
    * answer go back; whoever asks next knows their size and asks for fewer.
    */
-  public ReceivedMessages fitting(QueueId queue, ReceivedMessages received) {
+  ReceivedMessages fitting(QueueId queue, ReceivedMessages received) {
     if (!(received instanceof ReceivedMessages.Messages all)
         || all.messages().size() <= Limits.BATCH_ENTRIES) {
       return received;

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * node makes one, starts it, puts entries in by {@link #submit} and hears of everything by its
  * {@link TermListener}.
  */
-public final class RaftNode implements AutoCloseable {
+public final class RaftNode implements Replication, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final long TRANSFER_MILLIS = 3_000;
 
@@ -138,6 +138,7 @@ public final class RaftNode implements AutoCloseable {
    * on the apply thread, or with a {@link RaftFailure}; what depends on it must be short and must
    * not wait for anything.
    */
+  @Override
   public CompletableFuture<AppliedEntry> submit(PartitionId partition, EncodedEntry entry) {
     Proposal proposal = new Proposal(entry);
     var _ =
@@ -201,7 +202,7 @@ public final class RaftNode implements AutoCloseable {
     return division != null && division.getInfo().isLeaderReady();
   }
 
-  /** Where this node's replica stands. */
+  @Override
   public ReplicaStatus status(PartitionId partition) {
     Replica replica = hosted.find(partition);
     return replica == null || isHealing(partition)
@@ -283,7 +284,7 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** The newest checkpoint, kept from deletion while it is sent to another node. */
+  @Override
   public PinnedCheckpoint pinCheckpoint(PartitionId partition) {
     if (isHealing(partition)) {
       throw RaftFailure.unavailable("Partition " + partition.number() + " is being healed here");
@@ -291,12 +292,12 @@ public final class RaftNode implements AutoCloseable {
     return replica(partition).pinCheckpoint();
   }
 
-  /** Reads bodies of the partition's messages; asked anew for each read, as stores are replaced. */
+  @Override
   public MessageReader reader(PartitionId partition) {
     return replica(partition).reader();
   }
 
-  /** The partition's members as this node's replica keeps them, for one that is healed. */
+  @Override
   public Bytes members(PartitionId partition) {
     return new GroupFile(settings, partition).bytes();
   }
@@ -306,7 +307,7 @@ public final class RaftNode implements AutoCloseable {
     replica(partition).prepareCheckpoint();
   }
 
-  /** Has a checkpoint taken now; also done by itself as the settings say. */
+  @Override
   public CompletableFuture<Void> takeCheckpoint(PartitionId partition) {
     return caretaker.takeCheckpoint(partition);
   }

@@ -1,6 +1,6 @@
 package io.tern.node.topics;
 
-import io.tern.node.queues.MoveTaskDriver;
+import io.tern.node.partition.Alarm;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Command;
 import io.tern.state.Reply;
@@ -27,14 +27,11 @@ import org.jspecify.annotations.Nullable;
  * The way of published messages into the log of a led partition: matched first, on a pool of their
  * own, and matched again when the partition knows a newer topic than the matcher did. Calls about
  * one FIFO topic enter the log in the order they came; others wait a while where the way to other
- * partitions is full, so that publishers are slowed down before they are refused. {@code
- * LeaderTerm} has one for each term.
+ * partitions is full, so that publishers are slowed down before they are refused. {@code TopicDuty}
+ * has one for each term.
  */
-public final class PublishLanes {
+final class PublishLanes {
   private static final int SAME_VERSION_TRIES = 3;
-
-  /** More than an encoded target takes. */
-  private static final int TARGET_BYTES = 128;
 
   private static final long FIRST_PAUSE_MILLIS = 50;
 
@@ -42,7 +39,7 @@ public final class PublishLanes {
   private final Executor pool;
   private final Function<List<Command>, CompletableFuture<List<Reply>>> submit;
   private final LongSupplier queueMillis;
-  private final MoveTaskDriver.Alarm alarm;
+  private final Alarm alarm;
 
   /** For each FIFO topic, what ends when its last call is on its way into the log. */
   private final ConcurrentHashMap<TopicId, CompletableFuture<Void>> lanes =
@@ -55,12 +52,12 @@ public final class PublishLanes {
    * @param submit puts commands into the log, in one entry
    * @param queueMillis a clock that does not jump
    */
-  public PublishLanes(
+  PublishLanes(
       PublishMatcher matcher,
       Executor pool,
       Function<List<Command>, CompletableFuture<List<Reply>>> submit,
       LongSupplier queueMillis,
-      MoveTaskDriver.Alarm alarm) {
+      Alarm alarm) {
     this.matcher = matcher;
     this.pool = pool;
     this.submit = submit;
@@ -69,7 +66,7 @@ public final class PublishLanes {
   }
 
   /** Whether some of these must be matched first. */
-  public static boolean concerns(List<Command> commands) {
+  static boolean concerns(List<Command> commands) {
     for (Command command : commands) {
       if (command instanceof Publish publish && publish.version() == TopicCommand.NOT_MATCHED) {
         return true;
@@ -79,7 +76,7 @@ public final class PublishLanes {
   }
 
   /** Puts the commands into the log, in order; each has its reply. */
-  public CompletableFuture<List<Reply>> publish(List<Command> commands) {
+  CompletableFuture<List<Reply>> publish(List<Command> commands) {
     long bytes = 0;
     for (Command command : commands) {
       bytes += command instanceof Publish publish ? publish.content().size() : 0;
@@ -107,7 +104,7 @@ public final class PublishLanes {
   }
 
   /** Runs something while nothing is put into the log for the FIFO topic; what comes waits. */
-  public void during(TopicId topic, Supplier<CompletableFuture<?>> work) {
+  void during(TopicId topic, Supplier<CompletableFuture<?>> work) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CompletableFuture<Void> before = lanes.put(topic, ended);
     var _ = ended.whenComplete((_, _) -> lanes.remove(topic, ended));
@@ -375,7 +372,7 @@ public final class PublishLanes {
     for (Command command : matched) {
       long more =
           command instanceof Publish publish
-              ? publish.content().size() + (long) TARGET_BYTES * publish.targets().size()
+              ? publish.content().size() + FanOutCargo.TARGET_BYTES * publish.targets().size()
               : 0;
       if (!part.isEmpty() && bytes + more > Limits.ENTRY_BYTES / 2) {
         parts.add(part);

@@ -1,7 +1,8 @@
 package io.tern.node.topics;
 
+import io.tern.disk.MessageReader;
 import io.tern.disk.StoredBody;
-import io.tern.node.queues.MoveTaskDriver;
+import io.tern.node.partition.Alarm;
 import io.tern.node.secrets.SealedMessages;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
@@ -39,35 +40,38 @@ import org.slf4j.LoggerFactory;
  * they are for, has the machine deliver them. How far a replay is is state; this is a duty of the
  * term and forgets all. A replay has one step at most under way.
  */
-public final class ReplayDriver {
+final class ReplayDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayDriver.class);
   private static final long PACE_MILLIS = 1_000;
 
   /** Lets something alone with a topic: nothing is published to it meanwhile. */
   @FunctionalInterface
-  public interface Exclusion {
+  interface Exclusion {
     void during(TopicId topic, Supplier<CompletableFuture<?>> work);
   }
 
   private final Function<Command, CompletableFuture<Reply>> submit;
   private final Exclusion exclusion;
-  private final TopicPorts ports;
+  private final TopicTenant topics;
+  private final Supplier<MessageReader> rows;
   private final Executor diskReads;
   private final Supplier<EntryTime> clock;
-  private final MoveTaskDriver.Alarm alarm;
+  private final Alarm alarm;
   private final Map<SubscriptionId, ReplayRun> runs = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  public ReplayDriver(
+  ReplayDriver(
       Function<Command, CompletableFuture<Reply>> submit,
       Exclusion exclusion,
-      TopicPorts ports,
+      TopicTenant topics,
+      Supplier<MessageReader> rows,
       Executor diskReads,
       Supplier<EntryTime> clock,
-      MoveTaskDriver.Alarm alarm) {
+      Alarm alarm) {
     this.submit = submit;
     this.exclusion = exclusion;
-    this.ports = ports;
+    this.topics = topics;
+    this.rows = rows;
     this.diskReads = diskReads;
     this.clock = clock;
     this.alarm = alarm;
@@ -78,7 +82,7 @@ public final class ReplayDriver {
    *
    * @param nextBodies the number that a topic's next body gets
    */
-  public void changed(ReplayChanged change, ToLongFunction<TopicId> nextBodies) {
+  void changed(ReplayChanged change, ToLongFunction<TopicId> nextBodies) {
     Replay replay = change.replay();
     ReplayRun known = runs.get(replay.subscription());
     if (!replay.isActive()) {
@@ -93,18 +97,18 @@ public final class ReplayDriver {
   }
 
   /** Called by the apply thread: the subscription has no replay any more. */
-  public void removed(SubscriptionId subscription) {
+  void removed(SubscriptionId subscription) {
     runs.remove(subscription);
   }
 
   /** Called by the apply thread after each entry. */
-  public void entryApplied(ToLongFunction<TopicId> nextBodies) {
+  void entryApplied(ToLongFunction<TopicId> nextBodies) {
     for (ReplayRun run : runs.values()) {
       run.topicEndsAt(nextBodies.applyAsLong(run.topic()));
     }
   }
 
-  public void close() {
+  void close() {
     closed = true;
     runs.clear();
   }
@@ -160,14 +164,13 @@ public final class ReplayDriver {
 
   private void advance(ReplayRun run) {
     Replay replay = run.replay();
-    if (!ports.replays().knows(replay.subscription(), replay.version())) {
+    if (!topics.replays().knows(replay.subscription(), replay.version())) {
       later(run, run.nextPauseMillis());
       return;
     }
     long nextBody = run.nextBody();
     List<StoredBody> bodies =
-        ports
-            .bodies()
+        rows.get()
             .bodies(
                 run.topic(),
                 Math.max(1, replay.next()),
@@ -209,9 +212,9 @@ public final class ReplayDriver {
 
   private Optional<ReplayedMessage> message(ReplayRun run, StoredBody body) {
     SubscriptionId subscription = run.replay().subscription();
-    SealedMessages messages = ports.keyring().messages();
+    SealedMessages messages = topics.keyring().messages();
     TopicMessage message = messages.ofTopic(body.content());
-    Optional<FanOutTarget> target = ports.replays().target(run.topic(), subscription, message);
+    Optional<FanOutTarget> target = topics.replays().target(run.topic(), subscription, message);
     return target.map(found ->
         new ReplayedMessage(
             body.number(),

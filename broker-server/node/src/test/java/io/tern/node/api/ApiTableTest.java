@@ -36,7 +36,7 @@ class ApiTableTest {
       PeerClient peers = new PeerClient(clock);
       CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
       LeaderCache leaders =
-          new LeaderCache("n1", partition -> Optional.empty(), mirror::cluster, peers);
+          new LeaderCache("n1", partition -> Optional.empty(), mirror::placement, peers);
       PartitionRouter router = new PartitionRouter("n1", leaders, peers, timer, clock);
       QueueDirectory directory =
           new QueueDirectory(

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
-import io.tern.node.partition.LeaderPorts.QueueRoutes;
+import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.node.queues.StoredNotifications;
 import io.tern.node.secrets.Keyring;

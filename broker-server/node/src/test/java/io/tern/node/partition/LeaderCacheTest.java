@@ -3,12 +3,9 @@ package io.tern.node.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.WallClock;
 import io.tern.node.peers.PeerClient;
 import io.tern.state.PartitionId;
-import io.tern.state.catalogue.ClusterSettings;
-import io.tern.state.catalogue.MembershipImage;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.ReplicaMove;
@@ -30,7 +27,7 @@ class LeaderCacheTest {
     try (PeerClient peers = new PeerClient(WallClock.system())) {
       peers.know("n2", "127.0.0.1:1");
       CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
-      LeaderCache leaders = new LeaderCache("n1", _ -> Optional.empty(), mirror::cluster, peers);
+      LeaderCache leaders = new LeaderCache("n1", _ -> Optional.empty(), mirror::placement, peers);
 
       leaders.answered(PARTITION, "n1");
       assertThat(leaders.ask(PARTITION)).contains("n2");
@@ -51,7 +48,7 @@ class LeaderCacheTest {
       AtomicReference<Placement> placement =
           new AtomicReference<>(new Placement(PARTITION, 1, List.of(N1, N2), null));
       LeaderCache leaders =
-          new LeaderCache("n1", _ -> Optional.of(known.get()), () -> placed(placement), peers);
+          new LeaderCache("n1", _ -> Optional.of(known.get()), _ -> placement.get(), peers);
       assertThat(leaders.ask(PARTITION)).as("it hears of the next as others do").isEmpty();
 
       placement.set(
@@ -63,11 +60,5 @@ class LeaderCacheTest {
       known.set("n3");
       assertThat(leaders.ask(PARTITION)).as("it knows").contains("n3");
     }
-  }
-
-  private static KnownCluster placed(AtomicReference<Placement> placement) {
-    MembershipImage image =
-        new MembershipImage(List.of(), List.of(placement.get()), ClusterSettings.DEFAULT, 0);
-    return new KnownCluster(image.view(), PARTITION.number(), 1);
   }
 }

@@ -8,7 +8,6 @@ import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftFailure;
 import io.tern.proto.peer.PeerAnswer;
 import io.tern.state.PartitionId;
-import io.tern.state.QueueId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,7 +51,7 @@ class PeerConnectionTest {
       PeerClient peers = new PeerClient(WallClock.system());
       peers.know("n2", "127.0.0.1:" + full.getLocalPort());
       try {
-        CompletableFuture<?> answer = peers.inspect("n2", new PartitionId(1), new QueueId(1));
+        CompletableFuture<?> answer = peers.call("n2", new PartitionId(1), _ -> {});
         assertThat(answer.handle((told, failure) -> failure).get(10, TimeUnit.SECONDS))
             .extracting(RaftFailure::causeOf)
             .isInstanceOfSatisfying(
@@ -72,11 +71,11 @@ class PeerConnectionTest {
       peers.know("n2", "127.0.0.1:" + silent.getLocalPort());
       peers.know("n3", "127.0.0.1:" + silent.getLocalPort());
       try {
-        CompletableFuture<?> former = peers.inspect("n2", new PartitionId(1), new QueueId(1));
-        CompletableFuture<?> elsewhere = peers.inspect("n2", new PartitionId(2), new QueueId(2));
-        CompletableFuture<?> present = peers.inspect("n3", new PartitionId(1), new QueueId(1));
+        CompletableFuture<?> former = peers.call("n2", new PartitionId(1), _ -> {});
+        CompletableFuture<?> elsewhere = peers.call("n2", new PartitionId(2), _ -> {});
+        CompletableFuture<?> present = peers.call("n3", new PartitionId(1), _ -> {});
         Runnable endCalls = peers.callsToOthers(new PartitionId(1), "n3");
-        CompletableFuture<?> later = peers.inspect("n2", new PartitionId(1), new QueueId(1));
+        CompletableFuture<?> later = peers.call("n2", new PartitionId(1), _ -> {});
         endCalls.run();
         assertThat(former.handle((told, failure) -> failure).get(10, TimeUnit.SECONDS))
             .extracting(RaftFailure::causeOf)

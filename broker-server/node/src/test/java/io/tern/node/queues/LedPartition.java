@@ -6,12 +6,12 @@ import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.WallClock;
-import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.secrets.Keyring;
 import io.tern.node.topics.LedTopics;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
@@ -27,14 +27,17 @@ import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.partition.PartitionMachine;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * real duties. Its crossings lead back to itself. Terms come and go as the test says.
  */
 public final class LedPartition implements AutoCloseable {
-  static final PartitionId PARTITION = new PartitionId(1);
+  public static final PartitionId PARTITION = new PartitionId(1);
 
   private final PartitionMachine machine = PartitionMachine.empty();
   private final EntryRunner runner =
@@ -59,6 +62,7 @@ public final class LedPartition implements AutoCloseable {
   private final Map<QueueName, MoveTarget> catalogue = new ConcurrentHashMap<>();
   private final QueueTraffic traffic = new QueueTraffic();
   private final LedTopics topics;
+  private final ConcurrentLinkedQueue<List<Command>> entries = new ConcurrentLinkedQueue<>();
   private long index;
   private long installed;
   private volatile boolean crossingsFail;
@@ -66,7 +70,7 @@ public final class LedPartition implements AutoCloseable {
 
   public LedPartition(Path folder) {
     store = PartitionStore.open(folder, null, rocks);
-    topics = new LedTopics(store::reader);
+    topics = new LedTopics();
     timer.setRemoveOnCancelPolicy(true);
   }
 
@@ -77,14 +81,16 @@ public final class LedPartition implements AutoCloseable {
               LeaderTerm next =
                   new LeaderTerm(
                       PARTITION,
-                      new CommandBatcher(
-                          "batcher",
-                          this::append,
-                          WallClock.system(),
-                          machine.image().clock().queueMillis(),
-                          2,
-                          traffic),
+                      machine.image().clock().queueMillis(),
+                      this::append,
+                      store::reader,
                       ports());
+              next.add(
+                  new QueueDuty(
+                      next,
+                      new QueuePorts(
+                          new Routes(catalogue), LedTopics::plain, new Keyring(), traffic)));
+              topics.tenant(diskReads).join(next);
               next.begin(machine);
               term = next;
             },
@@ -97,7 +103,7 @@ public final class LedPartition implements AutoCloseable {
             () -> {
               LeaderTerm last = term();
               term = null;
-              last.close(RaftFailure.notLeader(null));
+              last.close();
             },
             applying)
         .join();
@@ -114,6 +120,26 @@ public final class LedPartition implements AutoCloseable {
       throw new IllegalStateException("no term");
     }
     return now;
+  }
+
+  /** The entries applied since this was last asked, each as the kinds of its commands. */
+  public List<String> takeEntries() {
+    List<String> taken = new ArrayList<>();
+    while (!entries.isEmpty()) {
+      taken.add(
+          entries.remove().stream()
+              .map(command -> command.getClass().getSimpleName())
+              .collect(Collectors.joining(" ")));
+    }
+    return taken;
+  }
+
+  public QueueDuty queues() {
+    return QueueDuty.of(term());
+  }
+
+  public CompletableFuture<ReceivedMessages> receive(ReceiveRequest request) {
+    return queues().receive(request, new CompletableFuture<>());
   }
 
   public Reply execute(Command command) {
@@ -148,18 +174,10 @@ public final class LedPartition implements AutoCloseable {
 
   private LeaderPorts ports() {
     return new LeaderPorts(
-        () -> store.reader(),
-        (destination, number) -> store.reader().parked(destination, number),
-        diskReads,
-        this::send,
-        new Routes(catalogue),
-        timer,
-        topics.ports(diskReads),
-        traffic,
-        new NodeMemory(HeapShares.ofThisNode()));
+        this::send, diskReads, timer, WallClock.system(), new NodeMemory(HeapShares.ofThisNode()));
   }
 
-  private record Routes(Map<QueueName, MoveTarget> known) implements LeaderPorts.QueueRoutes {
+  private record Routes(Map<QueueName, MoveTarget> known) implements QueueRoutes {
     @Override
     public Optional<MoveTarget> find(QueueName name) {
       return Optional.ofNullable(known.get(name));
@@ -189,6 +207,7 @@ public final class LedPartition implements AutoCloseable {
   private AppliedEntry apply(Entry entry) {
     AppliedEntry applied = runner.run(entry);
     index++;
+    entries.add(entry.commands());
     store.write(new AppliedIndex(1, index), applied.changes());
     LeaderTerm now = term;
     if (now != null) {

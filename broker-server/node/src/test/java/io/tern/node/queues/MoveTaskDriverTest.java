@@ -2,7 +2,6 @@ package io.tern.node.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.SlowLog;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Change.MoveTaskChanged;
@@ -51,7 +50,7 @@ class MoveTaskDriverTest {
           (delay, step) -> alarms.add(new Alarm(millis + delay, step)));
 
   /** What the mirror knows, and what it learns by a barrier. */
-  private static final class Catalogue implements LeaderPorts.QueueRoutes {
+  private static final class Catalogue implements QueueRoutes {
     private final Map<QueueName, MoveTarget> known = new HashMap<>();
     private final ArrayDeque<CompletableFuture<Void>> barriers = new ArrayDeque<>();
 

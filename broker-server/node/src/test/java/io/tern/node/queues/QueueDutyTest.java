@@ -203,7 +203,6 @@ class QueueDutyTest {
       MoveTarget queue, long waitMillis, String attemptId) {
     ReceivedMessages received =
         partition
-            .term()
             .receive(
                 new ReceiveRequest(queue.queue(), 10, Command.QUEUE_DEFAULT, waitMillis, attemptId))
             .join();
@@ -214,7 +213,7 @@ class QueueDutyTest {
   }
 
   private QueueGauge gauge(MoveTarget queue) {
-    return partition.term().inspect(queue.queue()).join().orElseThrow();
+    return partition.queues().inspect(queue.queue()).join().orElseThrow();
   }
 
   private static List<String> bodies(List<ReceivedMessages.Message> messages) {

@@ -79,9 +79,9 @@ class QueueTrafficTest {
     }
     send();
 
-    assertThat(partition.term().gauge(queue).map(QueueGauge::suspectGroups)).contains(1);
-    assertThat(partition.term().inspectQuiet(queue).join()).contains(new QuietGauge(1, 1, 0, 0));
-    assertThat(partition.term().inspectQuiet(new QueueId(9)).join()).isEmpty();
+    assertThat(partition.queues().gauge(queue).map(QueueGauge::suspectGroups)).contains(1);
+    assertThat(partition.queues().inspectQuiet(queue).join()).contains(new QuietGauge(1, 1, 0, 0));
+    assertThat(partition.queues().inspectQuiet(new QueueId(9)).join()).isEmpty();
   }
 
   @Test
@@ -91,7 +91,7 @@ class QueueTrafficTest {
     partition.lead();
     partition.execute(new Command.Tick());
 
-    assertThat(partition.term().gauge(queue))
+    assertThat(partition.queues().gauge(queue))
         .hasValueSatisfying(gauge -> assertThat(gauge.visible()).isEqualTo(1));
   }
 
@@ -108,10 +108,6 @@ class QueueTrafficTest {
   }
 
   private void receive(int most) {
-    var _ =
-        partition
-            .term()
-            .receive(new ReceiveRequest(queue, most, Command.QUEUE_DEFAULT, 0, ""))
-            .join();
+    var _ = partition.receive(new ReceiveRequest(queue, most, Command.QUEUE_DEFAULT, 0, "")).join();
   }
 }

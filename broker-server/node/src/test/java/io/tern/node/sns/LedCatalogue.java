@@ -4,18 +4,13 @@ import io.tern.disk.MessageReader;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.WallClock;
-import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.LeaderCache;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
-import io.tern.node.queues.NoRoutes;
-import io.tern.node.queues.QueueTraffic;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.NodeMemory;
-import io.tern.node.raft.RaftFailure;
-import io.tern.node.topics.NoTopics;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
@@ -81,24 +76,21 @@ final class LedCatalogue implements AutoCloseable {
   private PartitionRouter newRouter() {
     WallClock clock = WallClock.system();
     PeerClient peers = new PeerClient(clock);
-    LeaderCache leaders = new LeaderCache("n1", _ -> Optional.empty(), mirror::cluster, peers);
+    LeaderCache leaders = new LeaderCache("n1", _ -> Optional.empty(), mirror::placement, peers);
     return new PartitionRouter("n1", leaders, peers, timer, clock);
   }
 
   private LeaderTerm newTerm() {
-    QueueTraffic traffic = new QueueTraffic();
     return new LeaderTerm(
         PartitionId.CATALOGUE,
-        new CommandBatcher("batcher", this::append, WallClock.system(), 0, 1, traffic),
+        0,
+        this::append,
+        LedCatalogue::noMessages,
         new LeaderPorts(
-            LedCatalogue::noMessages,
-            (_, _) -> Optional.empty(),
-            Runnable::run,
             this::send,
-            new NoRoutes(),
+            Runnable::run,
             timer,
-            NoTopics.PORTS,
-            traffic,
+            WallClock.system(),
             new NodeMemory(HeapShares.ofThisNode())));
   }
 
@@ -126,7 +118,7 @@ final class LedCatalogue implements AutoCloseable {
 
   @Override
   public void close() {
-    term.close(RaftFailure.notLeader(null));
+    term.close();
     timer.shutdownNow();
     applying.shutdownNow();
   }

@@ -1,37 +1,27 @@
 package io.tern.node.topics;
 
-import io.tern.disk.MessageReader;
-import io.tern.disk.StoredBody;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Bytes;
-import io.tern.state.PartitionId;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
-import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.topic.FanOutTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * What a led partition of a test knows of topics: all have the same subscribers, whom the test
  * names. Renders a notification as its mere text, marked when it is replayed.
  */
 public final class LedTopics {
-  private final Supplier<MessageReader> rows;
   private final List<FanOutTarget> targets = new CopyOnWriteArrayList<>();
   private volatile long version = 1;
-
-  public LedTopics(Supplier<MessageReader> rows) {
-    this.rows = rows;
-  }
 
   void subscribe(FanOutTarget target) {
     targets.add(target);
@@ -42,15 +32,8 @@ public final class LedTopics {
     version = newVersion;
   }
 
-  public TopicPorts ports(Executor pool) {
-    return new TopicPorts(
-        new Rows(rows),
-        new Matcher(),
-        pool,
-        LedTopics::plain,
-        this::target,
-        () -> {},
-        new Keyring());
+  public TopicTenant tenant(Executor pool) {
+    return new TopicTenant(new Matcher(), pool, this::target, () -> {}, new Keyring());
   }
 
   private Optional<FanOutTarget> target(
@@ -61,7 +44,7 @@ public final class LedTopics {
         .findFirst();
   }
 
-  private static Bytes plain(NotificationContent notification) {
+  public static Bytes plain(NotificationContent notification) {
     TopicMessage message = notification.getMessage();
     return Bytes.of(
         MessageContent.newBuilder()
@@ -103,24 +86,6 @@ public final class LedTopics {
     public CompletableFuture<Void> caughtUp() {
       version = Long.MAX_VALUE;
       return CompletableFuture.completedFuture(null);
-    }
-  }
-
-  private record Rows(Supplier<MessageReader> reader) implements TopicPorts.BodyRows {
-    @Override
-    public Optional<StoredBody> body(TopicId topic, long number) {
-      return reader.get().body(topic, number);
-    }
-
-    @Override
-    public List<StoredBody> bodies(TopicId topic, long from, int limit, long maxBytes) {
-      return reader.get().bodies(topic, from, limit, maxBytes);
-    }
-
-    @Override
-    public Optional<Bytes> fanOutBody(
-        PartitionId destination, long outboxNumber, TopicCrossing.FanOut fanOut) {
-      return reader.get().fanOutBody(destination, outboxNumber, fanOut);
     }
   }
 }

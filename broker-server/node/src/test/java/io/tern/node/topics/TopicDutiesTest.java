@@ -217,10 +217,7 @@ class TopicDutiesTest {
 
   private List<ReceivedMessages.Message> messages(MoveTarget queue, long visibilityMillis) {
     ReceivedMessages found =
-        partition
-            .term()
-            .receive(new ReceiveRequest(queue.queue(), 10, visibilityMillis, 0, ""))
-            .join();
+        partition.receive(new ReceiveRequest(queue.queue(), 10, visibilityMillis, 0, "")).join();
     return ((ReceivedMessages.Messages) found).messages();
   }
 

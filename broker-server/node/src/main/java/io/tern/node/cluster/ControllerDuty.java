@@ -5,10 +5,7 @@ import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.TermDuty;
-import io.tern.state.QueueId;
 import io.tern.state.limits.ClusterLimits;
-import io.tern.state.partition.PartitionMachine;
-import io.tern.state.queue.QueueGauge;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -22,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * The {@link Controller} as a duty of the term in which this node leads the catalogue: gives it a
  * thread of its own and its rounds. Made by the wiring when the term begins.
  */
-public final class ControllerTerm implements TermDuty {
-  private static final Logger LOG = LoggerFactory.getLogger(ControllerTerm.class);
+public final class ControllerDuty implements TermDuty {
+  private static final Logger LOG = LoggerFactory.getLogger(ControllerDuty.class);
 
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("controller").factory());
@@ -37,7 +34,7 @@ public final class ControllerTerm implements TermDuty {
    * @param configured the nodes that this one was started with
    * @param sender the way to the partitions, the catalogue too
    */
-  public ControllerTerm(
+  public ControllerDuty(
       Supplier<KnownCluster> cluster,
       List<Member> configured,
       ReplicaWork work,
@@ -75,16 +72,6 @@ public final class ControllerTerm implements TermDuty {
       LOG.error("a round of the controller failed", fault);
     }
   }
-
-  /** Only data partitions begin their duties with a machine. */
-  @Override
-  public void begin(PartitionMachine machine) {}
-
-  @Override
-  public void gaugeChanged(QueueGauge gauge) {}
-
-  @Override
-  public void queueRemoved(QueueId queue) {}
 
   @Override
   public void close() {

@@ -1,4 +1,4 @@
-package io.tern.node.partition;
+package io.tern.node.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,12 +7,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.disk.CommandCodec;
 import io.tern.disk.StoredMessage;
 import io.tern.node.config.HeapShares;
-import io.tern.node.queues.DeadLetterWaits;
-import io.tern.node.queues.NoRoutes;
-import io.tern.node.queues.QueueTraffic;
+import io.tern.node.config.WallClock;
+import io.tern.node.partition.LeaderPorts;
+import io.tern.node.partition.OutboxCourier;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.topics.NoTopics;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.topics.LedTopics;
 import io.tern.proto.content.MessageContent;
 import io.tern.state.Arrival;
 import io.tern.state.Bytes;
@@ -58,18 +59,19 @@ class OutboxCourierTest {
       new OutboxCourier(
           SOURCE,
           new LeaderPorts(
-              () -> {
-                throw new IllegalStateException("a courier reads no messages of queues");
-              },
-              (destination, number) -> Optional.ofNullable(rows.get(number)),
-              diskReads,
               this::send,
-              new NoRoutes(),
+              diskReads,
               timer,
-              NoTopics.PORTS,
-              new QueueTraffic(),
-              new NodeMemory(HeapShares.ofThisNode())),
-          new DeadLetterWaits());
+              WallClock.system(),
+              new NodeMemory(HeapShares.ofThisNode())));
+
+  OutboxCourierTest() {
+    courier.add(
+        new ParkedCargo(
+            (_, number) -> Optional.ofNullable(rows.get(number)),
+            new CarriedContent(LedTopics::plain, new Keyring()),
+            new DeadLetterWaits()));
+  }
 
   /** The two partitions: the far one takes what continues its inbox, the near one settles. */
   private synchronized CompletableFuture<Reply> send(PartitionId partition, Command command) {
@@ -95,7 +97,7 @@ class OutboxCourierTest {
         for (long number = 1; number <= settle.upTo(); number++) {
           rows.remove(number);
         }
-        courier.settled(new Change.OutboxSettled(settle.destination(), settle.upTo()));
+        apply(new Change.OutboxSettled(settle.destination(), settle.upTo()));
         return CompletableFuture.completedFuture(new Reply.Done());
       }
       case Command other -> throw new AssertionError("not a courier's command: " + other);
@@ -113,7 +115,7 @@ class OutboxCourierTest {
   void messagesAndDefinitionsAreCarriedInOrderWithTheirBodies() {
     for (long number = 1; number <= 1_000; number++) {
       if (number % 10 == 0) {
-        courier.appended(
+        apply(
             new Change.OutboxAppended(FAR, number, new Crossing.RemoveQueue(new QueueId(number))));
       } else {
         park(number, MoveReason.DEAD_LETTER, content("m" + number));
@@ -169,7 +171,7 @@ class OutboxCourierTest {
             .setDeduplicationId("order-17")
             .build();
     rows.put(1L, new StoredMessage(1, 5, "group", null, Bytes.of(before.toByteArray())));
-    courier.parked(new Change.MessageParked(ORDERS, 1, FAR, 1, parked(MoveReason.DEAD_LETTER)));
+    apply(new Change.MessageParked(ORDERS, 1, FAR, 1, parked(MoveReason.DEAD_LETTER)));
     awaitTaken(1);
 
     assertThat(moved(0).group()).isEqualTo("group");
@@ -190,7 +192,7 @@ class OutboxCourierTest {
   @Test
   void aMissingRowStopsTheLaneUntilItIsThere() {
     park(1, MoveReason.DEAD_LETTER, content("first"));
-    courier.parked(new Change.MessageParked(ORDERS, 2, FAR, 2, parked(MoveReason.DEAD_LETTER)));
+    apply(new Change.MessageParked(ORDERS, 2, FAR, 2, parked(MoveReason.DEAD_LETTER)));
     park(3, MoveReason.DEAD_LETTER, content("third"));
     awaitTaken(1);
 
@@ -214,7 +216,7 @@ class OutboxCourierTest {
   @Test
   void aMessageThatGoesBackWaitsWithoutItsBody() {
     rows.put(1L, row(1, content("returned")));
-    courier.appended(
+    apply(
         new Change.OutboxAppended(
             FAR,
             1,
@@ -254,7 +256,7 @@ class OutboxCourierTest {
 
   private void park(long number, MoveReason reason, MessageContent content) {
     rows.put(number, row(number, content));
-    courier.parked(new Change.MessageParked(ORDERS, number, FAR, number, parked(reason)));
+    apply(new Change.MessageParked(ORDERS, number, FAR, number, parked(reason)));
   }
 
   private static StoredMessage row(long number, MessageContent content) {
@@ -292,5 +294,9 @@ class OutboxCourierTest {
 
   private synchronized List<Integer> callBytes() {
     return List.copyOf(callBytes);
+  }
+
+  private void apply(Change change) {
+    courier.applied(List.of(change));
   }
 }

@@ -1,11 +1,8 @@
-package io.tern.node.peers;
+package io.tern.node.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.disk.StoredMessage;
-import io.tern.node.queues.QueueCounts;
-import io.tern.node.queues.ReceiveRequest;
-import io.tern.node.queues.ReceivedMessages;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What one node says to another is what the other hears. */
-class PeerCodecTest {
+class QueueCodecTest {
   private static final QueueId QUEUE = new QueueId(7);
   private static final QueueName ORDERS = new QueueName("000000000000", "orders");
   private static final MoveTarget TARGET =
@@ -35,7 +32,7 @@ class PeerCodecTest {
   }
 
   private static void assertSame(ReceiveRequest request) {
-    assertThat(PeerCodec.request(PeerCodec.receive(request))).isEqualTo(request);
+    assertThat(QueueCodec.request(QueueCodec.receive(request))).isEqualTo(request);
   }
 
   @Test
@@ -48,7 +45,7 @@ class PeerCodecTest {
   }
 
   private static void assertSame(ReceivedMessages received) {
-    assertThat(PeerCodec.received(QUEUE, PeerCodec.received(received))).isEqualTo(received);
+    assertThat(QueueCodec.received(QUEUE, QueueCodec.received(received))).isEqualTo(received);
   }
 
   private static ReceivedMessages.Message message(String group, @Nullable QueueName source) {
@@ -70,6 +67,6 @@ class PeerCodecTest {
   }
 
   private static void assertSame(Optional<QueueCounts> counts) {
-    assertThat(PeerCodec.counts(PeerCodec.inspected(counts))).isEqualTo(counts);
+    assertThat(QueueCodec.counts(QueueCodec.inspected(counts))).isEqualTo(counts);
   }
 }

@@ -1,0 +1,42 @@
+package io.tern.node.catalogue;
+
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.partition.TermDuty;
+import io.tern.state.Command;
+import io.tern.state.ReplicatedMachine;
+import io.tern.state.Room;
+import io.tern.state.catalogue.CatalogueMachine;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The catalogue as the runtime sees it: its first leader founds the cluster, and none takes new
+ * definitions while memory is short.
+ *
+ * @param founding what a cluster that this node founds agrees on
+ */
+public record CatalogueTenant(Supplier<Command.InitializeCluster> founding) implements Tenant {
+
+  @Override
+  public void join(LeaderTerm term) {
+    if (term.partition().isCatalogue()) {
+      term.add(new Duty(term, founding));
+    }
+  }
+
+  private record Duty(LeaderTerm term, Supplier<Command.InitializeCluster> founding)
+      implements TermDuty {
+    @Override
+    public void begin(ReplicatedMachine machine) {
+      if (((CatalogueMachine) machine).dataPartitions() == 0) {
+        var _ = term.submit(founding.get());
+      }
+    }
+
+    @Override
+    public boolean fits(Command command, Room room) {
+      return room.takes(command, _ -> Optional.empty());
+    }
+  }
+}

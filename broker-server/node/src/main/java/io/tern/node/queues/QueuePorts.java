@@ -1,0 +1,11 @@
+package io.tern.node.queues;
+
+import io.tern.node.secrets.Keyring;
+
+/**
+ * What a {@link QueueDuty} needs beside its term; the same for all partitions.
+ *
+ * @param keyring opens what is read, and seals what is stored again
+ */
+record QueuePorts(
+    QueueRoutes routes, NotificationRendering rendering, Keyring keyring, QueueTraffic traffic) {}

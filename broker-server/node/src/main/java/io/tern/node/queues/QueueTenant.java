@@ -1,0 +1,66 @@
+package io.tern.node.queues;
+
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.partition.Tenant;
+import java.util.List;
+
+/**
+ * Queues as the runtime sees them: a duty in each data partition, their calls and their readings.
+ */
+public final class QueueTenant implements Tenant {
+  private final PartitionRouter router;
+  private final QueuePorts ports;
+  private final QueueReadings readings;
+
+  public QueueTenant(
+      QueueRouter queues,
+      CatalogueMirror mirror,
+      QueueRoutes routes,
+      NotificationRendering rendering,
+      OldestMessages oldest,
+      NodeMetrics metrics) {
+    this.router = queues.partitions();
+    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic());
+    this.readings =
+        new QueueReadings(
+            mirror,
+            partition -> router.term(partition).map(QueueDuty::of),
+            ports.traffic(),
+            oldest,
+            metrics.queues());
+    metrics.gauge(MeterName.PARKED_POLLS, () -> queues.parkedPolls() + parkedAtLeaders());
+  }
+
+  @Override
+  public void join(LeaderTerm term) {
+    if (hasQueues(term)) {
+      term.add(new QueueDuty(term, ports));
+    }
+  }
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return QueueCalls.ALL;
+  }
+
+  @Override
+  public void read() {
+    readings.read();
+  }
+
+  private int parkedAtLeaders() {
+    return router.leading().stream()
+        .filter(QueueTenant::hasQueues)
+        .mapToInt(term -> QueueDuty.of(term).parkedPolls())
+        .sum();
+  }
+
+  private static boolean hasQueues(LeaderTerm term) {
+    return !term.partition().isCatalogue();
+  }
+}
