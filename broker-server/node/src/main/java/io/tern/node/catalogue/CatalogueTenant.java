@@ -21,6 +21,8 @@ public record CatalogueTenant(Supplier<Command.InitializeCluster> founding) impl
   @Override
   public void join(LeaderTerm term) {
     if (term.partition().isCatalogue()) {
+      // A definition is in force, and its caller answered, when its crossing is settled.
+      term.courier().settleAtOnce();
       term.add(new Duty(term, founding));
     }
   }

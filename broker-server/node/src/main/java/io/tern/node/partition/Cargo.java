@@ -16,6 +16,16 @@ public interface Cargo {
 
   boolean owns(Crossing crossing);
 
+  /** Whether nobody waits for it, so that a steady stream of it may be gathered into few calls. */
+  default boolean mayGather() {
+    return false;
+  }
+
+  /** From memory, quickly and on any thread; empty when it must be read. */
+  default Optional<Whole> recall(PartitionId destination, OutboxEntry entry) {
+    return Optional.empty();
+  }
+
   /** From the rows, on the pool for disk reads; empty when its row is not there. */
   Optional<Whole> read(PartitionId destination, OutboxEntry entry);
 

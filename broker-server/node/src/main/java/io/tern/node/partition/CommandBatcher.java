@@ -6,9 +6,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Entry;
 import io.tern.state.EntryTime;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -16,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +48,14 @@ public final class CommandBatcher implements AutoCloseable {
 
   private record Applied(List<Command> commands, AppliedEntry entry) {}
 
-  /** The times and the field tags of an entry, at most. */
-  private static final int ENTRY_HEAD_BYTES = 32;
-
   private final EntryLog log;
   private final EntryClock clock;
   private final int entriesInFlight;
+  private final Consumer<FormingEntry> riders;
   private final Witness witness;
+
+  /** Commands that wait for an entry of others, each until its time is over. */
+  private final ConcurrentLinkedQueue<WaitingCommands> patient = new ConcurrentLinkedQueue<>();
 
   /** Not yet shown to the witness; as few as are in flight, for each new entry has one shown. */
   private final ConcurrentLinkedQueue<Applied> unseen = new ConcurrentLinkedQueue<>();
@@ -77,6 +78,7 @@ public final class CommandBatcher implements AutoCloseable {
    * @param lastQueueMillis queue time of the last entry in the log
    * @param entriesInFlight entries that may be on their way at once; more give throughput, fewer
    *     give larger entries and less work for each command
+   * @param riders may add to each entry before it goes; must neither block nor fail
    */
   public CommandBatcher(
       String name,
@@ -84,10 +86,12 @@ public final class CommandBatcher implements AutoCloseable {
       WallClock clock,
       long lastQueueMillis,
       int entriesInFlight,
+      Consumer<FormingEntry> riders,
       Witness witness) {
     this.log = log;
     this.clock = new EntryClock(clock, lastQueueMillis);
     this.entriesInFlight = entriesInFlight;
+    this.riders = riders;
     this.witness = witness;
     this.thread = Thread.ofPlatform().daemon().name(name).start(this::run);
   }
@@ -96,6 +100,25 @@ public final class CommandBatcher implements AutoCloseable {
   public CompletableFuture<Reply> submit(Command command) {
     WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
     enqueue(one);
+    return one.reply();
+  }
+
+  /**
+   * The same for a duty's command that nobody waits for: it rides in the next entry, and asks for
+   * one of its own only when there was none for so long.
+   */
+  public CompletableFuture<Reply> submitWithin(Command command, long millis) {
+    if (millis == 0) {
+      return submit(command);
+    }
+    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
+    patient.add(one);
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> {
+          if (patient.remove(one)) {
+            enqueue(one);
+          }
+        });
     return one.reply();
   }
 
@@ -159,7 +182,7 @@ public final class CommandBatcher implements AutoCloseable {
 
   private void enqueue(WaitingCommands commands) {
     if (commands.count() > Limits.ENTRY_COMMANDS
-        || ENTRY_HEAD_BYTES + commands.entryBytes() > Limits.ENTRY_BYTES) {
+        || FormingEntry.HEAD_BYTES + commands.entryBytes() > Limits.ENTRY_BYTES) {
       throw new IllegalArgumentException(
           commands.count() + " commands of " + commands.entryBytes() + " bytes fit no entry");
     }
@@ -242,47 +265,40 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private void propose() {
-    List<WaitingCommands> batch = gather();
-    if (batch.isEmpty()) {
+    FormingEntry entry = gather();
+    if (entry.callers().isEmpty()) {
       return;
     }
-    List<Command> commands = new ArrayList<>();
-    List<byte[]> encoded = new ArrayList<>();
-    for (WaitingCommands each : batch) {
-      each.addTo(commands, encoded);
+    for (WaitingCommands rider : patient) {
+      if (entry.fits(rider) && patient.remove(rider)) {
+        entry.take(rider);
+      }
     }
-    EntryTime time = clock.now();
-    EncodedEntry entry =
-        new EncodedEntry(new Entry(time, commands), Bytes.of(CommandCodec.encode(time, encoded)));
+    riders.accept(entry);
     inFlight.incrementAndGet();
     var _ =
-        log.submit(entry)
+        log.submit(entry.stamped(clock.now()))
             .whenComplete((applied, failure) -> {
               if (applied != null) {
-                unseen.add(new Applied(commands, applied));
+                unseen.add(new Applied(entry.commands(), applied));
               }
-              ended(batch, applied, failure);
+              ended(entry.callers(), applied, failure);
             });
   }
 
-  private List<WaitingCommands> gather() {
-    List<WaitingCommands> batch = new ArrayList<>();
-    int count = 0;
-    int bytes = ENTRY_HEAD_BYTES;
-    for (WaitingCommands next = waiting.peek(); next != null; next = waiting.peek()) {
-      count += next.count();
-      bytes += next.entryBytes();
-      if (count > Limits.ENTRY_COMMANDS || bytes > Limits.ENTRY_BYTES) {
-        break;
-      }
+  private FormingEntry gather() {
+    FormingEntry entry = new FormingEntry();
+    for (WaitingCommands next = waiting.peek();
+        next != null && entry.fits(next);
+        next = waiting.peek()) {
       WaitingCommands taken = waiting.poll();
       if (taken == null) {
         break;
       }
       forget(taken);
-      batch.add(taken);
+      entry.take(taken);
     }
-    return batch;
+    return entry;
   }
 
   private void ended(

@@ -72,8 +72,9 @@ public final class LeaderTerm {
             ports.clock(),
             lastQueueMillis,
             Limits.ENTRIES_IN_FLIGHT,
+            entry -> duties.forEach(duty -> duty.ride(entry)),
             (commands, entry) -> duties.forEach(duty -> duty.count(commands, entry)));
-    this.courier = new OutboxCourier(partition, ports);
+    this.courier = new OutboxCourier(partition, batcher::submitWithin, ports);
     this.housekeeping =
         ports
             .timer()

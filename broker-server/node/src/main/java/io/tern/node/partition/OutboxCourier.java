@@ -6,15 +6,17 @@ import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.limits.ClusterLimits;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,26 +26,38 @@ import org.slf4j.LoggerFactory;
  * order. Calls may be lost or repeated: the destination's inbox takes each number once. Lives for a
  * term.
  *
+ * <p>A lone crossing goes at once; a steady stream is gathered, for each call is an entry at its
+ * destination. The lane does not wait for the outbox to be settled: that rides in a later entry.
+ *
  * <p>While a backup holds it, it begins nothing between partitions: it carries nothing more, and
  * forgets nothing that arrived.
  */
 public final class OutboxCourier {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxCourier.class);
 
+  /** The partition's own log; see {@link CommandBatcher#submitWithin}. */
+  @FunctionalInterface
+  public interface PatientLog {
+    CompletableFuture<Reply> submitWithin(Command command, long millis);
+  }
+
   private final PartitionId source;
+  private final PatientLog log;
   private final OutboxLoader loader = new OutboxLoader();
   private final Executor diskReads;
   private final CommandSender sender;
-  private final ScheduledExecutorService timer;
+  private final Alarm alarm;
   private final Map<PartitionId, OutboxLane> lanes = new HashMap<>();
   private boolean closed;
   private int holds;
+  private volatile long settleMillis = ClusterLimits.SETTLE_MILLIS;
 
-  public OutboxCourier(PartitionId source, LeaderPorts ports) {
+  public OutboxCourier(PartitionId source, PatientLog log, LeaderPorts ports) {
+    this.log = log;
     this.source = source;
     this.diskReads = ports.diskReads();
     this.sender = ports.sender();
-    this.timer = ports.timer();
+    this.alarm = ports;
   }
 
   /** Adds a kind of cargo before the term begins. */
@@ -51,11 +65,16 @@ public final class OutboxCourier {
     loader.add(cargo);
   }
 
+  /** For a tenant whose callers wait until the outbox is settled. */
+  public void settleAtOnce() {
+    settleMillis = 0;
+  }
+
   /** Starts with what waited for a destination when the term began. */
   public void begin(PartitionId destination, List<OutboxEntry> waiting) {
     synchronized (this) {
       OutboxLane lane = lane(destination);
-      waiting.forEach(lane::append);
+      waiting.forEach(entry -> lane.append(entry, false));
     }
     carryNext(destination);
   }
@@ -72,15 +91,20 @@ public final class OutboxCourier {
         destinations.add(parked.destination());
       } else if (change instanceof Change.OutboxSettled settled) {
         synchronized (this) {
-          lane(settled.destination()).settle(settled.upTo());
+          lane(settled.destination()).forget(settled.upTo());
         }
       }
     }
-    destinations.forEach(this::carryNext);
+    for (PartitionId destination : destinations) {
+      synchronized (this) {
+        lane(destination).entryEnded();
+      }
+      carryNext(destination);
+    }
   }
 
   private synchronized void append(PartitionId destination, long number, Crossing crossing) {
-    lane(destination).append(new OutboxEntry(number, crossing));
+    lane(destination).append(new OutboxEntry(number, crossing), loader.mayGather(crossing));
   }
 
   /** How many crossings wait for that destination. */
@@ -131,20 +155,22 @@ public final class OutboxCourier {
     if (load.isEmpty()) {
       return;
     }
-    if (!loader.needsRows(load)) {
-      carry(destination, load);
+    List<OutboxEntry> recalled = loader.recall(destination, load);
+    if (!recalled.isEmpty()) {
+      carry(destination, load, () -> recalled);
       return;
     }
     try {
-      diskReads.execute(() -> carry(destination, load));
+      diskReads.execute(() -> carry(destination, load, () -> loader.read(destination, load)));
     } catch (RejectedExecutionException stopping) {
       LOG.debug("the node stops, and its courier with it", stopping);
     }
   }
 
-  private void carry(PartitionId destination, List<OutboxEntry> load) {
+  private void carry(
+      PartitionId destination, List<OutboxEntry> load, Supplier<List<OutboxEntry>> loading) {
     try {
-      List<OutboxEntry> whole = loader.load(destination, load);
+      List<OutboxEntry> whole = loading.get();
       if (whole.isEmpty()) {
         rowMissing(destination, load.getFirst());
         return;
@@ -174,7 +200,7 @@ public final class OutboxCourier {
     if (failure == null && reply instanceof Reply.DeliveriesTaken taken) {
       if (taken.upTo() >= load.getFirst().number()) {
         loader.arrived(destination, taken.upTo());
-        settle(destination, taken.upTo());
+        arrived(destination, taken.upTo());
         return;
       }
       complain(destination, load.getFirst().number(), "only " + taken.upTo() + " was taken before");
@@ -184,31 +210,41 @@ public final class OutboxCourier {
     pause(destination);
   }
 
-  private void settle(PartitionId destination, long upTo) {
+  private void arrived(PartitionId destination, long upTo) {
+    boolean gathers;
     synchronized (this) {
-      if (isHeld(destination)) {
+      OutboxLane lane = lane(destination);
+      if (closed || isHeld(destination)) {
         // Carried once more afterwards, and then known to have arrived.
-        lane(destination).free();
+        lane.free();
         return;
       }
+      lane.arrived(upTo);
+      gathers = lane.beginGathering();
     }
+    settle(new Command.SettleOutbox(destination, upTo));
+    if (gathers) {
+      later(ClusterLimits.GATHER_MILLIS, destination, OutboxLane::endGathering);
+    }
+    carryNext(destination);
+  }
+
+  /**
+   * It may enter the log during a later hold: what it forgets was at its destination before that
+   * hold, and so is in the backup.
+   */
+  private void settle(Command.SettleOutbox command) {
     var _ =
-        sender
-            .send(source, new Command.SettleOutbox(destination, upTo))
-            .whenComplete((settled, _) -> {
-              if (settled instanceof Reply.Done) {
-                delivered(destination);
-              } else {
-                pause(destination);
+        log.submitWithin(command, settleMillis)
+            .whenComplete((_, failure) -> {
+              if (failure != null && !isClosed()) {
+                alarm.after(ClusterLimits.SETTLE_MILLIS, () -> settle(command));
               }
             });
   }
 
-  private void delivered(PartitionId destination) {
-    synchronized (this) {
-      lane(destination).succeeded();
-    }
-    carryNext(destination);
+  private synchronized boolean isClosed() {
+    return closed;
   }
 
   /** Tries again a little later: the destination elects, or is overloaded, or a zone is gone. */
@@ -220,14 +256,18 @@ public final class OutboxCourier {
       }
       millis = lane(destination).nextPauseMillis();
     }
-    var _ = timer.schedule(() -> resume(destination), millis, TimeUnit.MILLISECONDS);
+    later(millis, destination, OutboxLane::free);
   }
 
-  private void resume(PartitionId destination) {
-    synchronized (this) {
-      lane(destination).free();
-    }
-    carryNext(destination);
+  private void later(long millis, PartitionId destination, Consumer<OutboxLane> step) {
+    alarm.after(
+        millis,
+        () -> {
+          synchronized (this) {
+            step.accept(lane(destination));
+          }
+          carryNext(destination);
+        });
   }
 
   /** The lane stands still until this is over; told once, however often it is tried. */

@@ -3,11 +3,13 @@ package io.tern.node.partition;
 import io.tern.state.PartitionId;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +25,40 @@ final class OutboxLoader {
     kinds.add(cargo);
   }
 
-  /** Whether some of these need a row. */
-  boolean needsRows(List<OutboxEntry> entries) {
-    return entries.stream().anyMatch(entry -> owner(entry.crossing()) != null);
+  boolean mayGather(Crossing crossing) {
+    Cargo cargo = owner(crossing);
+    return cargo != null && cargo.mayGather();
+  }
+
+  /** All of these entries, whole, if memory has them and they are small; otherwise none. */
+  List<OutboxEntry> recall(PartitionId destination, List<OutboxEntry> entries) {
+    List<OutboxEntry> load =
+        load(
+            entries,
+            ClusterLimits.QUICK_CALL_BYTES,
+            (cargo, entry) ->
+                cargo
+                    .recall(destination, entry)
+                    .filter(whole -> whole.bytes() <= ClusterLimits.QUICK_CALL_BYTES));
+    return load.size() == entries.size() ? load : List.of();
   }
 
   /**
    * The first of these entries, whole, as many as one call may carry. Ends before an entry whose
    * row is not there; empty when that is the first.
    */
-  List<OutboxEntry> load(PartitionId destination, List<OutboxEntry> entries) {
+  List<OutboxEntry> read(PartitionId destination, List<OutboxEntry> entries) {
+    return load(
+        entries,
+        Limits.CROSSING_BYTES_PER_CALL,
+        (cargo, entry) ->
+            cargo.recall(destination, entry).or(() -> cargo.read(destination, entry)));
+  }
+
+  private List<OutboxEntry> load(
+      List<OutboxEntry> entries,
+      long mostBytes,
+      BiFunction<Cargo, OutboxEntry, Optional<Cargo.Whole>> source) {
     List<OutboxEntry> load = new ArrayList<>(entries.size());
     long bytes = 0;
     for (OutboxEntry entry : entries) {
@@ -40,12 +66,12 @@ final class OutboxLoader {
       Optional<Cargo.Whole> whole =
           cargo == null
               ? Optional.of(new Cargo.Whole(entry.crossing(), 0))
-              : cargo.read(destination, entry);
+              : source.apply(cargo, entry);
       if (whole.isEmpty()) {
         break;
       }
       bytes += HEAD_BYTES + whole.get().bytes();
-      if (bytes > Limits.CROSSING_BYTES_PER_CALL && !load.isEmpty()) {
+      if (bytes > mostBytes && !load.isEmpty()) {
         break;
       }
       load.add(new OutboxEntry(entry.number(), whole.get().crossing()));

@@ -36,6 +36,9 @@ public interface TermDuty {
     return null;
   }
 
+  /** May add riders to an entry that is about to go. On the batcher's thread. */
+  default void ride(FormingEntry entry) {}
+
   /**
    * Hears the changes of an entry before its callers are answered. On the apply thread; the machine
    * may be read during the call.

@@ -1,7 +1,7 @@
 package io.tern.node.queues;
 
+import io.tern.node.partition.FormingEntry;
 import io.tern.state.Command;
-import io.tern.state.Delivery;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.limits.ErrorCode;
@@ -20,14 +20,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receivers of one partition, waiting for messages. An empty poll never enters the log: a receive
- * is submitted only when the gauge says that there is something, and n messages wake at most n
- * polls. Called by request threads, the timer, and the apply thread after each entry.
+ * Receivers of one partition, waiting for messages. An empty poll never causes an entry: a receive
+ * is submitted only when the gauge says that there is something, or rides behind what brings it,
+ * and n messages wake at most n polls. Called by request threads, the timer, the batcher, and the
+ * apply thread after each entry.
  */
 final class LongPolls {
   private static final long AFTER_FAILURE_MILLIS = 100;
   private static final long AFTER_FRUITLESS_MILLIS = 500;
-  private static final Reply NOTHING = new Reply.MessagesReceived(List.of());
   private static final Reply SOMETHING = new Reply.Done();
   private static final Reply AT_LIMIT = new Reply.Rejected(ErrorCode.OVER_LIMIT, "");
 
@@ -37,6 +37,7 @@ final class LongPolls {
   private final ScheduledExecutorService timer;
   private final Map<QueueId, WaitingPolls> waiting = new HashMap<>();
   private int parked;
+  private long lastPlace;
   private boolean closed;
 
   LongPolls(
@@ -69,7 +70,7 @@ final class LongPolls {
       if (submitNow) {
         polls.submitted++;
       } else if (request.waitMillis() == 0) {
-        poll.answer.complete(isAtLimit(request.queue()) ? AT_LIMIT : NOTHING);
+        poll.answer.complete(isAtLimit(request.queue()) ? AT_LIMIT : Poll.NOTHING);
       } else if (parked >= Limits.PARKED_POLLS) {
         poll.refuse(ErrorCode.REQUEST_THROTTLED, "Too many requests wait for this partition.");
       } else {
@@ -91,6 +92,43 @@ final class LongPolls {
       poll.deadlineMillis = queueMillis.getAsLong();
     }
     waitEnded(poll);
+  }
+
+  /**
+   * Puts the polls that waited longest into an entry that brings so many messages, as few as can
+   * take them. One that finds nothing goes back to its place.
+   */
+  void ride(QueueId queue, int arriving, FormingEntry entry) {
+    int receivers = receivers(queue);
+    for (int left = arriving; left > 0 && WideReceives.room(entry) > 0; ) {
+      Poll poll = takeRider(queue);
+      if (poll == null) {
+        return;
+      }
+      poll.beginRide(arriving, receivers, WideReceives.room(entry));
+      Command.ReceiveMessages receive = poll.command();
+      left -= receive.maxMessages();
+      var _ =
+          WideReceives.ride(entry, receive)
+              .whenComplete((reply, failure) -> received(poll, reply, failure));
+    }
+  }
+
+  private synchronized @Nullable Poll takeRider(QueueId queue) {
+    WaitingPolls polls = waiting.get(queue);
+    if (polls == null || !polls.firstMayRide() || isAtLimit(queue)) {
+      return null;
+    }
+    parked--;
+    return polls.takeFirst();
+  }
+
+  /** The apply thread hid a message of the queue; the gauge follows, and then the reply. */
+  synchronized void hidden(QueueId queue) {
+    WaitingPolls polls = waiting.get(queue);
+    if (polls != null) {
+      polls.hidden();
+    }
   }
 
   /** The apply thread published a new gauge of the queue, or forgot it. */
@@ -153,11 +191,11 @@ final class LongPolls {
     synchronized (this) {
       QueueId queue = poll.request.queue();
       WaitingPolls polls = waiting(queue);
-      polls.submitted--;
-      if (!closed && failure == null && reply != null && isEmpty(reply)) {
+      polls.returned(reply instanceof Reply.MessagesReceived got ? got.deliveries().size() : 0);
+      if (!closed && failure == null && reply != null && Poll.isEmpty(reply)) {
         polls.foundNothing(poll.gauge, gauge(queue));
         again = mayTryAgain(poll, polls, reply);
-        waits = !again && hasTime(poll);
+        waits = !again && poll.hasTime(queueMillis.getAsLong());
         if (again) {
           polls.submitted++;
         } else if (waits) {
@@ -171,18 +209,7 @@ final class LongPolls {
     if (again) {
       submit(poll);
     } else if (!waits) {
-      answer(poll, reply, failure);
-    }
-  }
-
-  private void answer(Poll poll, @Nullable Reply reply, @Nullable Throwable failure) {
-    if (failure != null) {
-      poll.answer.completeExceptionally(failure);
-    } else if (reply != null) {
-      boolean nothing = isOverLimit(reply) && poll.request.waitMillis() > 0;
-      if (!poll.answer.complete(nothing ? NOTHING : reply)) {
-        giveBack(poll.request, reply);
-      }
+      poll.finish(reply, failure, submit);
     }
   }
 
@@ -206,25 +233,10 @@ final class LongPolls {
    * came second. A poll without time must find what is there too, but not for ever.
    */
   private boolean mayTryAgain(Poll poll, WaitingPolls polls, Reply reply) {
-    return !isOverLimit(reply)
+    return !Poll.isOverLimit(reply)
         && !poll.answer.isDone()
-        && (hasTime(poll) || poll.tries < Limits.SHORT_POLL_TRIES)
+        && (poll.hasTime(queueMillis.getAsLong()) || poll.tries < Limits.SHORT_POLL_TRIES)
         && mayFind(poll, polls);
-  }
-
-  /**
-   * The receiver has gone: its messages are for others at once. With an attempt id they wait for
-   * it: it will ask again with the same id, and changed messages would be lost to it.
-   */
-  void giveBack(ReceiveRequest request, Reply reply) {
-    if (request.attemptId().isEmpty() && reply instanceof Reply.MessagesReceived received) {
-      for (Delivery delivery : received.deliveries()) {
-        var _ =
-            submit.apply(
-                new Command.ChangeVisibility(
-                    request.queue(), delivery.number(), delivery.receiveCount(), 0));
-      }
-    }
   }
 
   private void submitEnded(QueueId queue) {
@@ -232,7 +244,7 @@ final class LongPolls {
     synchronized (this) {
       WaitingPolls polls = waiting.get(queue);
       if (polls != null) {
-        polls.submitted--;
+        polls.returned(0);
         woken = wakeOthers(queue, polls, null);
         forgetIfIdle(queue, polls);
       }
@@ -243,6 +255,7 @@ final class LongPolls {
   private void park(Poll poll, WaitingPolls polls) {
     long left = poll.deadlineMillis - queueMillis.getAsLong();
     poll.parked = true;
+    poll.place = poll.place == 0 ? ++lastPlace : poll.place;
     polls.parked.add(poll);
     parked++;
     Future<?> end = poll.end;
@@ -262,7 +275,7 @@ final class LongPolls {
       answer = poll.parked;
     }
     if (answer) {
-      poll.answer.complete(NOTHING);
+      poll.answer.complete(Poll.NOTHING);
     }
   }
 
@@ -289,7 +302,9 @@ final class LongPolls {
   }
 
   private boolean mayFind(Poll poll, WaitingPolls polls) {
-    return polls.mayFind(gauge(poll.request.queue()), queueMillis.getAsLong());
+    QueueGauge gauge = gauge(poll.request.queue());
+    return polls.mayFind(gauge, queueMillis.getAsLong())
+        || (poll.request.waitMillis() == 0 && polls.mayHaveSpare(gauge));
   }
 
   /**
@@ -371,20 +386,5 @@ final class LongPolls {
       polls.clearAlarm();
       waiting.remove(queue, polls);
     }
-  }
-
-  private boolean hasTime(Poll poll) {
-    return poll.request.waitMillis() > 0
-        && !poll.answer.isDone()
-        && poll.deadlineMillis > queueMillis.getAsLong();
-  }
-
-  private static boolean isOverLimit(Reply reply) {
-    return reply instanceof Reply.Rejected rejected && rejected.code() == ErrorCode.OVER_LIMIT;
-  }
-
-  private static boolean isEmpty(Reply reply) {
-    return isOverLimit(reply)
-        || (reply instanceof Reply.MessagesReceived received && received.deliveries().isEmpty());
   }
 }

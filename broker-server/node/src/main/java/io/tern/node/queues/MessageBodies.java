@@ -13,6 +13,7 @@ import io.tern.state.Change;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
+import io.tern.state.TopicId;
 import io.tern.state.topic.Notification;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,10 @@ final class MessageBodies {
 
   void removed(QueueId queue, long number) {
     recent.removed(queue, number);
+  }
+
+  Optional<Bytes> recentBody(TopicId topic, long number) {
+    return bodies.find(topic, number);
   }
 
   /** The messages as receivers get them. */

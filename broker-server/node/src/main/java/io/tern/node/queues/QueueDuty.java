@@ -2,11 +2,13 @@ package io.tern.node.queues;
 
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.CommandBatcher;
+import io.tern.node.partition.FormingEntry;
 import io.tern.node.partition.Intake;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TermDuty;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
+import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
@@ -14,6 +16,7 @@ import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.Room;
 import io.tern.state.TopicChange;
+import io.tern.state.TopicId;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QuietGauge;
@@ -86,7 +89,7 @@ public final class QueueDuty implements TermDuty {
         answer.whenComplete((_, _) -> {
           if (answer.isCancelled() && !reply.cancel(false) && !reply.isCompletedExceptionally()) {
             // It left while the bodies were read.
-            polls.giveBack(request, reply.join());
+            Poll.giveBack(request, reply.join(), batcher::submit);
           }
         });
     return answer;
@@ -156,6 +159,11 @@ public final class QueueDuty implements TermDuty {
     return term.inspect(machine -> Optional.ofNullable(data(machine).quietGauge(queue)));
   }
 
+  /** A published message of this partition, if it is still in memory. */
+  public Optional<Bytes> recentBody(TopicId topic, long number) {
+    return bodies.recentBody(topic, number);
+  }
+
   /** The time that visibility runs on. */
   long queueMillis() {
     return batcher.queueMillis();
@@ -179,6 +187,15 @@ public final class QueueDuty implements TermDuty {
   @Override
   public boolean fits(Command command, Room room) {
     return room.takes(command, gauges::find);
+  }
+
+  /** A parked receive stands in the entry that brings its message, which saves it a round. */
+  @Override
+  public void ride(FormingEntry entry) {
+    if (polls.parkedPolls() > 0 && term.intake().room() != Room.NONE) {
+      Arrivals.of(entry.commands())
+          .forEach((queue, messages) -> polls.ride(queue, messages, entry));
+    }
   }
 
   @Override
@@ -209,7 +226,8 @@ public final class QueueDuty implements TermDuty {
         listeners.forEach(listener -> listener.queueRemoved(removed.queue()));
       }
       case Change.MoveTaskChanged task -> moveTasks.changed(task);
-      case Change.MessageHidden _, Change.MessagesExpired _, Change.QueuePurged _ -> {}
+      case Change.MessageHidden hidden -> polls.hidden(hidden.queue());
+      case Change.MessagesExpired _, Change.QueuePurged _ -> {}
       case Change.DeduplicationRemembered _, Change.DeduplicationForgotten _ -> {}
       case Change.AttemptRemembered _, Change.QueueInstalled _ -> {}
       case TopicChange _, Change.CommonChange _, Change.CatalogueChange _ -> {}

@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import io.tern.node.partition.CommandBatcher;
+import io.tern.node.partition.FormingEntry;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
@@ -18,6 +19,9 @@ final class WideReceives {
   /** As much as one command may bring: it must fit into an answer to another node. */
   private static final long MOST_BYTES = (long) Limits.BATCH_ENTRIES * Limits.MESSAGE_BYTES;
 
+  /** More than an encoded receive takes, with the longest attempt id. */
+  private static final int RECEIVE_BYTES = 1_024;
+
   private final CommandBatcher batcher;
 
   WideReceives(CommandBatcher batcher) {
@@ -30,6 +34,16 @@ final class WideReceives {
             && receive.maxMessages() > Limits.BATCH_ENTRIES
         ? batcher.submitAll(parts(receive)).thenApply(WideReceives::whole)
         : batcher.submit(command);
+  }
+
+  /** How many messages a receive may ask for that rides in this entry. */
+  static int room(FormingEntry entry) {
+    return entry.room(RECEIVE_BYTES) * Limits.BATCH_ENTRIES;
+  }
+
+  /** Puts a receive of any width into an entry that has {@link #room} for it. */
+  static CompletableFuture<Reply> ride(FormingEntry entry, Command.ReceiveMessages receive) {
+    return entry.add(parts(receive)).thenApply(WideReceives::whole);
   }
 
   static List<Command> parts(Command.ReceiveMessages receive) {

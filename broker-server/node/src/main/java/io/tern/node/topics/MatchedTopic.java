@@ -12,6 +12,7 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.SubscriptionAttributes;
 import io.tern.topics.envelope.TextOf;
 import io.tern.topics.filter.FilterPolicy;
@@ -103,13 +104,20 @@ final class MatchedTopic {
   /** The routes of all of them, found anew when a queue has changed. */
   TargetRoutes routes(CatalogueMirror mirror, QueueRights rights) {
     TargetRoutes known = routes;
-    if (known == null
-        || known.queueChanges() != mirror.queueChanges()
-        || known.rightChanges() != rights.changes()) {
+    if (known == null || !known.areCurrent(mirror, rights)) {
       known = TargetRoutes.find(mirror, rights, name, subscribers);
       routes = known;
     }
     return known;
+  }
+
+  /** Whether they are few, none has a filter, and their routes are known. */
+  boolean isQuick(CatalogueMirror mirror, QueueRights rights) {
+    TargetRoutes known = routes;
+    return filtered.isEmpty()
+        && subscribers.size() <= ClusterLimits.QUICK_MATCH_SUBSCRIBERS
+        && known != null
+        && known.areCurrent(mirror, rights);
   }
 
   /** Whom the message is for. */

@@ -115,6 +115,17 @@ public final class Notifications implements NotificationRendering {
     return QueueRendering.messageId(new Notice(message, 0, subscription, "", false, false, ""));
   }
 
+  /** Whether the signing key need neither be waited for nor read. */
+  boolean hasKeyAtHand() {
+    Signing known = signing;
+    return known != null
+        && mirror
+            .resources()
+            .signingKey()
+            .filter(key -> key.id().equals(known.keyId()))
+            .isPresent();
+  }
+
   private Signing signing() {
     ResourceMirror resources = mirror.resources();
     SigningKey key = resources.signingKey().orElseGet(() -> resources.firstSigningKey().join());

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way of published messages into the log of a led partition: matched first, on a pool of their
- * own, and matched again when the partition knows a newer topic than the matcher did. Calls about
- * one FIFO topic enter the log in the order they came; others wait a while where the way to other
- * partitions is full, so that publishers are slowed down before they are refused. {@code TopicDuty}
- * has one for each term.
+ * own unless it is quick, and matched again when the partition knows a newer topic than the matcher
+ * did. Calls about one FIFO topic enter the log in the order they came; others wait a while where
+ * the way to other partitions is full, so that publishers are slowed down before they are refused.
+ * {@code TopicDuty} has one for each term.
  */
 final class PublishLanes {
   private static final int SAME_VERSION_TRIES = 3;
@@ -82,20 +82,21 @@ final class PublishLanes {
       bytes += command instanceof Publish publish ? publish.content().size() : 0;
     }
     Call call = new Call(commands, queueMillis.getAsLong() + Limits.MATCHING_MILLIS, bytes);
-    if (waitingCommands.addAndGet(commands.size()) > Limits.WAITING_COMMANDS
-        || waitingBytes.addAndGet(bytes) > Limits.WAITING_BYTES) {
+    int allCommands = waitingCommands.addAndGet(commands.size());
+    long allBytes = waitingBytes.addAndGet(bytes);
+    if (allCommands > Limits.WAITING_COMMANDS || allBytes > Limits.WAITING_BYTES) {
       call.leave();
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("Too many messages wait to be matched"));
     }
     TopicId lane = orderedTopic(commands);
     if (lane == null) {
-      call.start();
+      call.begin();
     } else {
       CompletableFuture<Void> before = lanes.put(lane, call.entered);
       var _ = call.entered.whenComplete((_, _) -> lanes.remove(lane, call.entered));
       if (before == null) {
-        call.start();
+        call.begin();
       } else {
         var _ = before.whenComplete((_, _) -> call.start());
       }
@@ -126,7 +127,7 @@ final class PublishLanes {
     return null;
   }
 
-  /** One call on its way. Its parts run one after the other, on the pool and on apply threads. */
+  /** One call on its way. Its parts run one after the other, on whatever thread. */
   private final class Call {
     private final List<Command> commands;
     private final @Nullable Reply[] replies;
@@ -158,6 +159,17 @@ final class PublishLanes {
       waitingCommands.addAndGet(-commands.size());
       waitingBytes.addAndGet(-bytes);
       entered.complete(null);
+    }
+
+    /** The first step, on the caller's thread where that is cheaper than waking another. */
+    void begin() {
+      for (Command command : commands) {
+        if (command instanceof Publish publish && !matcher.isQuick(publish)) {
+          start();
+          return;
+        }
+      }
+      step();
     }
 
     void start() {
@@ -196,7 +208,7 @@ final class PublishLanes {
         if (doubtful && !isCaughtUp) {
           return List.of();
         }
-        if (haveOneVersion(matched) || tries == SAME_VERSION_TRIES) {
+        if (MatchedCommands.haveOneVersion(matched) || tries == SAME_VERSION_TRIES) {
           return matched;
         }
       }
@@ -235,7 +247,7 @@ final class PublishLanes {
 
     private void enter(List<Integer> places, List<Command> matched) {
       List<CompletableFuture<List<Reply>>> parts = new ArrayList<>();
-      List<List<Command>> split = parts(matched);
+      List<List<Command>> split = MatchedCommands.parts(matched);
       for (List<Command> part : split) {
         parts.add(submit.apply(part));
       }
@@ -348,41 +360,5 @@ final class PublishLanes {
         && publish.deduplication() == null
         && reply instanceof Reply.Rejected rejected
         && rejected.code() == ErrorCode.THROTTLED;
-  }
-
-  /** Messages of one call that were matched against different versions could change places. */
-  private static boolean haveOneVersion(List<Command> matched) {
-    long version = TopicCommand.NOT_MATCHED;
-    for (Command command : matched) {
-      if (command instanceof Publish publish) {
-        if (version != TopicCommand.NOT_MATCHED && publish.version() != version) {
-          return false;
-        }
-        version = publish.version();
-      }
-    }
-    return true;
-  }
-
-  /** As few parts as entries hold; the targets of a whole batch may be more than one does. */
-  private static List<List<Command>> parts(List<Command> matched) {
-    List<List<Command>> parts = new ArrayList<>();
-    List<Command> part = new ArrayList<>();
-    long bytes = 0;
-    for (Command command : matched) {
-      long more =
-          command instanceof Publish publish
-              ? publish.content().size() + FanOutCargo.TARGET_BYTES * publish.targets().size()
-              : 0;
-      if (!part.isEmpty() && bytes + more > Limits.ENTRY_BYTES / 2) {
-        parts.add(part);
-        part = new ArrayList<>();
-        bytes = 0;
-      }
-      part.add(command);
-      bytes += more;
-    }
-    parts.add(part);
-    return parts;
   }
 }

@@ -5,12 +5,18 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds the subscribers of a published message before it goes into the log. {@link PublishLanes}
- * asks it, on the pool for matching; routing implements it over its copy of the catalogue.
+ * asks it, mostly on the pool for matching; {@link TopicMatcher} implements it over a copy of the
+ * catalogue.
  */
 public interface PublishMatcher {
 
   /** The publish with its targets; as it was if nobody knows the topic. */
   Matched match(Publish publish);
+
+  /** Whether matching this one costs less than a change of threads would. */
+  default boolean isQuick(Publish publish) {
+    return false;
+  }
 
   /** Ends when the copy has everything that the catalogue took before the call. */
   CompletableFuture<Void> caughtUp();

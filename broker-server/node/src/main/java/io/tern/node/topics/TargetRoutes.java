@@ -33,6 +33,10 @@ record TargetRoutes(long queueChanges, long rightChanges, List<TargetRoute> byIn
     return new TargetRoutes(queueChanges, rightChanges, routes);
   }
 
+  boolean areCurrent(CatalogueMirror mirror, QueueRights rights) {
+    return queueChanges == mirror.queueChanges() && rightChanges == rights.changes();
+  }
+
   private static TargetRoute route(
       CatalogueMirror mirror, QueueRights rights, TopicName topic, TopicSubscriber subscriber) {
     if (subscriber.delivery() != null) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicDuty implements TermDuty {
   private final PublishLanes publishes;
   private final ReplayDriver replays;
+  private final FanOutCargo cargo;
   private final Runnable dropped;
 
   TopicDuty(LeaderTerm term, TopicTenant topics) {
@@ -44,7 +45,8 @@ final class TopicDuty implements TermDuty {
             term.ports().diskReads(),
             batcher::now,
             term.ports());
-    term.courier().add(new FanOutCargo(term));
+    this.cargo = new FanOutCargo(term);
+    term.courier().add(cargo);
   }
 
   @Override
@@ -67,7 +69,9 @@ final class TopicDuty implements TermDuty {
   @Override
   public void applied(AppliedEntry entry, ReplicatedMachine machine) {
     for (Change change : entry.changes()) {
-      if (change instanceof TopicChange.ReplayChanged replay) {
+      if (change instanceof Change.OutboxAppended appended) {
+        cargo.appended(appended);
+      } else if (change instanceof TopicChange.ReplayChanged replay) {
         replays.changed(replay, nextBodies(machine));
       } else if (change instanceof TopicChange.ReplayRemoved removed) {
         replays.removed(removed.subscription());

@@ -12,6 +12,7 @@ import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.FanOutTarget;
@@ -70,6 +71,23 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
   @Override
   public CompletableFuture<Void> caughtUp() {
     return barrier.get();
+  }
+
+  /** A small message for few subscribers without filters, with nothing to find out first. */
+  @Override
+  public boolean isQuick(Publish publish) {
+    MatchedTopic known;
+    synchronized (topics) {
+      known = topics.get(publish.topic());
+    }
+    return known != null
+        && publish.content().size() <= ClusterLimits.QUICK_MATCH_BYTES
+        && known.isQuick(mirror, rights)
+        && mirror
+            .topic(publish.topic())
+            .filter(topic -> topic.version() == known.version())
+            .isPresent()
+        && notifications.hasKeyAtHand();
   }
 
   @Override

@@ -36,7 +36,7 @@ class CommandBatcherTest {
   private final Log log = new Log();
   private final Clock clock = new Clock();
   private final CommandBatcher batcher =
-      new CommandBatcher("batcher", log, clock, 5_000, 2, (_, _) -> {});
+      new CommandBatcher("batcher", log, clock, 5_000, 2, _ -> {}, (_, _) -> {});
 
   /** A log whose entries the test applies by hand, in order. */
   private static final class Log implements CommandBatcher.EntryLog {

@@ -2,14 +2,14 @@ package io.tern.node.partition;
 
 import io.tern.state.Command;
 import io.tern.state.Reply;
-import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A log whose commands a test answers by hand, in order. */
 public final class SlowLog {
   private record Submitted(Command command, CompletableFuture<Reply> reply) {}
 
-  private final ArrayDeque<Submitted> waiting = new ArrayDeque<>();
+  private final ConcurrentLinkedQueue<Submitted> waiting = new ConcurrentLinkedQueue<>();
 
   public CompletableFuture<Reply> submit(Command command) {
     Submitted submitted = new Submitted(command, new CompletableFuture<>());

@@ -122,15 +122,20 @@ public final class LedPartition implements AutoCloseable {
     return now;
   }
 
-  /** The entries applied since this was last asked, each as the kinds of its commands. */
+  /**
+   * The entries applied since this was last asked, each as the kinds of its commands; ticks are
+   * left out.
+   */
   public List<String> takeEntries() {
     List<String> taken = new ArrayList<>();
     while (!entries.isEmpty()) {
       taken.add(
           entries.remove().stream()
+              .filter(command -> !(command instanceof Command.Tick))
               .map(command -> command.getClass().getSimpleName())
               .collect(Collectors.joining(" ")));
     }
+    taken.removeIf(String::isEmpty);
     return taken;
   }
 

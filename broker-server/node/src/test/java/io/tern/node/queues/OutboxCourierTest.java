@@ -58,6 +58,7 @@ class OutboxCourierTest {
   private final OutboxCourier courier =
       new OutboxCourier(
           SOURCE,
+          (command, _) -> send(SOURCE, command),
           new LeaderPorts(
               this::send,
               diskReads,

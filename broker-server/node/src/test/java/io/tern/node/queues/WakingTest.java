@@ -52,6 +52,20 @@ class WakingTest {
   }
 
   @Test
+  void aShortPollFindsWhatAServedPollLeft() {
+    gauge(2, false);
+    var _ = poll(0, "");
+    polls.hidden(ORDERS);
+    gauge(1, false);
+
+    CompletableFuture<Reply> second = poll(0, "");
+    assertThat(poll(0, "")).as("nothing is left for a third").isCompletedWithValue(received());
+    log.answer(received(1));
+    log.answer(received(2));
+    assertThat(second.join()).isEqualTo(received(2));
+  }
+
+  @Test
   void aShortPollLooksAgainWhenDeadLettersWereInTheWay() {
     gauge(30, false);
     CompletableFuture<Reply> poll = poll(0, "");

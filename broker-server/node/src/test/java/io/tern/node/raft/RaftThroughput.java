@@ -161,6 +161,7 @@ final class RaftThroughput implements TermListener {
         WallClock.system(),
         last.queueMillis(),
         inFlight,
+        _ -> {},
         (_, _) -> {});
   }
 

@@ -52,6 +52,7 @@ final class LedCatalogue implements AutoCloseable {
   private final LeaderTerm term = newTerm();
 
   LedCatalogue() {
+    term.courier().settleAtOnce();
     router.lead(PartitionId.CATALOGUE, term);
     execute(new Command.InitializeCluster(SEALING_KEY, 1));
   }

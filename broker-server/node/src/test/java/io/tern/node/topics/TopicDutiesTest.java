@@ -10,9 +10,12 @@ import io.tern.node.queues.ReceivedMessages;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Bytes;
+import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand;
@@ -21,6 +24,8 @@ import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
 import io.tern.state.TopicReply.TopicStands;
+import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.crossing.TopicCrossing.InstallReplay;
 import io.tern.state.crossing.TopicCrossing.InstallTopic;
 import io.tern.state.limits.QueueSettings.Redrive;
@@ -33,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +75,35 @@ class TopicDutiesTest {
 
     assertThat(received(one)).containsExactly("hello");
     assertThat(received(two)).containsExactly("hello");
+  }
+
+  @Test
+  void aParkedReceiveRidesWithThePublish() {
+    QueueId queue = subscribed(1, READER, false).queue();
+    CompletableFuture<ReceivedMessages> poll =
+        partition.receive(new ReceiveRequest(queue, 1, 30_000, 20_000, ""));
+    var _ = partition.takeEntries();
+    publish(NEWS, 1, "hello");
+
+    assertThat(((ReceivedMessages.Messages) poll.join()).messages()).hasSize(1);
+    assertThat(partition.takeEntries()).containsExactly("Publish ReceiveMessages");
+  }
+
+  @Test
+  void onlyBodiesOfThisPartitionAreCarriedFromMemory() {
+    var _ = subscribed(1, READER, false);
+    publish(NEWS, 1, "ours");
+    PartitionId far = new PartitionId(2);
+    TopicCrossing.FanOut fanOut = new TopicCrossing.FanOut(NEWS, 1, 0, "", List.of());
+    FanOutCargo cargo = new FanOutCargo(partition.term());
+
+    cargo.appended(new Change.OutboxAppended(far, 2, fanOut));
+    assertThat(cargo.recall(far, new OutboxEntry(2, fanOut))).isPresent();
+    assertThat(cargo.recall(far, new OutboxEntry(1, fanOut))).as("of another term").isEmpty();
+    cargo.appended(
+        new Change.OutboxAppended(
+            far, 3, new TopicCrossing.CarriedFanOut(fanOut, Bytes.of(new byte[1]))));
+    assertThat(cargo.recall(far, new OutboxEntry(3, fanOut))).as("replayed").isEmpty();
   }
 
   @Test

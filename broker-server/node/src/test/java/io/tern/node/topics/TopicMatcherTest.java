@@ -86,9 +86,11 @@ class TopicMatcherTest {
     subscribe(21, "sqs", "one", Map.of(), SubscriptionState.CONFIRMED, null);
     subscribe(22, "sqs", "two", Map.of(), SubscriptionState.PENDING, null);
     subscribe(23, "http", "http://x/", Map.of(), SubscriptionState.CONFIRMED, new QueueId(50));
-
+    assertThat(matcher.isQuick(publish(TOPIC, message("x")))).as("not arranged yet").isFalse();
     Matched matched = matcher.match(publish(TOPIC, message("x")));
 
+    assertThat(matcher.isQuick(publish(TOPIC, message("x")))).isTrue();
+    assertThat(matcher.isQuick(publish(TOPIC, message("x".repeat(10_000))))).isFalse();
     assertThat(matched.doubtful()).isFalse();
     assertThat(matched.publish().version()).isEqualTo(version);
     assertThat(matched.publish().targets())
@@ -118,6 +120,7 @@ class TopicMatcherTest {
         null);
 
     assertThat(subscribers(message("{\"kind\":\"b\"}", "kind", "a"))).containsExactly(21L, 22L);
+    assertThat(matcher.isQuick(publish(TOPIC, message("x")))).isFalse();
     assertThat(subscribers(message("{\"kind\":\"b\"}"))).containsExactly(22L);
     assertThat(subscribers(message("b", "kind", "a"))).containsExactly(21L);
   }

@@ -101,5 +101,20 @@ public final class ClusterLimits {
    */
   public static final long DEAD_LETTER_WAIT_MILLIS = 1_000;
 
+  /** How long the settling of an outbox waits for an entry that is made anyway. */
+  public static final long SETTLE_MILLIS = 100;
+
+  /** How long a lane gathers a steady stream of published messages between two calls. */
+  public static final long GATHER_MILLIS = 20;
+
+  /** Bytes of a courier's call that are put together without a change of threads. */
+  public static final int QUICK_CALL_BYTES = 262_144;
+
+  /** Subscribers of a topic without filters that are matched on the caller's thread. */
+  public static final int QUICK_MATCH_SUBSCRIBERS = 32;
+
+  /** The same for the bytes of the message. */
+  public static final int QUICK_MATCH_BYTES = 8_192;
+
   private ClusterLimits() {}
 }

@@ -1,0 +1,146 @@
+package io.tern.node.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tern.node.config.HeapShares;
+import io.tern.node.config.WallClock;
+import io.tern.node.raft.NodeMemory;
+import io.tern.node.raft.RaftFailure;
+import io.tern.state.Change;
+import io.tern.state.Command;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.Reply;
+import io.tern.state.crossing.Crossing;
+import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.limits.Limits;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** When a courier calls and when it settles. Its timer stands still until a test lets it go. */
+class CourierPaceTest {
+  private static final PartitionId FAR = new PartitionId(2);
+  private static final Crossing PATIENT = new Crossing.RemoveQueue(new QueueId(1));
+  private static final Crossing URGENT = new Crossing.RemoveQueue(new QueueId(2));
+
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final CompletableFuture<Void> time = new CompletableFuture<>();
+  private final SlowLog far = new SlowLog();
+  private final SlowLog own = new SlowLog();
+  private final OutboxCourier courier =
+      new OutboxCourier(
+          new PartitionId(1),
+          (command, _) -> own.submit(command),
+          new LeaderPorts(
+              (_, command) -> far.submit(command),
+              Runnable::run,
+              timer,
+              WallClock.system(),
+              new NodeMemory(HeapShares.ofThisNode())));
+  private long number;
+
+  CourierPaceTest() {
+    timer.execute(time::join);
+    courier.add(new InMemory());
+  }
+
+  @AfterEach
+  void stop() {
+    courier.close();
+    time.complete(null);
+    timer.shutdownNow();
+  }
+
+  @Test
+  void loneCrossingsGoAtOnceThoughNothingIsSettledYet() {
+    for (int i = 0; i < 3; i++) {
+      entry(PATIENT, 10);
+      take(10);
+    }
+    assertThat(own.waiting()).isEqualTo(3);
+  }
+
+  @Test
+  void aSteadyStreamIsGatheredForAWhile() {
+    gather();
+    entry(PATIENT, 1);
+    assertThat(far.waiting()).isZero();
+
+    time.complete(null);
+    await().until(() -> far.waiting() == 1);
+    take(2);
+  }
+
+  @Test
+  void whatIsFullOrAwaitedIsNotHeldBack() {
+    gather();
+    entry(URGENT, 1);
+    take(2);
+    entry(PATIENT, Limits.CROSSINGS_PER_CALL);
+    take(Limits.CROSSINGS_PER_CALL);
+  }
+
+  @Test
+  void duringAHoldOnlyWhatArrivedBeforeItIsSettled() {
+    entry(PATIENT, 1);
+    take(1);
+    entry(PATIENT, 1);
+    courier.hold();
+    take(1);
+    own.fail(RaftFailure.unavailable("full"));
+    assertThat(own.waiting()).isZero();
+
+    time.complete(null);
+    await().until(() -> own.waiting() == 1);
+    assertThat(own.next()).isEqualTo(new Command.SettleOutbox(FAR, 1));
+  }
+
+  /** A second crossing comes while the first is under way. */
+  private void gather() {
+    entry(PATIENT, 1);
+    entry(PATIENT, 1);
+    take(1);
+  }
+
+  private void entry(Crossing crossing, int count) {
+    courier.applied(
+        Stream.<Change>generate(() -> new Change.OutboxAppended(FAR, ++number, crossing))
+            .limit(count)
+            .toList());
+  }
+
+  private void take(int expected) {
+    List<OutboxEntry> load = ((Command.AcceptDeliveries) far.next()).entries();
+    assertThat(load).hasSize(expected);
+    far.answer(new Reply.DeliveriesTaken(load.getLast().number()));
+  }
+
+  private record InMemory() implements Cargo {
+    @Override
+    public boolean owns(Crossing crossing) {
+      return crossing.equals(PATIENT);
+    }
+
+    @Override
+    public boolean mayGather() {
+      return true;
+    }
+
+    @Override
+    public Optional<Whole> recall(PartitionId destination, OutboxEntry entry) {
+      return Optional.of(new Whole(PATIENT, 0));
+    }
+
+    @Override
+    public Optional<Whole> read(PartitionId destination, OutboxEntry entry) {
+      throw new AssertionError("memory has it");
+    }
+  }
+}
