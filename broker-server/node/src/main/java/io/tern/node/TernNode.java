@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import io.tern.node.edge.AwsEndpoint;
 import io.grpc.Server;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
@@ -136,7 +137,7 @@ public final class TernNode {
     this.enrolment = Joining.of(config, folder, keys::adopt, clock);
     String self = enrolment.peer();
     this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
-    this.peers = PeerClient.of(config, clock);
+    this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
     this.queues = new QueueRouter(router, timer);
@@ -366,7 +367,7 @@ public final class TernNode {
   }
 
   private Optional<String> leader(PartitionId partition) {
-    return raft.status(partition).knownLeader();
+    return raft.knownLeader(partition);
   }
 
   private void fail(Throwable reason) {

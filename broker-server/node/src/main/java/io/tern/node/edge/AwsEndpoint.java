@@ -1,5 +1,6 @@
 package io.tern.node.edge;
 
+import io.tern.node.peers.Burst;
 import io.tern.node.access.Verifier;
 import io.tern.node.api.ApiTable;
 import io.tern.node.config.TernConfig;
@@ -66,6 +67,16 @@ public final class AwsEndpoint {
     this.clock = clock;
   }
 
+  /** Runs a task when this event loop has read all that is there; on other threads at once. */
+  public static void afterTurn(Runnable task) {
+    Context loop = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;
+    if (loop == null) {
+      task.run();
+    } else {
+      loop.runOnContext(nothing -> task.run());
+    }
+  }
+
   /** Starts to listen; completed when every event loop does. */
   public CompletableFuture<Void> start(int eventLoops) {
     return vertx
@@ -120,7 +131,7 @@ public final class AwsEndpoint {
     @Override
     public Future<?> start() {
       Context home = context;
-      Executor executor = task -> home.runOnContext(nothing -> task.run());
+      Executor executor = Burst.gathering(task -> home.runOnContext(nothing -> task.run()));
       var _ = vertx.setPeriodic(1_000, tick -> endOverdue());
       HttpServer server =
           vertx.createHttpServer(options(config.listen().host(), config.listen().port()));

@@ -1,5 +1,6 @@
 package io.tern.node.grpc;
 
+import io.tern.node.peers.Burst;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
@@ -34,7 +35,7 @@ final class GrpcLoops {
   Executor current() {
     for (EventExecutor loop : loops) {
       if (loop.inEventLoop()) {
-        return loop;
+        return Burst.gathering(loop);
       }
     }
     throw new IllegalStateException("a call of gRPC that is not on an event loop");

@@ -1,5 +1,6 @@
 package io.tern.node.partition;
 
+import io.tern.node.peers.AnswerStream;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.tern.node.peers.PeerCodec;
@@ -27,18 +28,22 @@ public final class ServedStream implements StreamObserver<PeerCall> {
 
   private final PartitionRouter router;
   private final LeaderCalls calls;
-  private final StreamObserver<PeerAnswer> answers;
+  private final AnswerStream answers;
   private final Map<Long, Held> held = new ConcurrentHashMap<>();
 
   public ServedStream(
       PartitionRouter router, LeaderCalls calls, StreamObserver<PeerAnswer> answers) {
     this.router = router;
     this.calls = calls;
-    this.answers = answers;
+    this.answers = new AnswerStream(answers);
   }
 
   @Override
-  public void onNext(PeerCall call) {
+  public void onNext(PeerCall message) {
+    answers.calls(message).forEach(this::take);
+  }
+
+  private void take(PeerCall call) {
     if (call.hasCancel()) {
       held(call).ifPresent(question -> question.answer().cancel(false));
     } else if (call.hasEndWait()) {
@@ -61,7 +66,7 @@ public final class ServedStream implements StreamObserver<PeerCall> {
   @Override
   public void onCompleted() {
     cancelAll();
-    write(null);
+    answers.end();
   }
 
   private Optional<Held> held(PeerCall call) {
@@ -107,31 +112,30 @@ public final class ServedStream implements StreamObserver<PeerCall> {
     var _ =
         outcome.whenComplete((value, failure) -> {
           if (failure == null) {
-            PeerAnswer.Builder answer = PeerAnswer.newBuilder().setId(id);
-            fill.accept(answer, value);
-            write(answer.build());
-          } else if (!outcome.isCancelled()) {
+            answers.add(() -> encode(id, value, fill));
+} else if (!outcome.isCancelled()) {
             fail(id, failure);
           }
         });
   }
 
   private void fail(long id, Throwable failure) {
-    write(PeerCodec.failure(id, callFailure(failure)));
+    answers.add(() -> failure(id, failure));
   }
 
-  private void write(@Nullable PeerAnswer answer) {
-    synchronized (answers) {
-      try {
-        if (answer == null) {
-          answers.onCompleted();
-        } else {
-          answers.onNext(answer);
-        }
-      } catch (IllegalStateException | StatusRuntimeException gone) {
-        LOG.debug("the peer's stream has ended", gone);
-      }
+  private static <T> PeerAnswer.Builder encode(
+      long id, T value, BiConsumer<PeerAnswer.Builder, T> fill) {
+    try {
+      PeerAnswer.Builder answer = PeerAnswer.newBuilder().setId(id);
+      fill.accept(answer, value);
+      return answer;
+    } catch (RuntimeException fault) {
+      return failure(id, fault);
     }
+  }
+
+  private static PeerAnswer.Builder failure(long id, Throwable failure) {
+    return PeerCodec.failure(id, callFailure(failure)).toBuilder();
   }
 
   private static RaftFailure callFailure(Throwable failure) {

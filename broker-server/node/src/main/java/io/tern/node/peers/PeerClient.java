@@ -1,5 +1,10 @@
 package io.tern.node.peers;
 
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import java.util.concurrent.Executor;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -42,6 +47,7 @@ public final class PeerClient implements AutoCloseable {
   private final Map<String, PeerConnection> connections = new ConcurrentSkipListMap<>();
   private final WallClock clock;
   private final @Nullable Certificates certificates;
+  private final Executor afterTurn;
 
   /** One that calls without TLS. */
   public PeerClient(WallClock clock) {
@@ -49,13 +55,27 @@ public final class PeerClient implements AutoCloseable {
   }
 
   public PeerClient(TlsConfig tls, WallClock clock) {
+    this(tls, clock, Runnable::run);
+  }
+
+  private PeerClient(TlsConfig tls, WallClock clock, Executor afterTurn) {
+    this.afterTurn = afterTurn;
     this.certificates = tls.calls();
     this.clock = clock;
   }
 
   /** With the other members as they are configured; at the first start peers are called so. */
   public static PeerClient of(TernConfig config, WallClock clock) {
-    PeerClient client = new PeerClient(config.security().tls(), clock);
+    return of(config, clock, Runnable::run);
+  }
+
+  /**
+   * The same for a node that serves.
+   *
+   * @param afterTurn runs a task when the event loop that calls has read all that is there
+   */
+  public static PeerClient of(TernConfig config, WallClock clock, Executor afterTurn) {
+    PeerClient client = new PeerClient(config.security().tls(), clock, afterTurn);
     for (Member member : config.members()) {
       if (!member.id().equals(config.nodeId())) {
         client.know(member.id(), member.host() + ":" + member.peerPort());
@@ -68,8 +88,10 @@ public final class PeerClient implements AutoCloseable {
   public void know(String node, String address) {
     PeerConnection known = connections.get(node);
     if (known == null || !known.address().equals(address)) {
+      EventLoop loop = PeerLoops.ALL.next();
+      Executor writer = Burst.gathering(task -> afterTurn.execute(() -> loop.execute(task)));
       PeerConnection former =
-          connections.put(node, new PeerConnection(address, connect(address), clock));
+          connections.put(node, new PeerConnection(address, connect(address, loop), writer, clock));
       if (former != null) {
         former.close();
       }
@@ -84,12 +106,15 @@ public final class PeerClient implements AutoCloseable {
     }
   }
 
-  private ManagedChannel connect(String address) {
+  private ManagedChannel connect(String address, EventLoop loop) {
     int colon = address.lastIndexOf(':');
     NettyChannelBuilder channel =
         NettyChannelBuilder.forAddress(
             address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
+        .eventLoopGroup(loop)
+        .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+        .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS)
         .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)

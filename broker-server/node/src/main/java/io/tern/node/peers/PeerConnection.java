@@ -1,5 +1,6 @@
 package io.tern.node.peers;
 
+import java.util.concurrent.Executor;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way to one other node: a stream for all calls, opened when needed and again after it broke.
- * Answers come on gRPC's threads. Calls that get none end at their deadline.
+ * Answers come on its event loop. Calls that get none end at their deadline.
  */
 final class PeerConnection {
   private record Pending(
@@ -36,12 +37,14 @@ final class PeerConnection {
 
   private final String address;
   private final ManagedChannel channel;
+  private final Executor loop;
   private final WallClock clock;
   private final AtomicLong lastId = new AtomicLong();
   private final ConcurrentHashMap<Long, Pending> pending = new ConcurrentHashMap<>();
   private @Nullable Exchange exchange;
 
-  PeerConnection(String address, ManagedChannel channel, WallClock clock) {
+  PeerConnection(String address, ManagedChannel channel, Executor loop, WallClock clock) {
+    this.loop = loop;
     this.address = address;
     this.channel = channel;
     this.clock = clock;
@@ -79,7 +82,7 @@ final class PeerConnection {
     synchronized (this) {
       Exchange open = open();
       pending.put(id, new Pending(partition, answer, deadline, open));
-      open.calls.onNext(call.build());
+      open.calls.add(call.setTakesBundles(true)::build);
     }
     var _ =
         answer.whenComplete((told, failure) -> {
@@ -131,7 +134,7 @@ final class PeerConnection {
   private synchronized void tell(PeerCall.Builder word) {
     Exchange open = exchange;
     if (open != null) {
-      open.calls.onNext(word.build());
+      open.calls.add(word::build);
     }
   }
 
@@ -156,13 +159,16 @@ final class PeerConnection {
 
   /** One stream and the other node's side of it. */
   private final class Exchange implements ClientResponseObserver<PeerCall, PeerAnswer> {
-    private final StreamObserver<PeerCall> calls;
+    private final Bundler<PeerCall> calls;
 
     /** Whether there ever was a connection: without one, nothing was sent. */
     private volatile boolean connected;
 
     Exchange() {
-      calls = PeerGrpc.newStub(channel).exchange(this);
+      StreamObserver<PeerCall> stream =
+          PeerGrpc.newStub(channel).withExecutor(Runnable::run).exchange(this);
+      calls =
+          new Bundler<>(loop, all -> PeerCall.newBuilder().addAllBundle(all).build(), stream::onNext);
     }
 
     @Override
@@ -171,7 +177,18 @@ final class PeerConnection {
     }
 
     @Override
-    public void onNext(PeerAnswer told) {
+    public void onNext(PeerAnswer message) {
+      if (message.getBundleCount() == 0) {
+        answered(message);
+      } else {
+        Burst.of(() -> message.getBundleList().forEach(this::answered));
+      }
+    }
+
+    private void answered(PeerAnswer told) {
+      if (told.getTakesBundles()) {
+        calls.mayBundle();
+      }
       Pending call = pending.remove(told.getId());
       if (call == null) {
         return;
@@ -185,12 +202,13 @@ final class PeerConnection {
 
     @Override
     public void onError(Throwable reason) {
-      broken();
+      // Not at once: a stream may fail while it is opened, before its first call is noted.
+      loop.execute(this::broken);
     }
 
     @Override
     public void onCompleted() {
-      broken();
+      loop.execute(this::broken);
     }
 
     /** A call that never left may be tried elsewhere; of the others nobody knows. */

@@ -1,5 +1,10 @@
 package io.tern.node.peers;
 
+import java.util.concurrent.Executor;
+import io.grpc.Metadata;
+import org.jspecify.annotations.Nullable;
+import io.tern.proto.peer.PeerGrpc;
+import io.grpc.ServerCall;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -18,15 +23,10 @@ import java.util.stream.Stream;
 
 /** Makes the server that answers other nodes, for {@code Greetings} and then for the node. */
 public final class PeerServers {
-  private static final int STOP_SECONDS = 5;
-
   private PeerServers() {}
 
   /** A server of these services on the node's peer port; not started. */
   public static Server of(TernConfig config, BindableService... services) {
-    EventLoopGroup loops = GrpcDoor.loops("peer-", Runtime.getRuntime().availableProcessors());
-    ChannelFactory<ServerChannel> doors =
-        GrpcDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS));
     NettyServerBuilder server =
         NettyServerBuilder.forAddress(
             new InetSocketAddress(config.peerHost(), config.self().peerPort()));
@@ -35,9 +35,11 @@ public final class PeerServers {
       GrpcTls.serve(server, tls);
     }
     return server
-        .channelFactory(() -> endingWith(doors.newChannel(), loops))
-        .bossEventLoopGroup(loops)
-        .workerEventLoopGroup(loops)
+        .channelFactory(GrpcDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS)))
+        .bossEventLoopGroup(PeerLoops.ALL)
+        .workerEventLoopGroup(PeerLoops.ALL)
+.callExecutor(PeerServers::executor)
+.flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
         .permitKeepAliveTime(5, TimeUnit.SECONDS)
         // A node that lost its power says nothing, and would keep what sends it a checkpoint.
@@ -47,13 +49,9 @@ public final class PeerServers {
         .build();
   }
 
-  /** The threads end soon after the port is closed, when the last calls are. */
-  private static ServerChannel endingWith(ServerChannel port, EventLoopGroup loops) {
-    var _ =
-        port.closeFuture()
-            .addListener(closed -> {
-              var _ = loops.shutdownGracefully(1, STOP_SECONDS, TimeUnit.SECONDS);
-            });
-    return port;
+  /** The stream of calls is served on the event loop; all else may block, and has gRPC's pool. */
+  private static <Q, A> @Nullable Executor executor(ServerCall<Q, A> call, Metadata unused) {
+    String method = call.getMethodDescriptor().getFullMethodName();
+    return method.equals(PeerGrpc.getExchangeMethod().getFullMethodName()) ? Runnable::run : null;
   }
 }

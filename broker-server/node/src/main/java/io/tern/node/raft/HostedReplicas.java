@@ -1,5 +1,7 @@
 package io.tern.node.raft;
 
+import java.util.Objects;
+import java.util.Optional;
 import io.tern.node.raft.PartitionMarks.Mark;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -315,6 +317,18 @@ final class HostedReplicas {
       divisions.put(partition, found);
     }
     return found;
+  }
+
+  /** Asked for each forwarded call, so it reads memory alone; see {@link RaftNode#knownLeader}. */
+  Optional<String> leader(PartitionId partition) {
+    if (!replicas.containsKey(partition) || healings.has(partition)) {
+      return Optional.empty();
+    }
+    RaftServer.Division division = division(partition);
+    return Optional.of(
+        division != null && RatisNames.isOpen(division.getInfo())
+            ? Objects.toString(division.getInfo().getLeaderId(), "")
+            : "");
   }
 
   /** All that this node has a replica of, damaged ones too. */

@@ -191,9 +191,9 @@ public final class RaftNode implements Replication, AutoCloseable {
     return calls.incrementAndGet();
   }
 
-  /** The node that leads the partition as far as this one knows, or null. */
-  public @Nullable String leader(PartitionId partition) {
-    return status(partition).leader();
+  /** Who leads; an empty text when the replica here knows nobody, nothing without a sound one. */
+  public Optional<String> knownLeader(PartitionId partition) {
+    return hosted.leader(partition);
   }
 
   /** This node leads, and has applied all that earlier leaders committed. */

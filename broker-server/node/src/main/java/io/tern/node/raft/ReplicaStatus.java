@@ -50,11 +50,4 @@ public record ReplicaStatus(
     /** Damaged, not in Ratis, and being brought back from the others. */
     HEALING
   }
-
-  /** As this replica knows; an empty text when it knows none, nothing while it heals. */
-  public Optional<String> knownLeader() {
-    return role == Role.HEALING
-        ? Optional.empty()
-        : Optional.of(Objects.requireNonNullElse(leader, ""));
-  }
 }

@@ -68,6 +68,12 @@ public final class ClusterLimits {
 
   public static final int PEER_ANSWER_SECONDS = 5;
 
+  /** Calls or answers share a message between nodes up to this size; a larger one goes alone. */
+  public static final int BUNDLE_BYTES = 1_048_576;
+
+  /** What may be on its way to another node. Fixed, so that gRPC sends no pings to measure it. */
+  public static final int PEER_WINDOW_BYTES = 4 * 1_048_576;
+
   /**
    * Entries gather so long for the follower that a majority does not need. It is also what callers
    * lose when the other follower stalls.
