@@ -1,5 +1,6 @@
 package io.tern.node.partition;
 
+import io.tern.node.peers.Burst;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.disk.CommandCodec;
 import io.tern.node.config.WallClock;
@@ -61,6 +62,8 @@ public final class CommandBatcher implements AutoCloseable {
   private final ConcurrentLinkedQueue<Applied> unseen = new ConcurrentLinkedQueue<>();
 
   private final ConcurrentLinkedQueue<WaitingCommands> waiting = new ConcurrentLinkedQueue<>();
+  private final ExpectedCallers expected = new ExpectedCallers();
+  private final AtomicInteger waitingCallers = new AtomicInteger();
   private final AtomicInteger waitingCommands = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -186,6 +189,7 @@ public final class CommandBatcher implements AutoCloseable {
       throw new IllegalArgumentException(
           commands.count() + " commands of " + commands.entryBytes() + " bytes fit no entry");
     }
+    waitingCallers.incrementAndGet();
     int count = waitingCommands.addAndGet(commands.count());
     long bytes = waitingBytes.addAndGet(commands.entryBytes());
     if (count > Limits.WAITING_COMMANDS || bytes > Limits.WAITING_BYTES) {
@@ -196,12 +200,13 @@ public final class CommandBatcher implements AutoCloseable {
     waiting.add(commands);
     if (closed) {
       refuseWaiting();
-    } else {
+    } else if (mayPropose()) {
       wake();
     }
   }
 
   private void forget(WaitingCommands commands) {
+    waitingCallers.decrementAndGet();
     waitingCommands.addAndGet(-commands.count());
     waitingBytes.addAndGet(-commands.entryBytes());
   }
@@ -218,14 +223,24 @@ public final class CommandBatcher implements AutoCloseable {
         propose();
         showNext();
       } else if (!showNext() && !tellQuiet()) {
-        asleep = true;
-        if (!mayPropose() && unseen.isEmpty() && !isNewlyQuiet() && !closed) {
-          LockSupport.park(this);
-        }
-        asleep = false;
+        sleep();
       }
     }
     tellQuiet();
+  }
+
+  /** Until there is work; while callers are expected, until their time is over at most. */
+  private void sleep() {
+    asleep = true;
+    long nanos = expected.waitNanos(1, clock.nanos());
+    if (!mayPropose() && unseen.isEmpty() && !isNewlyQuiet() && !closed) {
+      if (nanos > 0) {
+        LockSupport.parkNanos(this, nanos);
+      } else {
+        LockSupport.park(this);
+      }
+    }
+    asleep = false;
   }
 
   @CanIgnoreReturnValue
@@ -248,7 +263,7 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * An idle log takes whatever waits, at once. While entries are on their way a further one goes
+   * An idle log takes what waits as soon as the {@link ExpectedCallers} are there. While entries are on their way a further one goes
    * only when it is worth its cost: an entry costs the same for one command as for many.
    */
   private boolean mayPropose() {
@@ -256,7 +271,7 @@ public final class CommandBatcher implements AutoCloseable {
     if (quiet != null) {
       return false;
     }
-    if (underWay == 0) {
+    if (underWay == 0 && expected.waitNanos(waitingCallers.get(), clock.nanos()) == 0) {
       return !waiting.isEmpty();
     }
     return underWay < entriesInFlight
@@ -269,6 +284,9 @@ public final class CommandBatcher implements AutoCloseable {
     if (entry.callers().isEmpty()) {
       return;
     }
+    int callers = entry.callers().size();
+    long beganNanos = clock.nanos();
+    expected.entryFormed(callers, beganNanos);
     for (WaitingCommands rider : patient) {
       if (entry.fits(rider) && patient.remove(rider)) {
         entry.take(rider);
@@ -281,8 +299,11 @@ public final class CommandBatcher implements AutoCloseable {
             .whenComplete((applied, failure) -> {
               if (applied != null) {
                 unseen.add(new Applied(entry.commands(), applied));
+                expectBack(callers, beganNanos);
               }
-              ended(entry.callers(), applied, failure);
+              inFlight.decrementAndGet();
+              wake();
+              Burst.of(() -> answer(entry.callers(), applied, failure));
             });
   }
 
@@ -301,10 +322,15 @@ public final class CommandBatcher implements AutoCloseable {
     return entry;
   }
 
-  private void ended(
+  private void expectBack(int callers, long beganNanos) {
+    if (inFlight.get() == 1) {
+      long nowNanos = clock.nanos();
+      expected.entryEnded(callers, waitingCallers.get(), nowNanos - beganNanos, nowNanos);
+    }
+  }
+
+  private static void answer(
       List<WaitingCommands> batch, @Nullable AppliedEntry applied, @Nullable Throwable failure) {
-    inFlight.decrementAndGet();
-    wake();
     if (applied == null) {
       Throwable reason = failure == null ? RaftFailure.unknown("no outcome") : failure;
       batch.forEach(commands -> commands.failed(reason));

@@ -28,6 +28,10 @@ public final class EntryClock {
     return firstQueueMillis + TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - firstNanos);
   }
 
+  long nanos() {
+    return clock.monotonicNanos();
+  }
+
   /** What an entry made now is stamped with. */
   public EntryTime now() {
     return new EntryTime(queueMillis(), clock.wallMillis());
