@@ -1,14 +1,13 @@
 package io.tern.node.partition;
 
+import io.tern.node.peers.Burst;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.disk.CommandCodec;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
-import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Entry;
 import io.tern.state.EntryTime;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -16,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandBatcher implements AutoCloseable {
 
-  /** Puts an entry into the partition's log; {@code RaftNode.submit} does. */
+  /** Puts an entry into the partition's log; {@code Replication.submit} does. */
   @FunctionalInterface
   public interface EntryLog {
     CompletableFuture<AppliedEntry> submit(EncodedEntry entry);
@@ -48,18 +49,21 @@ public final class CommandBatcher implements AutoCloseable {
 
   private record Applied(List<Command> commands, AppliedEntry entry) {}
 
-  /** The times and the field tags of an entry, at most. */
-  private static final int ENTRY_HEAD_BYTES = 32;
-
   private final EntryLog log;
   private final EntryClock clock;
   private final int entriesInFlight;
+  private final Consumer<FormingEntry> riders;
   private final Witness witness;
+
+  /** Commands that wait for an entry of others, each until its time is over. */
+  private final ConcurrentLinkedQueue<WaitingCommands> patient = new ConcurrentLinkedQueue<>();
 
   /** Not yet shown to the witness; as few as are in flight, for each new entry has one shown. */
   private final ConcurrentLinkedQueue<Applied> unseen = new ConcurrentLinkedQueue<>();
 
   private final ConcurrentLinkedQueue<WaitingCommands> waiting = new ConcurrentLinkedQueue<>();
+  private final ExpectedCallers expected = new ExpectedCallers();
+  private final AtomicInteger waitingCallers = new AtomicInteger();
   private final AtomicInteger waitingCommands = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -77,6 +81,7 @@ public final class CommandBatcher implements AutoCloseable {
    * @param lastQueueMillis queue time of the last entry in the log
    * @param entriesInFlight entries that may be on their way at once; more give throughput, fewer
    *     give larger entries and less work for each command
+   * @param riders may add to each entry before it goes; must neither block nor fail
    */
   public CommandBatcher(
       String name,
@@ -84,23 +89,39 @@ public final class CommandBatcher implements AutoCloseable {
       WallClock clock,
       long lastQueueMillis,
       int entriesInFlight,
+      Consumer<FormingEntry> riders,
       Witness witness) {
     this.log = log;
     this.clock = new EntryClock(clock, lastQueueMillis);
     this.entriesInFlight = entriesInFlight;
+    this.riders = riders;
     this.witness = witness;
     this.thread = Thread.ofPlatform().daemon().name(name).start(this::run);
   }
 
   /** Puts one command into the log. Ends with its reply or with a {@link RaftFailure}. */
   public CompletableFuture<Reply> submit(Command command) {
-    return submit(command, CommandCodec.encode(command));
+    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
+    enqueue(one);
+    return one.reply();
   }
 
-  /** The same for a command whose bytes are at hand. */
-  public CompletableFuture<Reply> submit(Command command, byte[] encoded) {
-    WaitingCommands.One one = new WaitingCommands.One(command, encoded);
-    enqueue(one);
+  /**
+   * The same for a duty's command that nobody waits for: it rides in the next entry, and asks for
+   * one of its own only when there was none for so long.
+   */
+  public CompletableFuture<Reply> submitWithin(Command command, long millis) {
+    if (millis == 0) {
+      return submit(command);
+    }
+    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
+    patient.add(one);
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> {
+          if (patient.remove(one)) {
+            enqueue(one);
+          }
+        });
     return one.reply();
   }
 
@@ -110,12 +131,19 @@ public final class CommandBatcher implements AutoCloseable {
    * @throws IllegalArgumentException when they are more than an entry holds
    */
   public CompletableFuture<List<Reply>> submitAll(List<Command> commands) {
+    List<byte[]> encoded = new ArrayList<>(commands.size());
+    for (Command command : commands) {
+      encoded.add(CommandCodec.encode(command));
+    }
+    return submitAll(List.copyOf(commands), encoded);
+  }
+
+  /** The same for commands whose bytes are at hand; both lists are the batcher's from now on. */
+  CompletableFuture<List<Reply>> submitAll(List<Command> commands, List<byte[]> encoded) {
     if (commands.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    WaitingCommands.Several several =
-        new WaitingCommands.Several(
-            List.copyOf(commands), commands.stream().map(CommandCodec::encode).toList());
+    WaitingCommands.Several several = new WaitingCommands.Several(commands, encoded);
     enqueue(several);
     return several.replies();
   }
@@ -157,10 +185,11 @@ public final class CommandBatcher implements AutoCloseable {
 
   private void enqueue(WaitingCommands commands) {
     if (commands.count() > Limits.ENTRY_COMMANDS
-        || ENTRY_HEAD_BYTES + commands.entryBytes() > Limits.ENTRY_BYTES) {
+        || FormingEntry.HEAD_BYTES + commands.entryBytes() > Limits.ENTRY_BYTES) {
       throw new IllegalArgumentException(
           commands.count() + " commands of " + commands.entryBytes() + " bytes fit no entry");
     }
+    waitingCallers.incrementAndGet();
     int count = waitingCommands.addAndGet(commands.count());
     long bytes = waitingBytes.addAndGet(commands.entryBytes());
     if (count > Limits.WAITING_COMMANDS || bytes > Limits.WAITING_BYTES) {
@@ -171,12 +200,13 @@ public final class CommandBatcher implements AutoCloseable {
     waiting.add(commands);
     if (closed) {
       refuseWaiting();
-    } else {
+    } else if (mayPropose()) {
       wake();
     }
   }
 
   private void forget(WaitingCommands commands) {
+    waitingCallers.decrementAndGet();
     waitingCommands.addAndGet(-commands.count());
     waitingBytes.addAndGet(-commands.entryBytes());
   }
@@ -193,14 +223,24 @@ public final class CommandBatcher implements AutoCloseable {
         propose();
         showNext();
       } else if (!showNext() && !tellQuiet()) {
-        asleep = true;
-        if (!mayPropose() && unseen.isEmpty() && !isNewlyQuiet() && !closed) {
-          LockSupport.park(this);
-        }
-        asleep = false;
+        sleep();
       }
     }
     tellQuiet();
+  }
+
+  /** Until there is work; while callers are expected, until their time is over at most. */
+  private void sleep() {
+    asleep = true;
+    long nanos = expected.waitNanos(1, clock.nanos());
+    if (!mayPropose() && unseen.isEmpty() && !isNewlyQuiet() && !closed) {
+      if (nanos > 0) {
+        LockSupport.parkNanos(this, nanos);
+      } else {
+        LockSupport.park(this);
+      }
+    }
+    asleep = false;
   }
 
   @CanIgnoreReturnValue
@@ -223,7 +263,7 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * An idle log takes whatever waits, at once. While entries are on their way a further one goes
+   * An idle log takes what waits as soon as the {@link ExpectedCallers} are there. While entries are on their way a further one goes
    * only when it is worth its cost: an entry costs the same for one command as for many.
    */
   private boolean mayPropose() {
@@ -231,7 +271,7 @@ public final class CommandBatcher implements AutoCloseable {
     if (quiet != null) {
       return false;
     }
-    if (underWay == 0) {
+    if (underWay == 0 && expected.waitNanos(waitingCallers.get(), clock.nanos()) == 0) {
       return !waiting.isEmpty();
     }
     return underWay < entriesInFlight
@@ -240,53 +280,57 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private void propose() {
-    List<WaitingCommands> batch = gather();
-    if (batch.isEmpty()) {
+    FormingEntry entry = gather();
+    if (entry.callers().isEmpty()) {
       return;
     }
-    List<Command> commands = new ArrayList<>();
-    List<byte[]> encoded = new ArrayList<>();
-    for (WaitingCommands each : batch) {
-      each.addTo(commands, encoded);
+    int callers = entry.callers().size();
+    long beganNanos = clock.nanos();
+    expected.entryFormed(callers, beganNanos);
+    for (WaitingCommands rider : patient) {
+      if (entry.fits(rider) && patient.remove(rider)) {
+        entry.take(rider);
+      }
     }
-    EntryTime time = clock.now();
-    EncodedEntry entry =
-        new EncodedEntry(new Entry(time, commands), Bytes.of(CommandCodec.encode(time, encoded)));
+    riders.accept(entry);
     inFlight.incrementAndGet();
     var _ =
-        log.submit(entry)
+        log.submit(entry.stamped(clock.now()))
             .whenComplete((applied, failure) -> {
               if (applied != null) {
-                unseen.add(new Applied(commands, applied));
+                unseen.add(new Applied(entry.commands(), applied));
+                expectBack(callers, beganNanos);
               }
-              ended(batch, applied, failure);
+              inFlight.decrementAndGet();
+              wake();
+              Burst.of(() -> answer(entry.callers(), applied, failure));
             });
   }
 
-  private List<WaitingCommands> gather() {
-    List<WaitingCommands> batch = new ArrayList<>();
-    int count = 0;
-    int bytes = ENTRY_HEAD_BYTES;
-    for (WaitingCommands next = waiting.peek(); next != null; next = waiting.peek()) {
-      count += next.count();
-      bytes += next.entryBytes();
-      if (count > Limits.ENTRY_COMMANDS || bytes > Limits.ENTRY_BYTES) {
-        break;
-      }
+  private FormingEntry gather() {
+    FormingEntry entry = new FormingEntry();
+    for (WaitingCommands next = waiting.peek();
+        next != null && entry.fits(next);
+        next = waiting.peek()) {
       WaitingCommands taken = waiting.poll();
       if (taken == null) {
         break;
       }
       forget(taken);
-      batch.add(taken);
+      entry.take(taken);
     }
-    return batch;
+    return entry;
   }
 
-  private void ended(
+  private void expectBack(int callers, long beganNanos) {
+    if (inFlight.get() == 1) {
+      long nowNanos = clock.nanos();
+      expected.entryEnded(callers, waitingCallers.get(), nowNanos - beganNanos, nowNanos);
+    }
+  }
+
+  private static void answer(
       List<WaitingCommands> batch, @Nullable AppliedEntry applied, @Nullable Throwable failure) {
-    inFlight.decrementAndGet();
-    wake();
     if (applied == null) {
       Throwable reason = failure == null ? RaftFailure.unknown("no outcome") : failure;
       batch.forEach(commands -> commands.failed(reason));

@@ -1,19 +1,18 @@
 package io.tern.node.peers;
 
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import java.util.concurrent.Executor;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.stub.StreamObserver;
-import io.tern.disk.PeekedRows;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.queues.PeekCodec;
-import io.tern.node.queues.PeekedMessages;
-import io.tern.node.queues.QueueCounts;
-import io.tern.node.queues.ReceiveRequest;
-import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.tls.Certificates;
 import io.tern.proto.peer.AdmissionGrpc;
@@ -26,10 +25,7 @@ import io.tern.proto.peer.ReplicaChanged;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.proto.peer.ReplicasDescribed;
 import io.tern.proto.peer.ReplicasRequest;
-import io.tern.state.Command;
 import io.tern.state.PartitionId;
-import io.tern.state.QueueId;
-import io.tern.state.Reply;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.List;
@@ -51,6 +47,7 @@ public final class PeerClient implements AutoCloseable {
   private final Map<String, PeerConnection> connections = new ConcurrentSkipListMap<>();
   private final WallClock clock;
   private final @Nullable Certificates certificates;
+  private final Executor afterTurn;
 
   /** One that calls without TLS. */
   public PeerClient(WallClock clock) {
@@ -58,13 +55,27 @@ public final class PeerClient implements AutoCloseable {
   }
 
   public PeerClient(TlsConfig tls, WallClock clock) {
+    this(tls, clock, Runnable::run);
+  }
+
+  private PeerClient(TlsConfig tls, WallClock clock, Executor afterTurn) {
+    this.afterTurn = afterTurn;
     this.certificates = tls.calls();
     this.clock = clock;
   }
 
   /** With the other members as they are configured; at the first start peers are called so. */
   public static PeerClient of(TernConfig config, WallClock clock) {
-    PeerClient client = new PeerClient(config.security().tls(), clock);
+    return of(config, clock, Runnable::run);
+  }
+
+  /**
+   * The same for a node that serves.
+   *
+   * @param afterTurn runs a task when the event loop that calls has read all that is there
+   */
+  public static PeerClient of(TernConfig config, WallClock clock, Executor afterTurn) {
+    PeerClient client = new PeerClient(config.security().tls(), clock, afterTurn);
     for (Member member : config.members()) {
       if (!member.id().equals(config.nodeId())) {
         client.know(member.id(), member.host() + ":" + member.peerPort());
@@ -77,8 +88,10 @@ public final class PeerClient implements AutoCloseable {
   public void know(String node, String address) {
     PeerConnection known = connections.get(node);
     if (known == null || !known.address().equals(address)) {
+      EventLoop loop = PeerLoops.ALL.next();
+      Executor writer = Burst.gathering(task -> afterTurn.execute(() -> loop.execute(task)));
       PeerConnection former =
-          connections.put(node, new PeerConnection(address, connect(address), clock));
+          connections.put(node, new PeerConnection(address, connect(address, loop), writer, clock));
       if (former != null) {
         former.close();
       }
@@ -93,12 +106,15 @@ public final class PeerClient implements AutoCloseable {
     }
   }
 
-  private ManagedChannel connect(String address) {
+  private ManagedChannel connect(String address, EventLoop loop) {
     int colon = address.lastIndexOf(':');
     NettyChannelBuilder channel =
         NettyChannelBuilder.forAddress(
             address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
+        .eventLoopGroup(loop)
+        .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+        .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS)
         .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
@@ -154,60 +170,26 @@ public final class PeerClient implements AutoCloseable {
     return answer.future();
   }
 
-  public CompletableFuture<List<Reply>> execute(
-      String node, PartitionId partition, List<Command> commands) {
-    return call(node, partition, Limits.CALL_MILLIS, c -> c.setExecute(PeerCodec.execute(commands)))
-        .thenApply(answer -> PeerCodec.replies(answer.getExecuted()));
-  }
-
-  /** Once {@code enough} is done the other node is told to wait no longer. */
-  public CompletableFuture<ReceivedMessages> receive(
-      String node, PartitionId partition, ReceiveRequest request, CompletableFuture<Void> enough) {
+  /** One call on the stream to that node; cancelling the future tells the other side. */
+  public CompletableFuture<PeerAnswer> call(
+      String node, PartitionId partition, Consumer<PeerCall.Builder> fill) {
     PeerConnection connection = connections.get(node);
-    if (connection == null) {
-      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
-    }
-    CompletableFuture<PeerAnswer> answer =
-        connection.receive(
-            partition,
-            Limits.CALL_MILLIS + request.waitMillis(),
-            c -> c.setReceive(PeerCodec.receive(request)),
-            enough);
-    CompletableFuture<ReceivedMessages> received =
-        answer.thenApply(told -> PeerCodec.received(request.queue(), told.getReceived()));
-    var _ =
-        received.whenComplete((messages, failure) -> {
-          if (received.isCancelled()) {
-            answer.cancel(false);
-          }
-        });
-    return received;
+    return connection == null
+        ? CompletableFuture.failedFuture(RaftFailure.notLeader(null))
+        : connection.call(partition, Limits.CALL_MILLIS, fill);
   }
 
-  public CompletableFuture<Boolean> look(
-      String node, PartitionId partition, QueueId queue, long waitMillis) {
-    return call(
-            node,
-            partition,
-            Limits.CALL_MILLIS + waitMillis,
-            c -> c.setReceive(PeerCodec.receive(ReceiveRequest.look(queue, waitMillis))))
-        .thenApply(answer -> answer.getReceived().getReady());
-  }
-
-  public CompletableFuture<Optional<QueueCounts>> inspect(
-      String node, PartitionId partition, QueueId queue) {
-    return call(
-            node,
-            partition,
-            Limits.CALL_MILLIS,
-            c -> c.getInspectBuilder().setQueue(queue.number()))
-        .thenApply(answer -> PeerCodec.counts(answer.getInspected()));
-  }
-
-  public CompletableFuture<PeekedMessages> peek(
-      String node, PartitionId partition, PeekedRows.Look look) {
-    return call(node, partition, Limits.CALL_MILLIS, c -> c.setPeek(PeekCodec.call(look)))
-        .thenApply(answer -> PeekCodec.peeked(answer.getPeeked()));
+  /** The same for a call that may wait there: so long, or until {@code enough} is done. */
+  public CompletableFuture<PeerAnswer> call(
+      String node,
+      PartitionId partition,
+      Consumer<PeerCall.Builder> fill,
+      long waitMillis,
+      CompletableFuture<Void> enough) {
+    PeerConnection connection = connections.get(node);
+    return connection == null
+        ? CompletableFuture.failedFuture(RaftFailure.notLeader(null))
+        : connection.receive(partition, Limits.CALL_MILLIS + waitMillis, fill, enough);
   }
 
   /** The channel to a node, for transfers that have a call of their own. */
@@ -233,14 +215,5 @@ public final class PeerClient implements AutoCloseable {
   @Override
   public void close() {
     connections.values().forEach(PeerConnection::close);
-  }
-
-  private CompletableFuture<PeerAnswer> call(
-      String node, PartitionId partition, long patienceMillis, Consumer<PeerCall.Builder> fill) {
-    PeerConnection connection = connections.get(node);
-    if (connection == null) {
-      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
-    }
-    return connection.call(partition, patienceMillis, fill);
   }
 }

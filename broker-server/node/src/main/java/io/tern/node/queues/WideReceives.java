@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import io.tern.node.partition.CommandBatcher;
+import io.tern.node.partition.FormingEntry;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
@@ -12,24 +13,37 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Receives of more messages than one command takes, for streams of consumers: several commands in
- * one entry of the log, and one reply. A part of {@code LeaderTerm}.
+ * one entry of the log, and one reply. A part of {@link QueueDuty}.
  */
-public final class WideReceives {
+final class WideReceives {
   /** As much as one command may bring: it must fit into an answer to another node. */
   private static final long MOST_BYTES = (long) Limits.BATCH_ENTRIES * Limits.MESSAGE_BYTES;
 
+  /** More than an encoded receive takes, with the longest attempt id. */
+  private static final int RECEIVE_BYTES = 1_024;
+
   private final CommandBatcher batcher;
 
-  public WideReceives(CommandBatcher batcher) {
+  WideReceives(CommandBatcher batcher) {
     this.batcher = batcher;
   }
 
   /** Puts a receive of any width into the log. */
-  public CompletableFuture<Reply> submit(Command command) {
+  CompletableFuture<Reply> submit(Command command) {
     return command instanceof Command.ReceiveMessages receive
             && receive.maxMessages() > Limits.BATCH_ENTRIES
         ? batcher.submitAll(parts(receive)).thenApply(WideReceives::whole)
         : batcher.submit(command);
+  }
+
+  /** How many messages a receive may ask for that rides in this entry. */
+  static int room(FormingEntry entry) {
+    return entry.room(RECEIVE_BYTES) * Limits.BATCH_ENTRIES;
+  }
+
+  /** Puts a receive of any width into an entry that has {@link #room} for it. */
+  static CompletableFuture<Reply> ride(FormingEntry entry, Command.ReceiveMessages receive) {
+    return entry.add(parts(receive)).thenApply(WideReceives::whole);
   }
 
   static List<Command> parts(Command.ReceiveMessages receive) {
@@ -62,7 +76,7 @@ public final class WideReceives {
    * Nobody knows how large messages are before they are read. Those that are too many for one
    * answer go back; whoever asks next knows their size and asks for fewer.
    */
-  public ReceivedMessages fitting(QueueId queue, ReceivedMessages received) {
+  ReceivedMessages fitting(QueueId queue, ReceivedMessages received) {
     if (!(received instanceof ReceivedMessages.Messages all)
         || all.messages().size() <= Limits.BATCH_ENTRIES) {
       return received;

@@ -1,6 +1,6 @@
 package io.tern.node.topics;
 
-import io.tern.node.queues.MoveTaskDriver;
+import io.tern.node.partition.Alarm;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Command;
 import io.tern.state.Reply;
@@ -25,16 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way of published messages into the log of a led partition: matched first, on a pool of their
- * own, and matched again when the partition knows a newer topic than the matcher did. Calls about
- * one FIFO topic enter the log in the order they came; others wait a while where the way to other
- * partitions is full, so that publishers are slowed down before they are refused. {@code
- * LeaderTerm} has one for each term.
+ * own unless it is quick, and matched again when the partition knows a newer topic than the matcher
+ * did. Calls about one FIFO topic enter the log in the order they came; others wait a while where
+ * the way to other partitions is full, so that publishers are slowed down before they are refused.
+ * {@code TopicDuty} has one for each term.
  */
-public final class PublishLanes {
+final class PublishLanes {
   private static final int SAME_VERSION_TRIES = 3;
-
-  /** More than an encoded target takes. */
-  private static final int TARGET_BYTES = 128;
 
   private static final long FIRST_PAUSE_MILLIS = 50;
 
@@ -42,7 +39,7 @@ public final class PublishLanes {
   private final Executor pool;
   private final Function<List<Command>, CompletableFuture<List<Reply>>> submit;
   private final LongSupplier queueMillis;
-  private final MoveTaskDriver.Alarm alarm;
+  private final Alarm alarm;
 
   /** For each FIFO topic, what ends when its last call is on its way into the log. */
   private final ConcurrentHashMap<TopicId, CompletableFuture<Void>> lanes =
@@ -55,12 +52,12 @@ public final class PublishLanes {
    * @param submit puts commands into the log, in one entry
    * @param queueMillis a clock that does not jump
    */
-  public PublishLanes(
+  PublishLanes(
       PublishMatcher matcher,
       Executor pool,
       Function<List<Command>, CompletableFuture<List<Reply>>> submit,
       LongSupplier queueMillis,
-      MoveTaskDriver.Alarm alarm) {
+      Alarm alarm) {
     this.matcher = matcher;
     this.pool = pool;
     this.submit = submit;
@@ -69,7 +66,7 @@ public final class PublishLanes {
   }
 
   /** Whether some of these must be matched first. */
-  public static boolean concerns(List<Command> commands) {
+  static boolean concerns(List<Command> commands) {
     for (Command command : commands) {
       if (command instanceof Publish publish && publish.version() == TopicCommand.NOT_MATCHED) {
         return true;
@@ -79,26 +76,27 @@ public final class PublishLanes {
   }
 
   /** Puts the commands into the log, in order; each has its reply. */
-  public CompletableFuture<List<Reply>> publish(List<Command> commands) {
+  CompletableFuture<List<Reply>> publish(List<Command> commands) {
     long bytes = 0;
     for (Command command : commands) {
       bytes += command instanceof Publish publish ? publish.content().size() : 0;
     }
     Call call = new Call(commands, queueMillis.getAsLong() + Limits.MATCHING_MILLIS, bytes);
-    if (waitingCommands.addAndGet(commands.size()) > Limits.WAITING_COMMANDS
-        || waitingBytes.addAndGet(bytes) > Limits.WAITING_BYTES) {
+    int allCommands = waitingCommands.addAndGet(commands.size());
+    long allBytes = waitingBytes.addAndGet(bytes);
+    if (allCommands > Limits.WAITING_COMMANDS || allBytes > Limits.WAITING_BYTES) {
       call.leave();
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("Too many messages wait to be matched"));
     }
     TopicId lane = orderedTopic(commands);
     if (lane == null) {
-      call.start();
+      call.begin();
     } else {
       CompletableFuture<Void> before = lanes.put(lane, call.entered);
       var _ = call.entered.whenComplete((_, _) -> lanes.remove(lane, call.entered));
       if (before == null) {
-        call.start();
+        call.begin();
       } else {
         var _ = before.whenComplete((_, _) -> call.start());
       }
@@ -107,7 +105,7 @@ public final class PublishLanes {
   }
 
   /** Runs something while nothing is put into the log for the FIFO topic; what comes waits. */
-  public void during(TopicId topic, Supplier<CompletableFuture<?>> work) {
+  void during(TopicId topic, Supplier<CompletableFuture<?>> work) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CompletableFuture<Void> before = lanes.put(topic, ended);
     var _ = ended.whenComplete((_, _) -> lanes.remove(topic, ended));
@@ -129,7 +127,7 @@ public final class PublishLanes {
     return null;
   }
 
-  /** One call on its way. Its parts run one after the other, on the pool and on apply threads. */
+  /** One call on its way. Its parts run one after the other, on whatever thread. */
   private final class Call {
     private final List<Command> commands;
     private final @Nullable Reply[] replies;
@@ -161,6 +159,17 @@ public final class PublishLanes {
       waitingCommands.addAndGet(-commands.size());
       waitingBytes.addAndGet(-bytes);
       entered.complete(null);
+    }
+
+    /** The first step, on the caller's thread where that is cheaper than waking another. */
+    void begin() {
+      for (Command command : commands) {
+        if (command instanceof Publish publish && !matcher.isQuick(publish)) {
+          start();
+          return;
+        }
+      }
+      step();
     }
 
     void start() {
@@ -199,7 +208,7 @@ public final class PublishLanes {
         if (doubtful && !isCaughtUp) {
           return List.of();
         }
-        if (haveOneVersion(matched) || tries == SAME_VERSION_TRIES) {
+        if (MatchedCommands.haveOneVersion(matched) || tries == SAME_VERSION_TRIES) {
           return matched;
         }
       }
@@ -238,7 +247,7 @@ public final class PublishLanes {
 
     private void enter(List<Integer> places, List<Command> matched) {
       List<CompletableFuture<List<Reply>>> parts = new ArrayList<>();
-      List<List<Command>> split = parts(matched);
+      List<List<Command>> split = MatchedCommands.parts(matched);
       for (List<Command> part : split) {
         parts.add(submit.apply(part));
       }
@@ -351,41 +360,5 @@ public final class PublishLanes {
         && publish.deduplication() == null
         && reply instanceof Reply.Rejected rejected
         && rejected.code() == ErrorCode.THROTTLED;
-  }
-
-  /** Messages of one call that were matched against different versions could change places. */
-  private static boolean haveOneVersion(List<Command> matched) {
-    long version = TopicCommand.NOT_MATCHED;
-    for (Command command : matched) {
-      if (command instanceof Publish publish) {
-        if (version != TopicCommand.NOT_MATCHED && publish.version() != version) {
-          return false;
-        }
-        version = publish.version();
-      }
-    }
-    return true;
-  }
-
-  /** As few parts as entries hold; the targets of a whole batch may be more than one does. */
-  private static List<List<Command>> parts(List<Command> matched) {
-    List<List<Command>> parts = new ArrayList<>();
-    List<Command> part = new ArrayList<>();
-    long bytes = 0;
-    for (Command command : matched) {
-      long more =
-          command instanceof Publish publish
-              ? publish.content().size() + (long) TARGET_BYTES * publish.targets().size()
-              : 0;
-      if (!part.isEmpty() && bytes + more > Limits.ENTRY_BYTES / 2) {
-        parts.add(part);
-        part = new ArrayList<>();
-        bytes = 0;
-      }
-      part.add(command);
-      bytes += more;
-    }
-    parts.add(part);
-    return parts;
   }
 }

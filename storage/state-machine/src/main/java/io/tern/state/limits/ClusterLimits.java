@@ -68,6 +68,15 @@ public final class ClusterLimits {
 
   public static final int PEER_ANSWER_SECONDS = 5;
 
+  /** An entry waits so long at most for the callers that the one before it answered. */
+  public static final int EXPECTED_CALLERS_MILLIS = 3;
+
+  /** Calls or answers share a message between nodes up to this size; a larger one goes alone. */
+  public static final int BUNDLE_BYTES = 1_048_576;
+
+  /** What may be on its way to another node. Fixed, so that gRPC sends no pings to measure it. */
+  public static final int PEER_WINDOW_BYTES = 4 * 1_048_576;
+
   /**
    * Entries gather so long for the follower that a majority does not need. It is also what callers
    * lose when the other follower stalls.
@@ -100,6 +109,21 @@ public final class ClusterLimits {
    * nothing of them.
    */
   public static final long DEAD_LETTER_WAIT_MILLIS = 1_000;
+
+  /** How long the settling of an outbox waits for an entry that is made anyway. */
+  public static final long SETTLE_MILLIS = 100;
+
+  /** How long a lane gathers a steady stream of published messages between two calls. */
+  public static final long GATHER_MILLIS = 20;
+
+  /** Bytes of a courier's call that are put together without a change of threads. */
+  public static final int QUICK_CALL_BYTES = 262_144;
+
+  /** Subscribers of a topic without filters that are matched on the caller's thread. */
+  public static final int QUICK_MATCH_SUBSCRIBERS = 32;
+
+  /** The same for the bytes of the message. */
+  public static final int QUICK_MATCH_BYTES = 8_192;
 
   private ClusterLimits() {}
 }
