@@ -10,20 +10,24 @@ import java.util.concurrent.TimeUnit;
  */
 final class ExpectedCallers {
   private static final long LONGEST_WAIT_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(Long.getLong("x.max", ClusterLimits.EXPECTED_CALLERS_MILLIS));
+      TimeUnit.MILLISECONDS.toNanos(ClusterLimits.EXPECTED_CALLERS_MILLIS);
 
   /** A wait lasts as long as so many entries at most: the quicker they are, the less it saves. */
-  private static final int ENTRIES_A_WAIT = Integer.getInteger("x.n", 3);
+  private static final int ENTRIES_A_WAIT = 3;
 
   /** A wait in vain adds so much doubt, and one that was of use takes 1 away. */
   private static final int DOUBT_OF_A_MISS = 2;
 
+  /** At so much doubt nobody is expected for some entries, twice as many each time. */
   private static final int MOST_DOUBT = 8;
-  static final int ENTRIES_WITHOUT_WAIT = 32;
+
+  private static final int FIRST_PAUSE_ENTRIES = 8;
+  private static final int LONGEST_PAUSE_ENTRIES = 256;
 
   private volatile int expected;
   private volatile long untilNanos;
   private int doubt;
+  private int pauseEntries = FIRST_PAUSE_ENTRIES;
   private int entriesWithoutWait;
 
   /**
@@ -50,9 +54,13 @@ final class ExpectedCallers {
   synchronized void entryFormed(int callers, long nowNanos) {
     if (callers < expected && nowNanos - untilNanos >= 0) {
       doubt = Math.min(MOST_DOUBT, doubt + DOUBT_OF_A_MISS);
-      entriesWithoutWait = doubt == MOST_DOUBT ? ENTRIES_WITHOUT_WAIT : 0;
+      if (doubt == MOST_DOUBT) {
+        entriesWithoutWait = pauseEntries;
+        pauseEntries = Math.min(LONGEST_PAUSE_ENTRIES, 2 * pauseEntries);
+      }
     } else if (expected > 1) {
       doubt = Math.max(0, doubt - 1);
+      pauseEntries = doubt == 0 ? FIRST_PAUSE_ENTRIES : pauseEntries;
     }
     expected = 0;
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AppendPace {
   private static final long GATHER_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(Long.getLong("x.gather", ClusterLimits.SPARE_FOLLOWER_MILLIS));
+      TimeUnit.MILLISECONDS.toNanos(ClusterLimits.SPARE_FOLLOWER_MILLIS);
 
   private final RaftPeerId follower;
   private final QuickerFollower quicker;

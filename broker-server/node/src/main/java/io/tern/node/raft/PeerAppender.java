@@ -34,10 +34,13 @@ import org.jspecify.annotations.Nullable;
  * says. Followers of the catalogue have none: callers wait for their mirrors.
  */
 final class PeerAppender extends GrpcLogAppender {
+  private static final long SAME_MOMENT_MILLIS = 10;
+
   private final NextIndex nextIndex = new NextIndex();
   private final KeptSignal signal = new KeptSignal();
   private final WallClock clock = WallClock.system();
   private final @Nullable AppendPace pace;
+  private final HeartbeatTicks ticks;
 
   /** Used by the thread of the appender alone. */
   private boolean asked;
@@ -47,6 +50,7 @@ final class PeerAppender extends GrpcLogAppender {
 
   private PeerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, QuickerFollower quicker) {
     super(server, leader, follower);
+    this.ticks = new HeartbeatTicks(server.properties().minRpcTimeoutMs() / 2);
     this.pace =
         RatisNames.partition(server.getMemberId().getGroupId()).isCatalogue()
             ? null
@@ -112,8 +116,19 @@ final class PeerAppender extends GrpcLogAppender {
     if (rest > 0) {
       return rest;
     }
-    long wait = super.getWaitTimeMs();
-    return wait > 0 || hasAppendEntries() ? wait : Math.max(0, getHeartbeatWaitTimeMs());
+    if (hasAppendEntries()) {
+      return super.getWaitTimeMs();
+    }
+    long untilTick = ticks.waitMillis(clock.monotonicNanos());
+    if (untilTick == 0 && !hasJustHadHeartbeat()) {
+      triggerHeartbeat();
+    }
+    return Math.clamp(getHeartbeatWaitTimeMs(), 0, untilTick);
+  }
+
+  /** Woken a little late for a tick, Ratis finds one due by itself. */
+  private boolean hasJustHadHeartbeat() {
+    return getFollower().getLastHeartbeatSendTime().elapsedTimeMs() < SAME_MOMENT_MILLIS;
   }
 
   /** Asked whether a heartbeat is due, which goes before entries. */
@@ -134,6 +149,7 @@ final class PeerAppender extends GrpcLogAppender {
     AppendEntriesRequestProto.Builder lean = request.toBuilder().clearCommitInfos();
     if (request.getEntriesCount() > 0) {
       nextIndex.entriesSent();
+      ticks.entriesSent();
       if (pace != null) {
         tellVoters(pace);
         lean.setLeaderCommit(pace.send(request.getLeaderCommit(), clock.monotonicNanos()));

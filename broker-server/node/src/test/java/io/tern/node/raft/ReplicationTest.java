@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.topics.envelope.Confirmation.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -109,7 +110,7 @@ class ReplicationTest {
       }
       TestNode follower = cluster.followers(leader).getFirst();
       assertThat(kindOf(follower.send(new byte[1]))).isEqualTo(RaftFailure.Kind.NOT_LEADER);
-      assertThat(follower.raft().leader(TestNode.PARTITION)).isEqualTo(leader.id);
+      assertThat(follower.raft().knownLeader(TestNode.PARTITION)).contains(leader.id);
       TestCluster.until(() -> leader.id.equals(follower.followed.get(TestNode.PARTITION)));
     }
   }

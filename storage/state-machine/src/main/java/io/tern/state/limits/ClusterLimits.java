@@ -69,7 +69,7 @@ public final class ClusterLimits {
   public static final int PEER_ANSWER_SECONDS = 5;
 
   /** An entry waits so long at most for the callers that the one before it answered. */
-  public static final int EXPECTED_CALLERS_MILLIS = 3;
+  public static final int EXPECTED_CALLERS_MILLIS = 10;
 
   /** Calls or answers share a message between nodes up to this size; a larger one goes alone. */
   public static final int BUNDLE_BYTES = 1_048_576;
