@@ -4,11 +4,14 @@ import static io.tern.node.api.Replies.unexpected;
 
 import io.tern.node.api.Caller;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.topics.TopicTenant;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.InspectTopic;
 import io.tern.state.TopicReply.TopicStands;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.topic.Replay;
+import io.tern.state.topic.ReplayStatus;
 import io.tern.topics.policy.TopicAttributeChecks;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -52,12 +55,32 @@ final class Archives {
   /** How the subscription's replay stands, as callers see it; empty when there is none. */
   CompletableFuture<Optional<String>> replayStatus(
       Caller caller, TopicDefinition topic, SubscriptionId subscription) {
+    return caller
+        .bringHome(router.ask(topic.partition(), TopicTenant.REPLAY_STATUS, subscription))
+        .exceptionallyCompose(Archives::emptyIfRefused)
+        .thenCompose(known ->
+            known.isPresent()
+                ? CompletableFuture.completedFuture(known)
+                : throughTheLog(caller, topic, subscription))
+        .thenApply(status -> status.map(Archives::shown));
+  }
+
+  /** An older leader does not know the call. */
+  private static CompletableFuture<Optional<ReplayStatus>> emptyIfRefused(Throwable failure) {
+    return RaftFailure.causeOf(failure) instanceof RaftFailure told
+            && told.kind() == RaftFailure.Kind.UNAVAILABLE
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : CompletableFuture.failedFuture(failure);
+  }
+
+  private CompletableFuture<Optional<ReplayStatus>> throughTheLog(
+      Caller caller, TopicDefinition topic, SubscriptionId subscription) {
     return stands(caller, topic)
         .thenApply(stands ->
             stands.replays().stream()
                 .filter(replay -> replay.subscription().equals(subscription))
                 .findFirst()
-                .map(Archives::shown));
+                .map(Replay::status));
   }
 
   private CompletableFuture<TopicStands> stands(Caller caller, TopicDefinition topic) {
@@ -71,8 +94,8 @@ final class Archives {
         });
   }
 
-  private static String shown(Replay replay) {
-    return switch (replay.status()) {
+  private static String shown(ReplayStatus status) {
+    return switch (status) {
       case PENDING -> "Pending";
       case RUNNING -> "In progress";
       case COMPLETED, PAUSED -> "Completed";

@@ -9,13 +9,18 @@ import io.tern.state.Command;
 import io.tern.state.Effect;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
+import io.tern.state.SubscriptionId;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.topic.ReplayStatus;
 import io.tern.state.topic.TopicView;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,9 @@ final class TopicDuty implements TermDuty {
   private final ReplayDriver replays;
   private final FanOutCargo cargo;
   private final Runnable dropped;
+
+  /** The replays that changed during this term, finished ones too; the index bounds them. */
+  private final Map<SubscriptionId, TopicChange.ReplayChanged> heard = new ConcurrentHashMap<>();
 
   TopicDuty(LeaderTerm term, TopicTenant topics) {
     CommandBatcher batcher = term.batcher();
@@ -47,6 +55,10 @@ final class TopicDuty implements TermDuty {
             term.ports());
     this.cargo = new FanOutCargo(term);
     term.courier().add(cargo);
+  }
+
+  Optional<ReplayStatus> replayStatus(SubscriptionId subscription) {
+    return Optional.ofNullable(heard.get(subscription)).map(last -> last.replay().status());
   }
 
   @Override
@@ -72,9 +84,13 @@ final class TopicDuty implements TermDuty {
       if (change instanceof Change.OutboxAppended appended) {
         cargo.appended(appended);
       } else if (change instanceof TopicChange.ReplayChanged replay) {
+        heard.put(replay.replay().subscription(), replay);
         replays.changed(replay, nextBodies(machine));
       } else if (change instanceof TopicChange.ReplayRemoved removed) {
+        heard.remove(removed.subscription());
         replays.removed(removed.subscription());
+      } else if (change instanceof TopicChange.TopicRemoved removed) {
+        heard.values().removeIf(replay -> replay.topic().equals(removed.topic()));
       }
     }
     for (Effect effect : entry.effects()) {

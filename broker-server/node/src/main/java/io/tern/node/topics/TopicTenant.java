@@ -1,8 +1,18 @@
 package io.tern.node.topics;
 
+import com.google.protobuf.StringValue;
+import com.google.protobuf.UInt64Value;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.secrets.Keyring;
+import io.tern.state.SubscriptionId;
+import io.tern.state.topic.ReplayStatus;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -19,6 +29,30 @@ public record TopicTenant(
     Runnable dropped,
     Keyring keyring)
     implements Tenant {
+
+  /** How a subscription's replay stands, without an entry; empty unless it changed in this term. */
+  public static final LeaderCall<SubscriptionId, Optional<ReplayStatus>> REPLAY_STATUS =
+      LeaderCall.of(
+          "topics.replay-status",
+          Codec.of(UInt64Value.parser())
+              .map(
+                  number -> new SubscriptionId(number.getValue()),
+                  id -> UInt64Value.of(id.number())),
+          Codec.of(StringValue.parser())
+              .map(
+                  name ->
+                      Arrays.stream(ReplayStatus.values())
+                          .filter(status -> status.name().equals(name.getValue()))
+                          .findAny(),
+                  status -> StringValue.of(status.map(ReplayStatus::name).orElse(""))),
+          (term, subscription, _) ->
+              CompletableFuture.completedFuture(
+                  term.duty(TopicDuty.class).replayStatus(subscription)));
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(REPLAY_STATUS);
+  }
 
   @Override
   public void join(LeaderTerm term) {

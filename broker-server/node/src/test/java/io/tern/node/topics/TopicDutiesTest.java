@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.tern.node.partition.OtherNode;
 import io.tern.node.queues.LedPartition;
 import io.tern.node.queues.ReceiveRequest;
 import io.tern.node.queues.ReceivedMessages;
@@ -34,11 +35,14 @@ import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.FanOutTarget;
 import io.tern.state.topic.Replay;
 import io.tern.state.topic.ReplayStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,6 +177,25 @@ class TopicDutiesTest {
 
     await().until(() -> replayed(READER) == ReplayStatus.COMPLETED);
     assertThat(all(queue, 600)).hasSize(600).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void anotherNodeLearnsHowAReplayStandsWithoutAnEntry() throws IOException {
+    var _ = subscribed(1, OTHER, true);
+    partition.take(new InstallReplay(LEDGER, new Replay(OTHER, 1, 0, -1, 0, ReplayStatus.PENDING)));
+    await().until(() -> status() == ReplayStatus.COMPLETED);
+    var _ = partition.takeEntries();
+
+    try (OtherNode other =
+        new OtherNode(partition.term(), partition.topics().tenant(Runnable::run).calls())) {
+      Supplier<Optional<ReplayStatus>> asked =
+          () -> other.router().ask(LedPartition.PARTITION, TopicTenant.REPLAY_STATUS, OTHER).join();
+      assertThat(asked.get()).contains(ReplayStatus.COMPLETED);
+      assertThat(partition.takeEntries()).isEmpty();
+
+      partition.take(new TopicCrossing.RemoveTopic(LEDGER));
+      assertThat(asked.get()).isEmpty();
+    }
   }
 
   private ReplayStatus status() {
