@@ -60,6 +60,11 @@ class MonitoringTest {
           .until(() -> prometheus.firing().contains("TernNotificationsLost"));
       fired.addAll(prometheus.firing());
 
+      await("each partition has had a leader")
+          .atMost(PATIENCE)
+          .until(() ->
+              prometheus.series("sum(tern_leaderships_total) >= max(tern_partitions_defined)") > 0);
+
       cluster.node(1).kill();
       cluster.node(2).kill();
       await("alerts")

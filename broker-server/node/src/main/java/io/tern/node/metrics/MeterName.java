@@ -22,6 +22,7 @@ public enum MeterName {
   QUEUES("tern_queues", "Queues the catalogue defines"),
   PARTITIONS_DEFINED("tern_partitions_defined", "Partitions there are, the catalogue too"),
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),
+  LEADERSHIPS("tern_leaderships", "Times that this node began to lead a partition"),
   NODES_KNOWN("tern_nodes_known", "Nodes the catalogue knows, without those that are gone"),
   NODES_REACHED("tern_nodes_reached", "Those of them that answer this node, itself included"),
   REPLICAS_DIFFERING(

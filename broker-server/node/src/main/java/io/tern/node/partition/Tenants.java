@@ -18,6 +18,7 @@ public final class Tenants {
   private final LeaderPorts ports;
   private final List<Tenant> tenants;
   private final EntryCounts counts = new EntryCounts();
+  private final AtomicLong terms = new AtomicLong();
 
   /**
    * @param tenants join each term in this order, so that a later one finds the duties of the
@@ -38,6 +39,7 @@ public final class Tenants {
             entry -> replication.submit(partition, entry),
             () -> replication.reader(partition),
             ports);
+    terms.incrementAndGet();
     term.add(counts);
     tenants.forEach(tenant -> tenant.join(term));
     return term;
@@ -49,6 +51,7 @@ public final class Tenants {
 
   /** Shows what the runtime itself counts. */
   public void show(NodeMetrics metrics) {
+    metrics.counter(MeterName.LEADERSHIPS, terms, AtomicLong::doubleValue);
     metrics.counter(MeterName.BATCHER_ENTRIES, counts.entries, AtomicLong::doubleValue);
     metrics.counter(MeterName.BATCHER_COMMANDS, counts.commands, AtomicLong::doubleValue);
   }
