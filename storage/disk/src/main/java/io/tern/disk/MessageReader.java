@@ -131,8 +131,8 @@ public final class MessageReader {
   }
 
   /** How large and how busy the store is. Throws {@link StoreClosed}. */
-  public StoreReading figures() {
-    return database.use("ask for its figures", open -> StoreReading.read(open, database));
+  public StoreReading reading() {
+    return database.use("ask for its reading", open -> StoreReading.read(open, database));
   }
 
   private List<StoredBody> bodies(RocksDB open, TopicId topic, long from, int limit, long maxBytes)

@@ -69,7 +69,7 @@ public final class ReplicaReadings {
 
   private void addRows(PartitionId partition, Map<MeterName, Double> values) {
     try {
-      StoreReading rows = raft.reader(partition).figures();
+      StoreReading rows = raft.reader(partition).reading();
       values.put(MeterName.ROCKSDB_FILES, (double) rows.filesBytes());
       values.put(MeterName.ROCKSDB_MEMTABLES, (double) rows.memtablesBytes());
       values.put(MeterName.ROCKSDB_COMPACTION, (double) rows.pendingCompactionBytes());

@@ -5,7 +5,7 @@ import io.tern.state.Bytes;
 
 /**
  * Makes messages that receivers understand of notifications; takes long enough to be called on a
- * pool only. Routing implements it over the cluster's keys.
+ * pool only. Topics implement it over the cluster's keys.
  */
 @FunctionalInterface
 public interface NotificationRendering {

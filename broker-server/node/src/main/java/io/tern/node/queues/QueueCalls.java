@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the leader of a queue can be asked. These four have fields of their own between nodes, which
- * the first release reads; a new one is made with {@link LeaderCall#of}.
+ * What the leader of a queue can be asked. Receive, look, inspect and peek have fields of their own
+ * between nodes, which the first release reads; a new one is made with {@link LeaderCall#of}.
  */
 final class QueueCalls {
 

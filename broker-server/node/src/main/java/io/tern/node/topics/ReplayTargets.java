@@ -6,7 +6,10 @@ import io.tern.state.TopicId;
 import io.tern.state.topic.FanOutTarget;
 import java.util.Optional;
 
-/** Whether an archived message is for a subscription, and where it goes; routing implements it. */
+/**
+ * Whether an archived message is for a subscription, and where it goes; {@link TopicMatcher}
+ * implements it.
+ */
 @FunctionalInterface
 public interface ReplayTargets {
   /** Empty when the subscription's filter leaves it out, or its queue is not there. */

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class TopicDuty implements TermDuty {
   private final PublishLanes publishes;
   private final ReplayDriver replays;
-  private final FanOutCargo cargo;
   private final Runnable dropped;
 
   /** The replays that changed during this term, finished ones too; the index bounds them. */
@@ -53,8 +52,7 @@ final class TopicDuty implements TermDuty {
             term.ports().diskReads(),
             batcher::now,
             term.ports());
-    this.cargo = new FanOutCargo(term);
-    term.courier().add(cargo);
+    term.courier().add(new FanOutCargo(term));
   }
 
   Optional<ReplayStatus> replayStatus(SubscriptionId subscription) {
@@ -81,9 +79,7 @@ final class TopicDuty implements TermDuty {
   @Override
   public void applied(AppliedEntry entry, ReplicatedMachine machine) {
     for (Change change : entry.changes()) {
-      if (change instanceof Change.OutboxAppended appended) {
-        cargo.appended(appended);
-      } else if (change instanceof TopicChange.ReplayChanged replay) {
+      if (change instanceof TopicChange.ReplayChanged replay) {
         heard.put(replay.replay().subscription(), replay);
         replays.changed(replay, nextBodies(machine));
       } else if (change instanceof TopicChange.ReplayRemoved removed) {

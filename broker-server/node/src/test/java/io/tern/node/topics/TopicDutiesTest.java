@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.tern.node.partition.Cargo;
 import io.tern.node.partition.OtherNode;
 import io.tern.node.queues.LedPartition;
 import io.tern.node.queues.ReceiveRequest;
@@ -11,7 +12,6 @@ import io.tern.node.queues.ReceivedMessages;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Bytes;
-import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
@@ -94,20 +94,16 @@ class TopicDutiesTest {
   }
 
   @Test
-  void onlyBodiesOfThisPartitionAreCarriedFromMemory() {
+  void aNewBodyIsCarriedFromMemory() {
     var _ = subscribed(1, READER, false);
     publish(NEWS, 1, "ours");
     PartitionId far = new PartitionId(2);
     TopicCrossing.FanOut fanOut = new TopicCrossing.FanOut(NEWS, 1, 0, "", List.of());
     FanOutCargo cargo = new FanOutCargo(partition.term());
 
-    cargo.appended(new Change.OutboxAppended(far, 2, fanOut));
-    assertThat(cargo.recall(far, new OutboxEntry(2, fanOut))).isPresent();
-    assertThat(cargo.recall(far, new OutboxEntry(1, fanOut))).as("of another term").isEmpty();
-    cargo.appended(
-        new Change.OutboxAppended(
-            far, 3, new TopicCrossing.CarriedFanOut(fanOut, Bytes.of(new byte[1]))));
-    assertThat(cargo.recall(far, new OutboxEntry(3, fanOut))).as("replayed").isEmpty();
+    Bytes stored = partition.term().rows().body(NEWS, 1).orElseThrow().content();
+    assertThat(cargo.recall(far, new OutboxEntry(1, fanOut)).map(Cargo.Whole::crossing))
+        .contains(new TopicCrossing.CarriedFanOut(fanOut, stored));
   }
 
   @Test
