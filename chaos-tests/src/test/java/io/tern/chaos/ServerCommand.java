@@ -11,7 +11,8 @@ import java.util.List;
 record ServerCommand(Path jar, List<String> jvmFlags) {
   // After the shipped flags, so that they win: four servers and the tests share one machine, and
   // none of them lives long enough for the second compiler to pay.
-  private static final List<String> SMALL = List.of("-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=2");
+  private static final List<String> SMALL =
+      List.of("-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=2");
 
   /** Begins a flag that is the JVM's. */
   static final String HEAP = "-Xmx";

@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import io.tern.disk.Folders;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.Member;
 import io.tern.node.config.Security;
@@ -21,8 +22,9 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * Three nodes in this process, for the classes that a node alone never meets: those of elections,
- * of replication and of calls between nodes. A step of a start whose classes the JVM is to keep.
+ * Three nodes in this process, for the code that a node alone never meets: that of elections, of
+ * replication and of calls between nodes. A step of a start whose classes and profiles the JVM is
+ * to keep.
  */
 final class ClusterTraining {
   private static final int NODES = 3;
@@ -65,6 +67,12 @@ final class ClusterTraining {
     } finally {
       together(nodes, ClusterTraining::stopped);
     }
+    // It would become a part of the image.
+    Folders.delete(folder());
+  }
+
+  private Path folder() {
+    return alone.dataDirectory().resolve("cluster");
   }
 
   private TernNode started(TernConfig config) throws Exception {
@@ -101,7 +109,7 @@ final class ClusterTraining {
     List<TernConfig> configs = new ArrayList<>();
     for (int number = 0; number < NODES; number++) {
       Member self = members.get(number);
-      Path folder = alone.dataDirectory().resolve("cluster").resolve(self.id());
+      Path folder = folder().resolve(self.id());
       configs.add(
           new TernConfig(
               self.id(),

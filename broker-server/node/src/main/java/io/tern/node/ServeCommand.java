@@ -189,7 +189,8 @@ final class ServeCommand implements Callable<Integer> {
         new ServeTraining(config).run();
         Runtime.getRuntime().removeShutdownHook(hook);
         node.stop();
-        new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId()))).run(trainingSeconds);
+        new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId())))
+            .run(trainingSeconds);
       }
       node.awaitStop();
       return 0;

@@ -14,6 +14,9 @@ public final class TernImage {
   private static final String NAME =
       "tern-chaos:" + Integer.toHexString(ROOT.toString().hashCode());
 
+  /** Tests do not wait for a training under load, unless their environment asks for one. */
+  private static final String TRAINING = "TRAINING_SECONDS";
+
   private TernImage() {}
 
   /** Its name. The first call builds it of the jar that the build made. */
@@ -28,7 +31,11 @@ public final class TernImage {
     private static String build() {
       Shell.run(
           BUILT_WITHIN,
-          Map.of("JAVA_HOME", System.getProperty("java.home"), "TRAINING_SECONDS", "0"),
+          Map.of(
+              "JAVA_HOME",
+              System.getProperty("java.home"),
+              TRAINING,
+              System.getenv().getOrDefault(TRAINING, "0")),
           List.of(ROOT.resolve("deploy/image/build.sh").toString(), NAME));
       return NAME;
     }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes folders and makes files and folders durable. Used by checkpoints and live directories.
  */
-final class Folders {
+public final class Folders {
 
   /** Deletes the folder with all it holds; does nothing when there is none. */
-  static void delete(Path folder) throws IOException {
+  public static void delete(Path folder) throws IOException {
     if (Files.notExists(folder)) {
       return;
     }

@@ -9,6 +9,8 @@ import io.tern.state.limits.ClusterLimits;
 import io.tern.state.placement.ClusterView;
 import io.tern.state.placement.LeaderPlan;
 import io.tern.state.placement.LeaderPlan.Transfer;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +34,8 @@ final class LeaderBalancer {
   private final TreeMap<PartitionId, Long> movedNanos = new TreeMap<>();
   private SortedMap<PartitionId, PeerId> leaders = new TreeMap<>();
   private long unrestNanos;
+  private List<PeerId> away = List.of();
+  private long restartOverNanos;
   private @Nullable Transfer transfer;
   private CompletableFuture<Void> transferring = CompletableFuture.completedFuture(null);
 
@@ -40,6 +44,7 @@ final class LeaderBalancer {
     this.clock = clock;
     this.ended = ended;
     this.unrestNanos = clock.monotonicNanos();
+    this.restartOverNanos = unrestNanos;
   }
 
   /** Begins the next transfer if it is time. Returns at once. */
@@ -48,6 +53,7 @@ final class LeaderBalancer {
       return;
     }
     noteElections(now);
+    noteRestarts(view);
     Optional<Transfer> next = LeaderPlan.next(view, now);
     if (next.isPresent() && isTimely(view, next.get())) {
       begin(next.get());
@@ -76,6 +82,20 @@ final class LeaderBalancer {
     leaders = new TreeMap<>(now);
   }
 
+  /** In a rolling restart each node hands over what it leads anyway. */
+  private void noteRestarts(ClusterView view) {
+    List<PeerId> now =
+        view.health().awayMillis().entrySet().stream()
+            .filter(node -> node.getValue() > 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!now.equals(away)) {
+      away = now;
+      restartOverNanos =
+          clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(ClusterLimits.RESTART_MILLIS);
+    }
+  }
+
   private boolean isTimely(ClusterView view, Transfer next) {
     long now = clock.monotonicNanos();
     Long moved = movedNanos.get(next.partition());
@@ -83,7 +103,9 @@ final class LeaderBalancer {
     boolean leaves =
         view.nodes().stream()
             .anyMatch(node -> node.peer().equals(next.from()) && node.state() != NodeState.ACTIVE);
-    return !rests && (leaves || millisSince(unrestNanos, now) >= ClusterLimits.CALM_MILLIS);
+    boolean calm =
+        millisSince(unrestNanos, now) >= ClusterLimits.CALM_MILLIS && now - restartOverNanos >= 0;
+    return !rests && (leaves || calm);
   }
 
   private static long millisSince(long then, long now) {

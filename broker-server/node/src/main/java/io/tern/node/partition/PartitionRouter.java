@@ -289,7 +289,9 @@ public final class PartitionRouter implements CommandSender {
         return;
       }
       long millis = pauseMillis;
-      pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * millis);
+      // Slowly: with pauses that double, callers would wait up to twice as long as a hand-over
+      // takes.
+      pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, millis + millis / 4);
       var _ = timer.schedule(() -> next(told.leader()), millis, TimeUnit.MILLISECONDS);
     }
   }

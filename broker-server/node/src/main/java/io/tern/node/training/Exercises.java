@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What clients do most over HTTP, for {@link TrainingLoad}. Each exercise takes as many messages
- * as it brings, so queues stay short however long it is repeated.
+ * What clients do most over HTTP, for {@link TrainingLoad}. Each exercise takes as many messages as
+ * it brings, so queues stay short however long it is repeated.
  */
 final class Exercises {
   static final String STREAMED_QUEUE = "streamed";
@@ -43,7 +43,9 @@ final class Exercises {
     topic = found(ARN, node.form("sns", "CreateTopic", "Name=news")).getFirst();
     for (String queue : SUBSCRIBED) {
       create(node, queue);
-      String arn = found(ARN, call(node, "GetQueueAttributes", queue, "'AttributeNames':['QueueArn']")).getFirst();
+      String arn =
+          found(ARN, call(node, "GetQueueAttributes", queue, "'AttributeNames':['QueueArn']"))
+              .getFirst();
       // Raw, since signing envelopes would take most of the time.
       node.form(
           "sns",
@@ -77,7 +79,11 @@ final class Exercises {
 
   private void batches(SignedCalls node) throws IOException {
     String attribute = ",'MessageAttributes':{'kind':{'DataType':'String','StringValue':'a'}}";
-    call(node, "SendMessageBatch", PLAIN, entries(BATCH, i -> message() + (i == 0 ? attribute : "")));
+    call(
+        node,
+        "SendMessageBatch",
+        PLAIN,
+        entries(BATCH, i -> message() + (i == 0 ? attribute : "")));
     take(node, PLAIN, BATCH, 1);
   }
 
@@ -111,7 +117,8 @@ final class Exercises {
     return node.json("CreateQueue", "'QueueName':'" + queue + "'");
   }
 
-  private String call(SignedCalls node, String operation, String queue, String members) throws IOException {
+  private String call(SignedCalls node, String operation, String queue, String members)
+      throws IOException {
     return node.json(operation, "'QueueUrl':'" + url(queue) + "'," + members);
   }
 
@@ -121,7 +128,8 @@ final class Exercises {
 
   private String orderedMessage() {
     long number = numbers.incrementAndGet();
-    return "%s,'MessageGroupId':'%s','MessageDeduplicationId':'%s'".formatted(message(), number % GROUPS, number);
+    return "%s,'MessageGroupId':'%s','MessageDeduplicationId':'%s'"
+        .formatted(message(), number % GROUPS, number);
   }
 
   private static String entries(int count, IntFunction<String> members) {

@@ -30,7 +30,11 @@ record SignedCalls(String address, String region, String secret, WallClock clock
     return post(
         "sqs",
         "{" + members.replace('\'', '"') + "}",
-        Map.of("content-type", "application/x-amz-json-1.0", "x-amz-target", "AmazonSQS." + operation));
+        Map.of(
+            "content-type",
+            "application/x-amz-json-1.0",
+            "x-amz-target",
+            "AmazonSQS." + operation));
   }
 
   String form(String service, String operation, String parameters) throws IOException {
@@ -44,7 +48,8 @@ record SignedCalls(String address, String region, String secret, WallClock clock
   private String post(String service, String text, Map<String, String> headers) throws IOException {
     byte[] body = text.getBytes(UTF_8);
     HttpURLConnection connection =
-        (HttpURLConnection) URI.create("http://" + address + "/").toURL().openConnection(Proxy.NO_PROXY);
+        (HttpURLConnection)
+            URI.create("http://" + address + "/").toURL().openConnection(Proxy.NO_PROXY);
     connection.setDoOutput(true);
     signed(service, headers, body).forEach(connection::setRequestProperty);
     try (OutputStream request = connection.getOutputStream()) {
@@ -63,13 +68,22 @@ record SignedCalls(String address, String region, String secret, WallClock clock
     String names = String.join(";", headers.keySet());
     String canonical =
         CanonicalRequest.of(
-            "POST", "/", "", HeaderNames.of(names), name -> headers.getOrDefault(name, ""), Sha256.digest(body));
-    SignatureScope scope = new SignatureScope(moment.substring(0, moment.indexOf('T')), region, service);
+            "POST",
+            "/",
+            "",
+            HeaderNames.of(names),
+            name -> headers.getOrDefault(name, ""),
+            Sha256.digest(body));
+    SignatureScope scope =
+        new SignatureScope(moment.substring(0, moment.indexOf('T')), region, service);
     headers.put(
         "Authorization",
         "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"
             .formatted(
-                SignatureScope.ALGORITHM, TrainingLoad.ACCESS_KEY, scope.text(), names,
+                SignatureScope.ALGORITHM,
+                TrainingLoad.ACCESS_KEY,
+                scope.text(),
+                names,
                 scope.sign(scope.key(secret), moment, canonical)));
     return headers;
   }

@@ -34,7 +34,8 @@ public final class TrainingLoad {
   private TrainingLoad() {}
 
   /** Loads nodes of this machine that speak no TLS, and returns when that is over. */
-  public static void run(List<TernConfig> nodes, int seconds) throws IOException, InterruptedException {
+  public static void run(List<TernConfig> nodes, int seconds)
+      throws IOException, InterruptedException {
     ProcessBuilder command =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -54,7 +55,8 @@ public final class TrainingLoad {
     command.environment().put(SECRET_VARIABLE, secret);
     Process clients = command.inheritIO().start();
     try {
-      if (!clients.waitFor((long) seconds + SPARE_SECONDS, TimeUnit.SECONDS) || clients.exitValue() != 0) {
+      if (!clients.waitFor((long) seconds + SPARE_SECONDS, TimeUnit.SECONDS)
+          || clients.exitValue() != 0) {
         throw new IOException("The clients of the training failed.");
       }
     } finally {
@@ -69,7 +71,8 @@ public final class TrainingLoad {
   }
 
   /** The process that {@link #run} starts. */
-  public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
+  public static void main(String[] arguments)
+      throws IOException, InterruptedException, ExecutionException {
     String secret = System.getenv().getOrDefault(SECRET_VARIABLE, "");
     WallClock clock = WallClock.system();
     List<SignedCalls> nodes =
@@ -78,31 +81,39 @@ public final class TrainingLoad {
             .toList();
     Exercises exercises = new Exercises(nodes.getFirst());
     try (TernClient client =
-            TernClient.builder().endpoints(arguments[1].split(",", -1)).accessKey(ACCESS_KEY, secret).build();
+            TernClient.builder()
+                .endpoints(arguments[1].split(",", -1))
+                .accessKey(ACCESS_KEY, secret)
+                .build();
         ExecutorService threads = Executors.newFixedThreadPool(CALLERS)) {
       MessageCycle streams =
           new MessageCycle(
               client,
               exercises.url(Exercises.STREAMED_QUEUE),
               new MessageCycle.Shape(1, 1, STREAMED_MESSAGES, Exercises.BODY_CHARACTERS, 0));
-      long endNanos = clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[3]));
-      // All exercises at once: a profile ends when its method is compiled, and lacks what came later.
+      long endNanos =
+          clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[3]));
+      // All exercises at once: a profile ends when its method is compiled, and lacks what came
+      // later.
       List<Callable<Integer>> callers = new ArrayList<>();
       for (int i = 0; i < CALLERS; i++) {
         SignedCalls node = nodes.get(i % nodes.size());
-        Exercises.Exercise exercise = exercises.all().get(i / nodes.size() % exercises.all().size());
+        Exercises.Exercise exercise =
+            exercises.all().get(i / nodes.size() % exercises.all().size());
         callers.add(() -> repeat(exercise, node, endNanos));
       }
       int rounds = 0;
       for (Future<Integer> caller : threads.invokeAll(callers)) {
         rounds += caller.get();
       }
-      System.out.printf("trained nodes=%s rounds=%s lost=%s%n", nodes.size(), rounds, streams.finish());
+      System.out.printf(
+          "trained nodes=%s rounds=%s lost=%s%n", nodes.size(), rounds, streams.finish());
     }
   }
 
   /** An election on a busy machine may fail a round; an exercise that never works is broken. */
-  private static int repeat(Exercises.Exercise exercise, SignedCalls node, long endNanos) throws IOException {
+  private static int repeat(Exercises.Exercise exercise, SignedCalls node, long endNanos)
+      throws IOException {
     int rounds = 0;
     while (rounds == 0 || node.clock().monotonicNanos() - endNanos < 0) {
       boolean isLastTry = node.clock().monotonicNanos() - endNanos >= 0;

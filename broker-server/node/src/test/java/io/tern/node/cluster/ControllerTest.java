@@ -36,6 +36,20 @@ class ControllerTest {
   }
 
   @Test
+  void aNodeThatCameBackLeadsOnlyAfterAWhile() {
+    World world = started(1, 6, "a1", "b1", "c1");
+    rest(world);
+    world.replicas.set(peer("c1"), false);
+    world.pass(3 * ClusterLimits.LEADER_REST_MILLIS);
+    world.replicas.set(peer("c1"), true);
+    long backMillis = world.wallMillis();
+    world.await("c1 leads", () -> led(world).containsKey(peer("c1")));
+    assertThat(world.wallMillis() - backMillis)
+        .isGreaterThanOrEqualTo(ClusterLimits.RESTART_MILLIS);
+    rest(world);
+  }
+
+  @Test
   void theGateStaysClosedWhileOneNodeKnowsLess() {
     World world = new World(2, 3, "a1", "b1", "c1");
     world.register("a1", "a1");

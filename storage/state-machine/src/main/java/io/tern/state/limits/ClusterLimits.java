@@ -57,6 +57,9 @@ public final class ClusterLimits {
   /** Leaders are evened out only after so long without an election. */
   public static final long CALM_MILLIS = 10_000;
 
+  /** And only so long after a node went away or came back: it is cold, and the next may follow. */
+  public static final long RESTART_MILLIS = 20_000;
+
   /** A partition whose leader was moved to even out is left alone for so long. */
   public static final long LEADER_REST_MILLIS = 60_000;
 
