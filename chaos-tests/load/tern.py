@@ -66,7 +66,7 @@ class Tern(Server):
 @functools.cache
 def first_release():
     """The checkout in which the first release is built."""
-    if named := os.environ.get("TERN_FIRST_RELEASE"):
+    if named := os.environ.pop("TERN_FIRST_RELEASE", ""):  # nodes would take it for a mistyped option
         return Path(named)
     jar = subprocess.check_output([ROOT / "chaos-tests/first-release.sh"], text=True).strip()
     return Path(jar.removesuffix(JAR))

@@ -6,6 +6,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.placement.ClusterHealth.ReplicaOf;
 import io.tern.state.placement.ClusterView;
 import io.tern.state.placement.LeaderPlan;
 import io.tern.state.placement.LeaderPlan.Transfer;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,10 @@ final class LeaderBalancer {
   private final WallClock clock;
   private final Runnable ended;
   private final TreeMap<PartitionId, Long> movedNanos = new TreeMap<>();
+
+  /** Nodes that were away and have not caught up since. */
+  private final TreeSet<PeerId> returning = new TreeSet<>();
+
   private SortedMap<PartitionId, PeerId> leaders = new TreeMap<>();
   private long unrestNanos;
   private List<PeerId> away = List.of();
@@ -89,7 +95,10 @@ final class LeaderBalancer {
             .filter(node -> node.getValue() > 0)
             .map(Map.Entry::getKey)
             .toList();
-    if (!now.equals(away)) {
+    returning.addAll(now);
+    List<PeerId> behind = view.health().behind().stream().map(ReplicaOf::peer).toList();
+    boolean caughtUp = returning.removeIf(peer -> !now.contains(peer) && !behind.contains(peer));
+    if (caughtUp || !now.equals(away)) {
       away = now;
       restartOverNanos =
           clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(ClusterLimits.RESTART_MILLIS);
