@@ -360,7 +360,7 @@ final class HostedReplicas {
     RaftServer running = server;
     try {
       if (running != null) {
-        running.close();
+        host.close(running);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Ratis does not close", e);

@@ -162,10 +162,7 @@ final class PeerAppender extends GrpcLogAppender {
     RaftConfiguration now = getServer().getRaftConf();
     if (!now.equals(members)) {
       members = now;
-      told.votersAre(
-          now.getPreviousPeers().isEmpty()
-              ? now.getCurrentPeers().stream().map(RaftPeer::getId).toList()
-              : List.of());
+      told.votersAre(RatisNames.steadyVoters(now));
     }
   }
 

@@ -43,6 +43,7 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, Ser
   private final ByteString self;
   private final @Nullable PortTls tls;
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
+  private final LostLeaders lostLeaders;
 
   /**
    * @param replicas this node's, once their logs are open
@@ -50,10 +51,11 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, Ser
   PeersOnly(
       String self,
       @Nullable PortTls tls,
-      Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
+      Function<RaftGroupId, RaftServer.@Nullable Division> replicas, LostLeaders lostLeaders) {
     this.self = ByteString.copyFromUtf8(self);
     this.tls = tls;
     this.replicas = replicas;
+    this.lostLeaders = lostLeaders;
   }
 
   @Override
@@ -81,7 +83,7 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, Ser
     if (service != null && service.endsWith(REPLICATION)) {
       ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(call, headers), call);
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
-          ? new QuickAppends<>(own, replicas)
+          ? new QuickAppends<>(own, replicas, lostLeaders)
           : own;
     }
     call.close(Status.PERMISSION_DENIED, new Metadata());

@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import java.util.function.Function;
@@ -22,15 +23,17 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
 
   private final ServerCall.Listener<Q> ratis;
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
+  private final LostLeaders lostLeaders;
   private final StreamSteps steps = new StreamSteps();
 
   /** A stream is of one partition. Looking for its replica may wait, so a slow step does it. */
   private volatile RaftServer.@Nullable Division replica;
 
   QuickAppends(
-      ServerCall.Listener<Q> ratis, Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
+      ServerCall.Listener<Q> ratis, Function<RaftGroupId, RaftServer.@Nullable Division> replicas, LostLeaders lostLeaders) {
     this.ratis = ratis;
     this.replicas = replicas;
+    this.lostLeaders = lostLeaders;
   }
 
   @Override
@@ -71,16 +74,23 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
 
   @Override
   public void onHalfClose() {
-    steps.slow(ratis::onHalfClose);
+    ended(ratis::onHalfClose);
   }
 
   @Override
   public void onCancel() {
-    steps.slow(ratis::onCancel);
+    ended(ratis::onCancel);
   }
 
   @Override
   public void onComplete() {
     steps.slow(ratis::onComplete);
+  }
+
+  private void ended(Runnable tellRatis) {
+    steps.slow(() -> {
+      tellRatis.run();
+      Optional.ofNullable(replica).ifPresent(lostLeaders::streamEnded);
+    });
   }
 }

@@ -37,6 +37,7 @@ final class RatisHost {
   private final ClientId clientId;
   private final AtomicLong calls;
   private final TlsConfig tls;
+  private final LostLeaders lostLeaders;
 
   RatisHost(RaftSettings settings, Peer self, ClientId clientId, AtomicLong calls, TlsConfig tls) {
     this.settings = settings;
@@ -44,6 +45,7 @@ final class RatisHost {
     this.clientId = clientId;
     this.calls = calls;
     this.tls = tls;
+    this.lostLeaders = new LostLeaders(settings);
   }
 
   /**
@@ -61,7 +63,7 @@ final class RatisHost {
     AtomicReference<RaftServer> server = new AtomicReference<>();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        new PeersOnly(self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group)));
+        new PeersOnly(self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders));
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))
@@ -74,7 +76,14 @@ final class RatisHost {
     RatisProperties.storageFolder(properties, settings.raftFolder());
     // Ratis would end the process for any exception in any thread, of ours too.
     ExitUtils.setTerminateOnUncaughtException(false);
+    lostLeaders.watch(built);
     return built;
+  }
+
+  /** Ends the server that {@link #build} made. */
+  void close(RaftServer server) throws IOException {
+    lostLeaders.close();
+    server.close();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import org.apache.ratis.server.RaftConfiguration;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -62,6 +63,13 @@ final class RatisNames {
   /** A member without a vote. */
   static RaftPeer listener(Peer peer) {
     return RaftPeer.newBuilder(peer(peer)).setStartupRole(RaftPeerRole.LISTENER).build();
+  }
+
+  /** Who has a vote; nobody while that changes. */
+  static List<RaftPeerId> steadyVoters(RaftConfiguration members) {
+    return members.getPreviousPeers().isEmpty()
+        ? members.getCurrentPeers().stream().map(RaftPeer::getId).toList()
+        : List.of();
   }
 
   /** Null while Ratis does not have the group. */
