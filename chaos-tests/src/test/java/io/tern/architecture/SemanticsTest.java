@@ -81,7 +81,7 @@ class SemanticsTest {
   @Test
   void everySubscriptionAttributeHasARow() {
     List<String> settable =
-        found(CONSTANT, text(TOPICS + "policy/SubscriptionAttributes.java")).stream()
+        found(CONSTANT, text(TOPICS + "policy/SubscriptionAttributeChecks.java")).stream()
             .filter(name -> !name.startsWith("Message"))
             .toList();
     assertThat(settable).contains("RedrivePolicy").hasSize(7);
