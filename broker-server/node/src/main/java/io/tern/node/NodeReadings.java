@@ -3,7 +3,6 @@ package io.tern.node;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.ReplicaReadings;
 import io.tern.node.config.PeriodicTask;
-import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
@@ -21,15 +20,13 @@ import java.util.concurrent.ScheduledExecutorService;
 public final class NodeReadings implements AutoCloseable {
   private final Path data;
   private final NodeMetrics metrics;
-  private final WallClock clock;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("readings").factory());
 
-  public NodeReadings(Path data, NodeMetrics metrics, WallClock clock) {
+  public NodeReadings(Path data, NodeMetrics metrics) {
     this.data = data;
     this.metrics = metrics;
-    this.clock = clock;
   }
 
   /** Begins to read what these parts of the node know. */

@@ -157,7 +157,7 @@ public final class TernNode {
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.readings = new NodeReadings(config.dataDirectory(), metrics, clock);
+    this.readings = new NodeReadings(config.dataDirectory(), metrics);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
