@@ -45,7 +45,6 @@
     <event-ruler.version>2.1.0</event-ruler.version>
     <greenmail.version>2.1.11</greenmail.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <forbiddenapis.version>3.11</forbiddenapis.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <!-- The newest code generator whose binary resolves; its output works with the newer runtime. -->
     <grpc-protoc.version>1.83.0</grpc-protoc.version>
@@ -469,11 +468,6 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>de.thetaphi</groupId>
-          <artifactId>forbiddenapis</artifactId>
-          <version>${forbiddenapis.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -25,13 +25,14 @@ import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.PatientBarrier;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.RaftNode;
-import io.tern.node.raft.ReplicaStatus;
 import io.tern.proto.peer.KnownPeer;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -115,13 +116,13 @@ final class NodeMembers {
   }
 
   void start(ScheduledExecutorService timer, NodeMetrics metrics) {
-    PeriodicTask.start(
-        timer, "learning of other nodes", ClusterLimits.LOOK_MILLIS, introductions::look);
-    PeriodicTask.start(
-        timer, "looking after listeners", ClusterLimits.LOOK_MILLIS, listeners::look);
+    Map<String, Runnable> round = new LinkedHashMap<>();
+    round.put("learning of other nodes", introductions::look);
+    round.put("looking after listeners", listeners::look);
+    round.put("registering", registration::look);
+    PeriodicTask.start(timer, ClusterLimits.LOOK_MILLIS, round);
     reach.show(metrics);
     PeriodicTask.start(timer, "asking other nodes", Limits.METERS_MILLIS, reach::look);
-    registration.start(timer);
   }
 
   /** Gives the catalogue's term its controller, before it begins. */
@@ -142,8 +143,8 @@ final class NodeMembers {
   }
 
   private Set<String> leaders() {
-    return raft.statuses().stream()
-        .map(ReplicaStatus::leader)
+    return raft.partitions().stream()
+        .map(raft::leader)
         .filter(Objects::nonNull)
         .collect(Collectors.toSet());
   }

@@ -160,16 +160,24 @@ final class JsonWriter {
     reserve(utf8.length + 2);
     append((byte) '"');
     int written = 0;
-    for (int i = 0; i < utf8.length; i++) {
-      byte b = utf8[i];
-      if (b == '"' || b == '\\' || (b >= 0 && b < 0x20)) {
-        append(utf8, written, i);
-        escape(b);
-        written = i + 1;
-      }
+    for (int i = nextEscaped(utf8, 0); i < utf8.length; i = nextEscaped(utf8, written)) {
+      append(utf8, written, i);
+      escape(utf8[i]);
+      written = i + 1;
     }
     append(utf8, written, utf8.length);
     append((byte) '"');
+  }
+
+  /** A loop of its own: one that calls nothing is unrolled. */
+  private static int nextEscaped(byte[] utf8, int from) {
+    for (int i = from; i < utf8.length; i++) {
+      int b = utf8[i] & 0xff;
+      if (b < 0x20 || b == '"' || b == '\\') {
+        return i;
+      }
+    }
+    return utf8.length;
   }
 
   private void escape(byte b) {

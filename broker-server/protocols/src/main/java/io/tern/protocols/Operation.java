@@ -12,6 +12,7 @@ import io.tern.proto.wire.ServiceSpelling;
 public final class Operation {
   private final ServiceSpelling service;
   private final String name;
+  private final String key;
   private final OperationSpelling spelling;
   private final Needs needs;
   private final Message requestPrototype;
@@ -28,6 +29,7 @@ public final class Operation {
       Message responsePrototype) {
     this.service = service;
     this.name = name;
+    this.key = key(service.getName(), name);
     this.spelling = spelling;
     this.needs = needs;
     this.requestPrototype = requestPrototype;
@@ -45,7 +47,7 @@ public final class Operation {
 
   /** What no other operation of any service is called, for example sqs.SendMessage. */
   public String key() {
-    return key(service.getName(), name);
+    return key;
   }
 
   /** The key of the operation of that name in {@link OperationTable#SQS} or SNS. */

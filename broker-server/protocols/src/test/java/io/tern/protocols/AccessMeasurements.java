@@ -9,8 +9,8 @@ import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.signature.CanonicalRequest;
-import io.tern.protocols.signature.ClaimReader;
 import io.tern.protocols.signature.HeaderNames;
+import io.tern.protocols.signature.RecentClaims;
 import io.tern.protocols.signature.Sha256;
 import io.tern.protocols.signature.SignatureClaim;
 import io.tern.protocols.signature.SignatureScope;
@@ -66,6 +66,7 @@ final class AccessMeasurements {
          "Condition": {"ArnLike": {"aws:SourceArn": "arn:aws:sns:*:000000000000:news"}}}]}
       """;
 
+  private final RecentClaims claims = new RecentClaims();
   private final SignatureV4 signatures = new SignatureV4();
   private final WireRequest request = signed();
   private final Question question = question();
@@ -96,7 +97,7 @@ final class AccessMeasurements {
   }
 
   private void verify() {
-    SignatureClaim claim = ClaimReader.read(request).orElseThrow();
+    SignatureClaim claim = claims.read(request).orElseThrow();
     SignatureV4.checkTime(claim, SIGNED_SECONDS);
     signatures.verify(request, claim, SECRET, List.of(HOST));
   }

@@ -9,8 +9,8 @@ import io.tern.protocols.CredentialScope;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.policy.Principal;
-import io.tern.protocols.signature.ClaimReader;
 import io.tern.protocols.signature.HeaderNames;
+import io.tern.protocols.signature.RecentClaims;
 import io.tern.protocols.signature.SignatureClaim;
 import io.tern.protocols.signature.SignatureV4;
 import io.tern.state.limits.ErrorCode;
@@ -38,6 +38,7 @@ public final class Verifier {
   private final WrongSignatures wrong;
   private final AccessNotes notes;
   private final WallClock clock;
+  private final RecentClaims claims = new RecentClaims();
   private final SignatureV4 signatures = new SignatureV4();
 
   /**
@@ -224,7 +225,7 @@ public final class Verifier {
   /** Nothing is proven of who does not sign, and nothing is wrong with that yet. */
   private Identity proven(WireRequest request, Origin origin, long cameSeconds) {
     long changes = directory.changes();
-    SignatureClaim claim = ClaimReader.read(request).orElse(null);
+    SignatureClaim claim = claims.read(request).orElse(null);
     if (claim == null) {
       return anonymous(origin);
     }

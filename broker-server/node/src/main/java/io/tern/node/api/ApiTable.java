@@ -5,10 +5,10 @@ import io.tern.protocols.Needs;
 import io.tern.protocols.Operation;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -78,7 +78,7 @@ public final class ApiTable {
   }
 
   private final String service;
-  private final Map<String, Row<?>> rows = new TreeMap<>();
+  private final Map<String, Row<?>> rows = new HashMap<>();
   private Guard guard = (_, _, _) -> RequestGate.PASSED;
 
   /**
@@ -143,7 +143,7 @@ public final class ApiTable {
 
   /** The keys of the operations that have a handler. */
   public Set<String> operations() {
-    return Collections.unmodifiableSet(rows.keySet());
+    return new TreeSet<>(rows.keySet());
   }
 
   /** Runs the operation; errors a caller can cause fail the future with TernException. */

@@ -11,6 +11,7 @@ import io.tern.protocols.Needs.Right;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.QueueDefinition;
 import io.tern.topics.envelope.SubscriptionArn;
 import io.tern.topics.policy.Protocol;
 import java.util.List;
@@ -54,9 +55,11 @@ final class AskedThings {
     return switch (right.field()) {
       case "queue_url" -> {
         QueueName name = queues.named(caller, text);
-        if (mirror.find(name).isEmpty()) {
-          RequiredParameters.check(request);
+        QueueDefinition known = mirror.find(name).orElse(null);
+        if (known != null) {
+          yield found(Wish.of(action, caller.region(), known));
         }
+        RequiredParameters.check(request);
         yield queue(action, caller, name);
       }
       case "queue_name" -> namedQueue(action, caller, request, text);

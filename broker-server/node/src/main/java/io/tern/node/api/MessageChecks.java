@@ -26,6 +26,9 @@ public final class MessageChecks {
   /** What can be wrong with the characters of a text. */
   private static final int ILLEGAL = -1;
 
+  /** Most bytes of UTF-8 that one char can become. */
+  private static final long CHAR_BYTES = 3;
+
   private MessageChecks() {}
 
   /**
@@ -48,10 +51,10 @@ public final class MessageChecks {
     return bytes;
   }
 
-  /** UTF-8 length of a text of permitted characters, or ILLEGAL. One pass, no copy. */
+  /** UTF-8 length of a text of permitted characters, or ILLEGAL. */
   private static int textBytes(String text) {
-    int bytes = 0;
-    for (int i = 0; i < text.length(); i++) {
+    int bytes = printableAscii(text);
+    for (int i = bytes; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c >= 0x20 && c < 0x80) {
         bytes++;
@@ -75,6 +78,20 @@ public final class MessageChecks {
       }
     }
     return bytes;
+  }
+
+  /**
+   * How long the text is so from its beginning; most are to their end. A copy is read three times
+   * as fast as the text itself.
+   */
+  private static int printableAscii(String text) {
+    char[] chars = text.toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      if (chars[i] < 0x20 || chars[i] >= 0x80) {
+        return i;
+      }
+    }
+    return chars.length;
   }
 
   /**
@@ -157,7 +174,16 @@ public final class MessageChecks {
 
   /** Bytes that count for the size of a message, also of one that is not well formed. */
   public static long sizeBytes(String body, Map<String, MessageAttributeValue> attributes) {
-    long bytes = utf8Bytes(body);
+    return utf8Bytes(body) + (attributes.isEmpty() ? 0 : sizeBytes(attributes));
+  }
+
+  /** No less than that, and known without reading the body. */
+  public static long mostBytes(String body, Map<String, MessageAttributeValue> attributes) {
+    return CHAR_BYTES * body.length() + (attributes.isEmpty() ? 0 : sizeBytes(attributes));
+  }
+
+  private static long sizeBytes(Map<String, MessageAttributeValue> attributes) {
+    long bytes = 0;
     for (Map.Entry<String, MessageAttributeValue> attribute : attributes.entrySet()) {
       MessageAttributeValue value = attribute.getValue();
       bytes +=

@@ -3,8 +3,8 @@ package io.tern.node.api;
 import io.tern.node.access.AccessNames;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
-import io.tern.node.raft.RaftFailure;
 import io.tern.node.secrets.Keyring;
+import io.tern.protocols.Memo;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.PartitionId;
@@ -13,6 +13,7 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.TextLimits;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
  * another node a moment ago, so a miss passes a barrier and looks again.
  */
 public final class QueueDirectory {
+  private record Address(String url, String account) {}
+
+  private final Memo<Address, QueueName> names = new Memo<>(TextLimits.REPEATED_TEXTS);
   private final CatalogueMirror mirror;
   private final Supplier<CompletableFuture<Void>> barrier;
   private final TernConfig.Identity identity;
@@ -82,7 +86,7 @@ public final class QueueDirectory {
     if (queueUrl.isEmpty()) {
       throw Replies.missing("QueueUrl");
     }
-    QueueName named = QueueAddress.parse(queueUrl, caller.account());
+    QueueName named = read(new Address(queueUrl, caller.account()));
     return named.account().equals(caller.account())
             || mirror.find(named).isPresent()
             || isAccount(named.account())
@@ -90,13 +94,20 @@ public final class QueueDirectory {
         : new QueueName(caller.account(), named.name());
   }
 
+  private QueueName read(Address address) {
+    QueueName name = names.find(address);
+    if (name == null) {
+      name = QueueAddress.parse(address.url(), address.account());
+      if (address.url().length() <= TextLimits.REPEATED_CHARACTERS) {
+        names.keep(address, name);
+      }
+    }
+    return name;
+  }
+
   /** The queue's definition; fails with QUEUE_DOES_NOT_EXIST where there is none. */
   public CompletableFuture<QueueDefinition> find(Caller caller, QueueName name) {
-    Optional<QueueDefinition> known = mirror.find(name);
-    if (known.isPresent()) {
-      return CompletableFuture.completedFuture(known.get());
-    }
-    return fresh(caller, name);
+    return lookup(caller, name).find();
   }
 
   /**
@@ -109,56 +120,27 @@ public final class QueueDirectory {
             queue.parts() == 1 ? Optional.of(queue.partition()) : Optional.<PartitionId>empty());
   }
 
-  /**
-   * Runs an operation on the queue. A name that was deleted and made again elsewhere may still mean
-   * the old queue here; when its partition says that it is gone, the mirror catches up and the
-   * operation runs once more if the name means another queue by then.
-   */
+  /** Runs an operation on the queue, see {@link NameLookup#use}. */
   public <T> CompletableFuture<T> use(
       Caller caller, QueueName name, Function<QueueDefinition, CompletableFuture<T>> operation) {
-    return find(caller, name)
-        .thenCompose(queue ->
-            operation
-                .apply(queue)
-                .exceptionallyCompose(
-                    failure -> again(caller, queue, operation, RaftFailure.causeOf(failure))));
+    return lookup(caller, name)
+        .use(QueueDefinition::queue, ErrorCode.QUEUE_DOES_NOT_EXIST, operation);
   }
 
-  private <T> CompletableFuture<T> again(
-      Caller caller,
-      QueueDefinition gone,
-      Function<QueueDefinition, CompletableFuture<T>> operation,
-      Throwable failure) {
-    boolean isGone =
-        failure instanceof TernException told && told.code() == ErrorCode.QUEUE_DOES_NOT_EXIST;
-    return isGone
-        ? fresh(caller, gone.name())
-            .thenCompose(queue ->
-                queue.queue().equals(gone.queue())
-                    ? CompletableFuture.failedFuture(failure)
-                    : operation.apply(queue))
-        : CompletableFuture.failedFuture(failure);
-  }
-
-  /** The same, certain to see every definition acknowledged before now on any node. */
+  /** The definition, certain to see every change acknowledged before now on any node. */
   public CompletableFuture<QueueDefinition> fresh(Caller caller, QueueName name) {
-    return upToDate(caller)
-        .thenApply(done ->
-            mirror
-                .find(name)
-                .orElseThrow(() -> new TernException(ErrorCode.QUEUE_DOES_NOT_EXIST, "")));
+    return lookup(caller, name).fresh();
+  }
+
+  private NameLookup<QueueDefinition> lookup(Caller caller, QueueName name) {
+    return new NameLookup<>(
+        () -> mirror.find(name),
+        () -> upToDate(caller),
+        () -> new TernException(ErrorCode.QUEUE_DOES_NOT_EXIST, ""));
   }
 
   /** Completed when the mirror has everything acknowledged before now on any node. */
   public CompletableFuture<Void> upToDate(Caller caller) {
     return caller.bringHome(barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
-  }
-
-  /** Completed when the definition is in force in its partition. */
-  public CompletableFuture<Void> settled(Caller caller, PartitionId partition, long outboxNumber) {
-    return caller.bringHome(
-        mirror
-            .settled(partition, outboxNumber)
-            .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
   }
 }

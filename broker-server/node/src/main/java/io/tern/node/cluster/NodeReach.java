@@ -17,6 +17,9 @@ import java.util.function.Supplier;
  * Shows in the metrics how many nodes there are and how many of them answer this one. Each node
  * asks for itself: whoever is left can then tell of the others, also without a leader. The node
  * calls {@link #look} every few seconds.
+ *
+ * <p>The {@link Controller} has a watch of its own: it moves replicas by what it hears, so it takes
+ * no answer from before its term.
  */
 public final class NodeReach {
   private final PeerId self;

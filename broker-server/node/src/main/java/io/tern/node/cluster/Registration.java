@@ -2,7 +2,6 @@ package io.tern.node.cluster;
 
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
-import io.tern.node.config.PeriodicTask;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.MembershipCommand.RegisterNode;
@@ -12,9 +11,7 @@ import io.tern.state.catalogue.NodeAddresses;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
-import io.tern.state.limits.ClusterLimits;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -22,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes this node known to the catalogue, with its zone, its addresses and what its version knows,
- * and sees to it that it stays so. The node starts it once it replicates.
+ * and sees to it that it stays so. The node calls {@link #look} once a second.
  */
 public final class Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
@@ -62,12 +59,7 @@ public final class Registration {
         knownLogic);
   }
 
-  /** Registers now, and again whenever the catalogue says something else of this node. */
-  public void start(ScheduledExecutorService timer) {
-    PeriodicTask.start(timer, "registering", ClusterLimits.LOOK_MILLIS, this::look);
-  }
-
-  /** Asks if need be; one request at a time. */
+  /** Asks whenever the catalogue says something else of this node; one request at a time. */
   public void look() {
     if (!asking.isDone() || isKnown()) {
       return;

@@ -1,5 +1,6 @@
 package io.tern.node.config;
 
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -17,8 +18,15 @@ public final class PeriodicTask {
   /** Runs the task soon, and again after each pause, whatever becomes of it. */
   public static void start(
       ScheduledExecutorService timer, String name, long pauseMillis, Runnable task) {
+    start(timer, pauseMillis, Map.of(name, task));
+  }
+
+  /** The same for several tasks by their names, for which the timer wakes once. */
+  public static void start(
+      ScheduledExecutorService timer, long pauseMillis, Map<String, Runnable> tasks) {
     var _ =
-        timer.scheduleWithFixedDelay(() -> run(name, task), 0, pauseMillis, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+            () -> tasks.forEach(PeriodicTask::run), 0, pauseMillis, TimeUnit.MILLISECONDS);
   }
 
   private static void run(String name, Runnable task) {

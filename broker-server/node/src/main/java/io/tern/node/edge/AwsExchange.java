@@ -5,6 +5,7 @@ import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
@@ -56,12 +57,12 @@ final class AwsExchange {
       refuse(ErrorCode.SERVICE_UNAVAILABLE);
       return;
     }
-    String length = request.getHeader("content-length");
+    String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     if (length != null && tooLong(length)) {
       refuse(ErrorCode.REQUEST_ENTITY_TOO_LARGE);
       return;
     }
-    if (request.headers().contains("expect", "100-continue", true)) {
+    if (request.headers().contains(HttpHeaders.EXPECT, HttpHeaders.CONTINUE, true)) {
       var _ = request.response().writeContinue();
     }
     request.handler(this::append);

@@ -142,8 +142,8 @@ final class PageGuard {
   private boolean isOtherName(HttpServerRequest request) {
     boolean isBrowser =
         request.headers().contains("origin")
-            || request.headers().contains("sec-fetch-site")
-            || request.headers().contains("accept-language");
+            || request.headers().contains(RequestHeaders.key("sec-fetch-site"))
+            || request.headers().contains(RequestHeaders.key("accept-language"));
     return checksNames
         && isBrowser
         && !isListed(header(request, "origin"))
@@ -199,7 +199,7 @@ final class PageGuard {
   }
 
   private static String header(HttpServerRequest request, String name) {
-    String value = request.getHeader(name);
+    String value = request.getHeader(RequestHeaders.key(name));
     return value == null ? "" : value;
   }
 

@@ -8,6 +8,7 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
+import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.tracing.RequestTrace;
@@ -20,10 +21,8 @@ import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -183,7 +182,6 @@ final class RequestHandler {
 
   /** A fresh id for one request; unique, not unguessable. */
   static String requestId() {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    return new UUID(random.nextLong(), random.nextLong()).toString();
+    return RandomIds.next().toString();
   }
 }

@@ -2,6 +2,7 @@ package io.tern.node.edge;
 
 import io.tern.node.access.Origin;
 import io.tern.node.config.TernConfig;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
 
   /** The name, and the port if it is not the usual one, that the request was sent to. */
   String host() {
-    String host = request.getHeader("host");
+    String host = request.getHeader(HttpHeaders.HOST);
     if (host == null && request.authority() != null) {
       host = request.authority().toString();
     }
@@ -37,7 +38,7 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
 
   /** Where the request comes from, as access control sees it. */
   Origin origin() {
-    String agent = request.getHeader("user-agent");
+    String agent = request.getHeader(HttpHeaders.USER_AGENT);
     return new Origin(
         remoteAddress(), isSecure(), agent == null ? "" : agent, hosts(), request.sslSession());
   }

@@ -83,7 +83,7 @@ public final class MasterKeys {
 
   /** The one that wraps. */
   Optional<MasterKey> first() {
-    return all().findFirst();
+    return config.isGiven() ? all().findFirst() : Optional.empty();
   }
 
   /**

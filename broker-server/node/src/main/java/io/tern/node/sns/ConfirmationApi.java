@@ -7,6 +7,7 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.config.WallClock;
 import io.tern.proto.sns.ConfirmSubscriptionRequest;
 import io.tern.proto.sns.ConfirmSubscriptionResult;

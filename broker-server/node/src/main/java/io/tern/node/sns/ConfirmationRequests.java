@@ -1,5 +1,6 @@
 package io.tern.node.sns;
 
+import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
 import io.tern.state.Arn;
 import io.tern.state.SubscriptionId;
@@ -46,7 +47,7 @@ final class ConfirmationRequests {
     Confirmation question =
         new Confirmation(
             kind,
-            OutgoingPublish.newId(),
+            RandomIds.next(),
             Arn.of(topic.name()),
             directory.arn(topic, subscription.subscription()),
             tokens.make(kind, subscription.subscription(), now),

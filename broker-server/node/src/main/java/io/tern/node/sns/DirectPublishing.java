@@ -5,6 +5,7 @@ import static io.tern.node.sns.Refusals.good;
 import static io.tern.node.sns.Refusals.invalid;
 
 import io.tern.node.api.Caller;
+import io.tern.node.config.RandomIds;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.sns.OutgoingPublish.Parts;
 import io.tern.node.sns.OutgoingPublish.Published;
@@ -65,7 +66,7 @@ final class DirectPublishing {
     ResourceKey optedOut = PhoneNumbers.optedOut(caller.region(), caller.account(), number);
     if (directory.mirror().resource(optedOut).isPresent()) {
       return CompletableFuture.completedFuture(
-          PublishApi.result(new Published(OutgoingPublish.newId().toString(), Optional.empty())));
+          PublishApi.result(new Published(RandomIds.next().toString(), Optional.empty())));
     }
     return send(caller, Protocol.SMS, number, parts);
   }

@@ -1,6 +1,7 @@
 package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.state.TopicDefinitionCommand.CreateTopic;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
 import io.tern.state.TopicName;

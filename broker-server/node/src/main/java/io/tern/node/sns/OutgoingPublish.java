@@ -2,6 +2,7 @@ package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
+import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
 import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.Keyring;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Makes checked messages ready for their topic: identity, time and encoding are given here. */
@@ -94,7 +94,7 @@ final class OutgoingPublish {
   }
 
   private TopicMessage.Builder message(Caller caller, TopicDefinition topic, Parts parts) {
-    UUID id = newId();
+    UUID id = RandomIds.next();
     Map<String, String> attributes = topic.attributes();
     String header = caller.traceHeader();
     String given = header != null && MessageChecks.isTraceHeader(header) ? header : "";
@@ -141,13 +141,5 @@ final class OutgoingPublish {
   private static boolean isPerGroup(TopicDefinition topic) {
     return "MessageGroup"
         .equals(topic.attributes().get(TopicAttributeChecks.FIFO_THROUGHPUT_SCOPE));
-  }
-
-  /** A random UUID; it must be unique, not unguessable. */
-  static UUID newId() {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    return new UUID(
-        (random.nextLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x4000L,
-        (random.nextLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L);
   }
 }

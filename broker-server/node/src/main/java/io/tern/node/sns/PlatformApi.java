@@ -5,7 +5,8 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
-import io.tern.node.sns.CatalogueEdits.Edit;
+import io.tern.node.api.CatalogueEdits;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.proto.sns.CreatePlatformApplicationRequest;
 import io.tern.proto.sns.CreatePlatformApplicationResult;
 import io.tern.proto.sns.CreatePlatformEndpointRequest;

@@ -8,7 +8,6 @@ import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.raft.RaftFailure;
 import io.tern.node.sns.OutgoingPublish.Parts;
 import io.tern.node.sns.OutgoingPublish.Published;
 import io.tern.proto.content.ContentAttribute;
@@ -37,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Publish and PublishBatch. */
@@ -88,7 +86,7 @@ final class PublishApi {
     TopicName name = good(ArnChecks.topic(parameter, arn, caller.region()));
     Supplier<TernException> missing =
         request.hasTopicArn() ? Refusals::topicMissing : DirectPublishing::noEndpoint;
-    return use(
+    return directory.use(
         caller,
         name,
         missing,
@@ -170,7 +168,7 @@ final class PublishApi {
     List<PublishBatchRequestEntry> entries = request.getPublishBatchRequestEntriesList();
     requireMembers(entries);
     TopicName name = good(ArnChecks.topic(TOPIC_ARN, request.getTopicArn(), caller.region()));
-    return use(
+    return directory.use(
         caller,
         name,
         Refusals::topicMissing,
@@ -245,46 +243,5 @@ final class PublishApi {
         PublishBatchResultEntry.newBuilder().setId(id).setMessageId(published.messageId());
     published.sequenceNumber().ifPresent(entry::setSequenceNumber);
     result.addSuccessful(entry);
-  }
-
-  /**
-   * Runs an operation on the topic. A name that was deleted and made again elsewhere may still mean
-   * the old topic here; when its home says that it is gone, the operation runs once more if the
-   * name means another topic by then.
-   */
-  private <T> CompletableFuture<T> use(
-      Caller caller,
-      TopicName name,
-      Supplier<TernException> missing,
-      Function<TopicDefinition, CompletableFuture<T>> operation) {
-    return directory
-        .topicOr(caller, name, missing)
-        .thenCompose(topic ->
-            operation
-                .apply(topic)
-                .exceptionallyCompose(failure ->
-                    again(caller, topic, missing, operation, RaftFailure.causeOf(failure))));
-  }
-
-  private <T> CompletableFuture<T> again(
-      Caller caller,
-      TopicDefinition gone,
-      Supplier<TernException> missing,
-      Function<TopicDefinition, CompletableFuture<T>> operation,
-      Throwable failure) {
-    boolean isGone =
-        failure instanceof TernException told && told.code() == ErrorCode.TOPIC_NOT_FOUND;
-    return isGone
-        ? directory
-            .freshTopicIfAny(caller, gone.name())
-            .thenCompose(topic -> {
-              if (topic.isEmpty()) {
-                return CompletableFuture.failedFuture(missing.get());
-              }
-              return topic.get().topic().equals(gone.topic())
-                  ? CompletableFuture.failedFuture(failure)
-                  : operation.apply(topic.get());
-            })
-        : CompletableFuture.failedFuture(failure);
   }
 }

@@ -44,12 +44,6 @@ final class Refusals {
     return new TernException(ErrorCode.SUBSCRIPTION_NOT_FOUND);
   }
 
-  /** Too many changes at once; trying again is right. */
-  static TernException contended() {
-    return new TernException(
-        ErrorCode.SERVICE_UNAVAILABLE, "Too many callers change this at once. Please try again.");
-  }
-
   /** MaxResults of the few lists that have it. */
   static void checkMaxResults(int maxResults, int most) {
     if (maxResults < 1 || maxResults > most) {

@@ -4,7 +4,8 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
-import io.tern.node.sns.CatalogueEdits.Edit;
+import io.tern.node.api.CatalogueEdits;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.proto.sns.CreateSMSSandboxPhoneNumberRequest;
 import io.tern.proto.sns.CreateSMSSandboxPhoneNumberResult;
 import io.tern.proto.sns.DeleteSMSSandboxPhoneNumberRequest;

@@ -4,7 +4,8 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
-import io.tern.node.sns.CatalogueEdits.Edit;
+import io.tern.node.api.CatalogueEdits;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.proto.sns.CheckIfPhoneNumberIsOptedOutRequest;
 import io.tern.proto.sns.CheckIfPhoneNumberIsOptedOutResult;
 import io.tern.proto.sns.GetSMSAttributesRequest;

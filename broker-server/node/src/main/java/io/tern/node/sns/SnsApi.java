@@ -1,6 +1,7 @@
 package io.tern.node.sns;
 
 import io.tern.node.api.ApiTable;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.PartitionRouter;
@@ -38,7 +39,7 @@ public final class SnsApi {
   public static ApiTable table(Ports ports, Bytes sealingKey) {
     TopicDirectory directory =
         new TopicDirectory(ports.mirror(), ports.barrier(), new SubscriptionArns(sealingKey));
-    CatalogueEdits catalogue = new CatalogueEdits(ports.router(), ports.mirror());
+    CatalogueEdits catalogue = edits(ports.router(), ports.mirror());
     Archives archives = new Archives(ports.router());
     Pages pages = new Pages(sealingKey);
     ConfirmationTokens tokens = new ConfirmationTokens(sealingKey);
@@ -71,5 +72,9 @@ public final class SnsApi {
         .resources()
         .firstSigningKey()
         .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  static CatalogueEdits edits(PartitionRouter router, CatalogueMirror mirror) {
+    return new CatalogueEdits(router, mirror, TextChecks::checkCommand, "this at once");
   }
 }

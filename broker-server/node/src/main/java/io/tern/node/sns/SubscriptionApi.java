@@ -6,9 +6,10 @@ import static io.tern.node.sns.Refusals.require;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.catalogue.OrphanedSubscriptions;
 import io.tern.node.config.WallClock;
-import io.tern.node.sns.CatalogueEdits.Edit;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetSubscriptionAttributesResult;
 import io.tern.proto.sns.SetSubscriptionAttributesRequest;

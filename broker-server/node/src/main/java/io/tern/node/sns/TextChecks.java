@@ -2,6 +2,10 @@ package io.tern.node.sns;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.tern.state.Command.CatalogueCommand;
+import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
+import io.tern.state.TopicDefinitionCommand.ReplaceTopic;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.TextLimits;
 import java.nio.charset.StandardCharsets;
@@ -88,5 +92,20 @@ final class TextChecks {
     if (text.length() > most && text.codePointCount(0, text.length()) > most) {
       throw Refusals.invalid(name + " Reason: must be at most " + most + " characters long");
     }
+  }
+
+  /** Checks the attributes that a command would store. */
+  static void checkCommand(CatalogueCommand command) {
+    checkTogether(attributesOf(command));
+  }
+
+  /** Of what replaces a definition: with what is new comes all that was stored before. */
+  private static Map<String, String> attributesOf(CatalogueCommand command) {
+    return switch (command) {
+      case ReplaceTopic topic -> topic.attributes();
+      case ReplaceSubscription subscription -> subscription.attributes();
+      case PutResource resource -> resource.attributes();
+      default -> Map.of();
+    };
   }
 }

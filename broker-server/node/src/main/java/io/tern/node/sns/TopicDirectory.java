@@ -1,6 +1,7 @@
 package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
+import io.tern.node.api.NameLookup;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.OrphanedSubscriptions;
 import io.tern.node.secrets.SealedDefinitions;
@@ -14,6 +15,7 @@ import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.tern.topics.envelope.SubscriptionArn;
 import io.tern.topics.envelope.SubscriptionArns;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -60,18 +63,19 @@ final class TopicDirectory {
         .toList();
   }
 
-  /** The topic's definition; fails as the caller says where there is none. */
-  CompletableFuture<TopicDefinition> topicOr(
-      Caller caller, TopicName name, Supplier<TernException> missing) {
-    Optional<TopicDefinition> known = mirror.topic(name);
-    return known.isPresent()
-        ? CompletableFuture.completedFuture(known.get())
-        : upToDate(caller).thenApply(_ -> mirror.topic(name).orElseThrow(missing));
+  /** Runs an operation on the topic, see {@link NameLookup#use}. */
+  <T> CompletableFuture<T> use(
+      Caller caller,
+      TopicName name,
+      Supplier<TernException> missing,
+      Function<TopicDefinition, CompletableFuture<T>> operation) {
+    return new NameLookup<>(() -> mirror.topic(name), () -> upToDate(caller), missing)
+        .use(TopicDefinition::topic, ErrorCode.TOPIC_NOT_FOUND, operation);
   }
 
   /**
-   * The same, failing with NotFound and certain to see every change acknowledged before now on any
-   * node.
+   * The definition, failing with NotFound and certain to see every change acknowledged before now
+   * on any node.
    */
   CompletableFuture<TopicDefinition> freshTopic(Caller caller, TopicName name) {
     return upToDate(caller).thenApply(_ -> mirror.topic(name).orElseThrow(Refusals::topicMissing));

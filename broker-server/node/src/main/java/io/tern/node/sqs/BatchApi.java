@@ -2,7 +2,6 @@ package io.tern.node.sqs;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
-import io.tern.node.api.MessageChecks;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.queues.QueueRouter;
@@ -80,7 +79,7 @@ public final class BatchApi {
         "SendMessageBatchRequestEntry",
         entries.stream().map(SendMessageBatchRequestEntry::getId).toList());
     SendChecks.checkBatchIds(queue, entries.stream().map(BatchApi::parts).toList());
-    checkTotal(entries);
+    BatchChecks.checkTotal("Batch requests", entries, Limits.MESSAGE_BYTES);
     QueuePart turn = queues.partInTurn(queue);
     return run(
             caller,
@@ -229,22 +228,6 @@ public final class BatchApi {
       step.run();
     } catch (TernException mistake) {
       failed.accept(BatchChecks.failed(id, mistake));
-    }
-  }
-
-  private static void checkTotal(List<SendMessageBatchRequestEntry> entries) {
-    long total = 0;
-    for (SendMessageBatchRequestEntry entry : entries) {
-      total += MessageChecks.sizeBytes(entry.getMessageBody(), entry.getMessageAttributesMap());
-    }
-    if (total > Limits.MESSAGE_BYTES) {
-      throw new TernException(
-          ErrorCode.BATCH_REQUEST_TOO_LONG,
-          "Batch requests cannot be longer than "
-              + Limits.MESSAGE_BYTES
-              + " bytes. You have sent "
-              + total
-              + " bytes.");
     }
   }
 

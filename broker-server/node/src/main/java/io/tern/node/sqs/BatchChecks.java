@@ -1,7 +1,9 @@
 package io.tern.node.sqs;
 
+import io.tern.node.api.MessageChecks;
 import io.tern.node.api.Replies;
 import io.tern.proto.sqs.BatchResultErrorEntry;
+import io.tern.proto.sqs.SendMessageBatchRequestEntry;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.ErrorFault;
@@ -9,11 +11,10 @@ import io.tern.state.limits.Limits;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What holds for every batch request as a whole, and how one entry's failure is told. */
 final class BatchChecks {
-  private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,80}");
+  private static final int ID_CHARACTERS = 80;
 
   private BatchChecks() {}
 
@@ -36,7 +37,7 @@ final class BatchChecks {
     }
     Set<String> seen = HashSet.newHashSet(ids.size());
     for (String id : ids) {
-      if (!ID.matcher(id).matches()) {
+      if (!isId(id)) {
         throw new TernException(
             ErrorCode.INVALID_BATCH_ENTRY_ID,
             "A batch entry id can only contain alphanumeric characters, hyphens and underscores."
@@ -47,6 +48,42 @@ final class BatchChecks {
       if (!seen.add(id)) {
         throw new TernException(ErrorCode.BATCH_ENTRY_IDS_NOT_DISTINCT, "Id " + id + " repeated.");
       }
+    }
+  }
+
+  private static boolean isId(String id) {
+    for (int i = 0; i < id.length(); i++) {
+      char c = id.charAt(i);
+      if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+        return false;
+      }
+    }
+    return !id.isEmpty() && id.length() <= ID_CHARACTERS;
+  }
+
+  /**
+   * Checks the size of all messages together; bodies are read only where it may be too much.
+   *
+   * @param batches what the error calls them
+   */
+  static void checkTotal(
+      String batches, List<SendMessageBatchRequestEntry> entries, long limitBytes) {
+    long most = 0;
+    for (SendMessageBatchRequestEntry entry : entries) {
+      most += MessageChecks.mostBytes(entry.getMessageBody(), entry.getMessageAttributesMap());
+    }
+    if (most <= limitBytes) {
+      return;
+    }
+    long total = 0;
+    for (SendMessageBatchRequestEntry entry : entries) {
+      total += MessageChecks.sizeBytes(entry.getMessageBody(), entry.getMessageAttributesMap());
+    }
+    if (total > limitBytes) {
+      throw new TernException(
+          ErrorCode.BATCH_REQUEST_TOO_LONG,
+          "%s cannot be longer than %s bytes. You have sent %s bytes."
+              .formatted(batches, limitBytes, total));
     }
   }
 

@@ -3,8 +3,10 @@ package io.tern.node.sqs;
 import static io.tern.node.api.Replies.unexpected;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
+import io.tern.node.config.RandomIds;
 import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.secrets.SealedMessages;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Makes checked messages ready for the log: identity, digests and encoding are given here. */
@@ -106,7 +107,7 @@ public final class NewMessages {
       trace = header;
     }
     boolean fifo = QueueAttributeViews.isFifo(queue);
-    UUID id = newId();
+    UUID id = RandomIds.next();
     byte[] utf8 = parts.body().getBytes(UTF_8);
     String md5 = digests.ofBody(utf8);
     String deduplicationId = fifo ? deduplicationId(parts, utf8) : "";
@@ -114,7 +115,7 @@ public final class NewMessages {
         MessageContent.newBuilder()
             .setIdHigh(id.getMostSignificantBits())
             .setIdLow(id.getLeastSignificantBits())
-            .setBody(parts.body())
+            .setBodyBytes(UnsafeByteOperations.unsafeWrap(utf8))
             .setBodyMd5(md5)
             .setSenderId(caller.senderId())
             .setTraceHeader(caller.trace().header(trace, id))
@@ -154,13 +155,5 @@ public final class NewMessages {
   /** A FIFO queue takes no delay but its own; a message cannot even ask for none. */
   private static long delayMillis(boolean fifo, @Nullable Integer seconds) {
     return fifo || seconds == null ? Command.QUEUE_DEFAULT : 1_000L * seconds;
-  }
-
-  /** A random UUID; it must be unique, not unguessable. */
-  private static UUID newId() {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    return new UUID(
-        (random.nextLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x4000L,
-        (random.nextLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L);
   }
 }

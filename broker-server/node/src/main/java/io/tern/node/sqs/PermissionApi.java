@@ -2,18 +2,15 @@ package io.tern.node.sqs;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequiredParameters;
 import io.tern.proto.sqs.AddPermissionRequest;
 import io.tern.proto.sqs.AddPermissionResult;
 import io.tern.proto.sqs.RemovePermissionRequest;
 import io.tern.proto.sqs.RemovePermissionResult;
-import io.tern.protocols.TernException;
 import io.tern.state.Command;
 import io.tern.state.QueueName;
-import io.tern.state.Reply;
-import io.tern.state.limits.ErrorCode;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -21,9 +18,9 @@ import java.util.function.UnaryOperator;
 /** Adding and removing permissions: edits of a queue's policy that do not lose each other. */
 final class PermissionApi {
   private final QueueDirectory directory;
-  private final CatalogueCalls catalogue;
+  private final CatalogueEdits catalogue;
 
-  PermissionApi(QueueDirectory directory, CatalogueCalls catalogue) {
+  PermissionApi(QueueDirectory directory, CatalogueEdits catalogue) {
     this.directory = directory;
     this.catalogue = catalogue;
   }
@@ -41,15 +38,13 @@ final class PermissionApi {
         new Permission(
             request.getLabel(), request.getAwsAccountIdsList(), request.getActionsList());
     return edit(
-            caller,
-            name,
-            policy -> {
-              permission.check();
-              return QueuePolicies.withStatement(
-                  policy, QueueDirectory.arn(caller, name), permission);
-            },
-            Limits.POLICY_EDITS)
-        .thenApply(done -> AddPermissionResult.getDefaultInstance());
+        caller,
+        name,
+        policy -> {
+          permission.check();
+          return QueuePolicies.withStatement(policy, QueueDirectory.arn(caller, name), permission);
+        },
+        AddPermissionResult.getDefaultInstance());
   }
 
   CompletableFuture<RemovePermissionResult> removePermission(
@@ -57,33 +52,24 @@ final class PermissionApi {
     QueueName name = directory.named(caller, request.getQueueUrl());
     RequiredParameters.check(request);
     return edit(
-            caller,
-            name,
-            policy -> QueuePolicies.withoutStatement(policy, request.getLabel()),
-            Limits.POLICY_EDITS)
-        .thenApply(done -> RemovePermissionResult.getDefaultInstance());
+        caller,
+        name,
+        policy -> QueuePolicies.withoutStatement(policy, request.getLabel()),
+        RemovePermissionResult.getDefaultInstance());
   }
 
-  /** Another edit may come between reading and writing; then it is read again. */
-  private CompletableFuture<Void> edit(
-      Caller caller, QueueName name, UnaryOperator<String> change, int triesLeft) {
-    return directory
-        .fresh(caller, name)
-        .thenCompose(queue -> {
-          String policy = queue.attributes().getOrDefault(QueueAttributes.POLICY, "");
-          return catalogue.ask(
-              caller, new Command.ReplacePolicy(queue.queue(), policy, change.apply(policy)));
-        })
-        .thenCompose(reply -> {
-          if (!(reply instanceof Reply.Outdated)) {
-            return catalogue.inForce(caller, reply);
-          }
-          return triesLeft > 1
-              ? edit(caller, name, change, triesLeft - 1)
-              : CompletableFuture.failedFuture(
-                  new TernException(
-                      ErrorCode.SERVICE_UNAVAILABLE,
-                      "Too many callers change the policy of the queue. Please try again."));
-        });
+  private <T> CompletableFuture<T> edit(
+      Caller caller, QueueName name, UnaryOperator<String> change, T result) {
+    return catalogue.edit(
+        caller,
+        () ->
+            directory
+                .fresh(caller, name)
+                .thenApply(queue -> {
+                  String policy = queue.attributes().getOrDefault(QueueAttributes.POLICY, "");
+                  return new CatalogueEdits.Edit<>(
+                      new Command.ReplacePolicy(queue.queue(), policy, change.apply(policy)),
+                      result);
+                }));
   }
 }

@@ -2,7 +2,6 @@ package io.tern.node.sqs;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
-import io.tern.node.api.MessageChecks;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.queues.QueueRouter;
@@ -100,19 +99,7 @@ public final class Producing {
               + messages.size()
               + ".");
     }
-    long total = 0;
-    for (SendMessageBatchRequestEntry message : messages) {
-      total += MessageChecks.sizeBytes(message.getMessageBody(), message.getMessageAttributesMap());
-    }
-    if (total > GrpcLimits.PRODUCE_BATCH_BYTES) {
-      throw new TernException(
-          ErrorCode.BATCH_REQUEST_TOO_LONG,
-          "Batches cannot be longer than "
-              + GrpcLimits.PRODUCE_BATCH_BYTES
-              + " bytes. You have sent "
-              + total
-              + " bytes.");
-    }
+    BatchChecks.checkTotal("Batches", messages, GrpcLimits.PRODUCE_BATCH_BYTES);
   }
 
   /** An error as one message is told it. */

@@ -4,6 +4,7 @@ import static io.tern.node.api.Replies.unexpected;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequiredParameters;
@@ -42,7 +43,7 @@ final class QueueApi {
 
   private final QueueRouter queues;
   private final QueueDirectory directory;
-  private final CatalogueCalls catalogue;
+  private final CatalogueEdits catalogue;
   private final long ruleMillis;
 
   /**
@@ -51,7 +52,7 @@ final class QueueApi {
    * @param relaxed true turns off the 60-second rules of purge and re-create
    */
   QueueApi(
-      QueueRouter queues, QueueDirectory directory, CatalogueCalls catalogue, boolean relaxed) {
+      QueueRouter queues, QueueDirectory directory, CatalogueEdits catalogue, boolean relaxed) {
     this.queues = queues;
     this.directory = directory;
     this.catalogue = catalogue;
@@ -162,7 +163,9 @@ final class QueueApi {
   private CompletableFuture<Void> change(
       Caller caller, QueueDefinition queue, SortedMap<String, String> attributes, int tries) {
     CompletableFuture<Void> done =
-        catalogue.run(caller, new Command.SetQueueAttributes(queue.queue(), attributes));
+        catalogue
+            .run(caller, new Command.SetQueueAttributes(queue.queue(), attributes))
+            .thenAccept(_ -> {});
     String partitions = attributes.getOrDefault(QueueAttributes.PARTITIONS, "");
     if (partitions.isEmpty()) {
       return done;

@@ -31,9 +31,6 @@ final class SendChecks {
       "The queue should either have ContentBasedDeduplication enabled or MessageDeduplicationId"
           + " provided explicitly";
 
-  /** Most bytes of UTF-8 that one char can become. */
-  private static final long CHAR_BYTES = 3;
-
   private SendChecks() {}
 
   /**
@@ -75,7 +72,7 @@ final class SendChecks {
   }
 
   private static void checkSize(NewMessages.Parts parts, int mostBytes, Way way) {
-    boolean small = parts.attributes().isEmpty() && CHAR_BYTES * parts.body().length() <= mostBytes;
+    boolean small = MessageChecks.mostBytes(parts.body(), parts.attributes()) <= mostBytes;
     if (!small && MessageChecks.sizeBytes(parts.body(), parts.attributes()) > mostBytes) {
       throw invalid(way.tooLong + " Reason: Message must be shorter than " + mostBytes + " bytes.");
     }

@@ -1,6 +1,7 @@
 package io.tern.node.sqs;
 
 import io.tern.node.api.ApiTable;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestGate;
 import io.tern.node.partition.PartitionRouter;
@@ -31,7 +32,8 @@ public record SqsApi(ApiTable table, Producing producing, Consuming consuming, P
     ReceiptHandles receipts = new ReceiptHandles(sealingKey);
     NewMessages outgoing = new NewMessages(digests, directory.keyring());
     Settling settling = new Settling(receipts);
-    CatalogueCalls catalogue = new CatalogueCalls(router, directory);
+    CatalogueEdits catalogue =
+        new CatalogueEdits(router, directory.mirror(), _ -> {}, "the policy of the queue");
     MessageContents contents = new MessageContents(digests, receipts, directory.keyring());
     ApiTable table = new ApiTable(OperationTable.SQS);
     new QueueApi(queues, directory, catalogue, relaxed).addTo(table);

@@ -2,6 +2,7 @@ package io.tern.node.sqs;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequiredParameters;
 import io.tern.proto.sqs.ListQueueTagsRequest;
@@ -19,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 /** The operations on tags of queues. */
 final class TagApi {
   private final QueueDirectory directory;
-  private final CatalogueCalls catalogue;
+  private final CatalogueEdits catalogue;
 
-  TagApi(QueueDirectory directory, CatalogueCalls catalogue) {
+  TagApi(QueueDirectory directory, CatalogueEdits catalogue) {
     this.directory = directory;
     this.catalogue = catalogue;
   }

@@ -1,6 +1,7 @@
 package io.tern.node.sns;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.WallClock;
@@ -71,7 +72,7 @@ final class LedCatalogue implements AutoCloseable {
   }
 
   CatalogueEdits edits() {
-    return new CatalogueEdits(router, mirror);
+    return SnsApi.edits(router, mirror);
   }
 
   Reply execute(Command command) {

@@ -104,6 +104,9 @@ public final class CanonicalRequest {
    * in, so a signature does not say which of them counts.
    */
   static Optional<String> ambiguous(String raw) {
+    if (raw.isEmpty()) {
+      return Optional.empty();
+    }
     String last = "";
     for (Parameter parameter : parameters(raw)) {
       if (parameter.name().equals(last)) {
@@ -115,9 +118,6 @@ public final class CanonicalRequest {
   }
 
   private static List<Parameter> parameters(String raw) {
-    if (raw.isEmpty()) {
-      return List.of();
-    }
     List<Parameter> parameters = new ArrayList<>();
     for (String part : Pieces.of(raw, '&')) {
       int equals = part.indexOf('=');
@@ -179,12 +179,10 @@ public final class CanonicalRequest {
 
   /** HTTP libraries give one character for each byte of a target and of a header. */
   static byte[] bytes(String raw) {
-    for (int i = 0; i < raw.length(); i++) {
-      if (raw.charAt(i) > 0xff) {
-        return raw.getBytes(UTF_8);
-      }
-    }
-    return raw.getBytes(ISO_8859_1);
+    byte[] utf8 = raw.getBytes(UTF_8);
+    return utf8.length == raw.length() || raw.chars().anyMatch(c -> c > 0xff)
+        ? utf8
+        : raw.getBytes(ISO_8859_1);
   }
 
   /** The value of a header: inner white space counts as one blank, none around it counts. */

@@ -24,4 +24,17 @@ public record SignatureClaim(
   public boolean isPresigned() {
     return validSeconds > 0;
   }
+
+  /** The claim of another request, signed in the same way and second. */
+  SignatureClaim with(String otherSignature, String otherToken) {
+    return new SignatureClaim(
+        accessKey,
+        scope,
+        signedHeaders,
+        otherSignature,
+        moment,
+        signedSeconds,
+        validSeconds,
+        otherToken);
+  }
 }

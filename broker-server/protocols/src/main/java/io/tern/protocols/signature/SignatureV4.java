@@ -107,6 +107,9 @@ public final class SignatureV4 {
 
   /** Some SDKs sign a path as it is, most without what is in it for nothing. */
   private static List<String> paths(String raw) {
+    if (raw.equals("/")) {
+      return List.of(raw);
+    }
     String normalized = CanonicalRequest.normalized(raw);
     String path = CanonicalRequest.path(normalized);
     return normalized.equals(raw) ? List.of(path) : List.of(path, CanonicalRequest.path(raw));

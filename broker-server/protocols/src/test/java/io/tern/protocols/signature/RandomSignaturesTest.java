@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
@@ -52,6 +53,7 @@ class RandomSignaturesTest {
 
   private final Random random = new Random(SEED);
   private final Map<OneByte.Part, Integer> harmless = new EnumMap<>(OneByte.Part.class);
+  private final RecentClaims claims = new RecentClaims();
   private final SignatureV4 signatures = new SignatureV4();
 
   @Test
@@ -85,10 +87,20 @@ class RandomSignaturesTest {
     return SECRET.substring(0, at) + (char) (SECRET.charAt(at) + 1) + SECRET.substring(at + 1);
   }
 
+  private static Object outcome(Supplier<?> reading) {
+    try {
+      return reading.get();
+    } catch (TernException refused) {
+      return refused.code() + refused.detail();
+    }
+  }
+
   /** That of the answer; 200 for a request that is let in. */
   private int statusOf(SignedRequest request, String secret) {
+    assertThat(outcome(() -> claims.read(request.wire())))
+        .isEqualTo(outcome(() -> ClaimReader.read(request.wire())));
     try {
-      Optional<SignatureClaim> claim = ClaimReader.read(request.wire());
+      Optional<SignatureClaim> claim = claims.read(request.wire());
       if (claim.filter(each -> each.accessKey().equals("AKID")).isEmpty()) {
         // Nobody has that key, or nobody signed.
         return 403;

@@ -24,7 +24,7 @@ public final class ArchivePolicies {
     if (policy.isEmpty()) {
       return Checked.good("");
     }
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return Checked.bad(call.refuse(NAME + "failed to parse JSON"));
     }
@@ -47,7 +47,7 @@ public final class ArchivePolicies {
   public static long millis(@Nullable String stored) {
     return stored == null || stored.isEmpty()
         ? 0
-        : Json.object(stored).map(policy -> days(policy) * DAY_MILLIS).orElse(0L);
+        : JsonAttributes.object(stored).map(policy -> days(policy) * DAY_MILLIS).orElse(0L);
   }
 
   /** The days, or 0 if it is no number of days that there can be. */

@@ -18,7 +18,7 @@ public final class DataProtectionPolicies {
     if (policy.length() > TopicLimits.DATA_PROTECTION_CHARACTERS) {
       return bad("must be at most " + TopicLimits.DATA_PROTECTION_CHARACTERS + " characters long");
     }
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return bad("failed to parse JSON");
     }
@@ -38,7 +38,7 @@ public final class DataProtectionPolicies {
         return bad("Statement Operation must have exactly one operation");
       }
     }
-    return Checked.good(Json.compact(document.get()));
+    return Checked.good(JsonAttributes.compact(document.get()));
   }
 
   private static Checked<String> bad(String what) {

@@ -41,11 +41,11 @@ public final class DeliveryPolicies {
 
   /** A topic's policy in the form that is stored and shown. */
   public static Checked<String> topic(AttributeCall call, String policy) {
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return notJson(call);
     }
-    PolicyReader reader = new PolicyReader();
+    DeliveryPolicyReader reader = new DeliveryPolicyReader();
     topicSays(reader, document.get());
     if (reader.complaint().isPresent()) {
       return bad(call, reader.complaint().get());
@@ -58,7 +58,7 @@ public final class DeliveryPolicies {
     if (!http.has(NO_OVERRIDES)) {
       http.put(NO_OVERRIDES, false);
     }
-    return Checked.good(Json.compact(document.get()));
+    return Checked.good(JsonAttributes.compact(document.get()));
   }
 
   /**
@@ -66,11 +66,11 @@ public final class DeliveryPolicies {
    * retry policy. What was not given is null, except in the effective policy.
    */
   public static Checked<String> subscription(AttributeCall call, String policy) {
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return notJson(call);
     }
-    PolicyReader reader = new PolicyReader();
+    DeliveryPolicyReader reader = new DeliveryPolicyReader();
     Said said = subscriptionSays(reader, document.get());
     if (reader.complaint().isPresent()) {
       return bad(call, reader.complaint().get());
@@ -78,10 +78,10 @@ public final class DeliveryPolicies {
     ObjectNode shown = subscriptionJson(said);
     for (String retry : List.of(RETRY, SICKLY)) {
       if (document.get().get(retry) instanceof ObjectNode given) {
-        shown.set(retry, PolicyReader.asGiven(given));
+        shown.set(retry, DeliveryPolicyReader.asGiven(given));
       }
     }
-    return Checked.good(Json.compact(shown));
+    return Checked.good(JsonAttributes.compact(shown));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class DeliveryPolicies {
   public static String effectiveOfTopic(@Nullable String topicPolicy) {
     Said topic = storedTopic(topicPolicy);
     HttpPolicy policy = merged(Said.NOTHING, topic);
-    ObjectNode document = Json.MAPPER.createObjectNode();
+    ObjectNode document = JsonAttributes.MAPPER.createObjectNode();
     ObjectNode http = document.putObject(HTTP);
     http.set(TOPIC_RETRY, policy.retry().json());
     http.put(NO_OVERRIDES, topic.flag());
@@ -100,7 +100,7 @@ public final class DeliveryPolicies {
       http.set(TOPIC_THROTTLE, throttleJson(policy.maxReceivesPerSecond()));
     }
     http.set(TOPIC_REQUEST, requestJson(policy.contentType()));
-    return Json.compact(document);
+    return JsonAttributes.compact(document);
   }
 
   /**
@@ -112,7 +112,7 @@ public final class DeliveryPolicies {
       @Nullable String policy, @Nullable String topicPolicy) {
     Said own = storedSubscription(policy);
     HttpPolicy inForce = inForce(policy, topicPolicy);
-    return Json.compact(
+    return JsonAttributes.compact(
         subscriptionJson(
             new Said(
                 inForce.retry(),
@@ -139,7 +139,7 @@ public final class DeliveryPolicies {
     return one != null ? one : other != null ? other : last;
   }
 
-  private static Said topicSays(PolicyReader reader, ObjectNode document) {
+  private static Said topicSays(DeliveryPolicyReader reader, ObjectNode document) {
     reader.membersOf(document, Set.of(HTTP));
     ObjectNode http = reader.object(document, "", HTTP);
     if (http == null) {
@@ -154,7 +154,7 @@ public final class DeliveryPolicies {
         reader.flag(http, PATH, NO_OVERRIDES));
   }
 
-  private static Said subscriptionSays(PolicyReader reader, ObjectNode document) {
+  private static Said subscriptionSays(DeliveryPolicyReader reader, ObjectNode document) {
     reader.membersOf(document, Set.of(RETRY, SICKLY, THROTTLE, REQUEST, GUARANTEED));
     return new Said(
         reader.retry(document, "", RETRY),
@@ -167,22 +167,22 @@ public final class DeliveryPolicies {
   /** What is stored was checked; whatever else it may be says nothing. */
   private static Said storedTopic(@Nullable String policy) {
     return object(policy)
-        .map(document -> topicSays(new PolicyReader(), document))
+        .map(document -> topicSays(new DeliveryPolicyReader(), document))
         .orElse(Said.NOTHING);
   }
 
   private static Said storedSubscription(@Nullable String policy) {
     return object(policy)
-        .map(document -> subscriptionSays(new PolicyReader(), document))
+        .map(document -> subscriptionSays(new DeliveryPolicyReader(), document))
         .orElse(Said.NOTHING);
   }
 
   private static Optional<ObjectNode> object(@Nullable String policy) {
-    return policy == null ? Optional.empty() : Json.object(policy);
+    return policy == null ? Optional.empty() : JsonAttributes.object(policy);
   }
 
   private static ObjectNode subscriptionJson(Said said) {
-    ObjectNode document = Json.MAPPER.createObjectNode();
+    ObjectNode document = JsonAttributes.MAPPER.createObjectNode();
     document.set(RETRY, said.retry() == null ? null : said.retry().json());
     document.set(SICKLY, said.sickly() == null ? null : said.sickly().json());
     document.set(THROTTLE, said.throttle() == null ? null : throttleJson(said.throttle()));
@@ -191,11 +191,13 @@ public final class DeliveryPolicies {
   }
 
   private static ObjectNode throttleJson(int maxReceivesPerSecond) {
-    return Json.MAPPER.createObjectNode().put("maxReceivesPerSecond", maxReceivesPerSecond);
+    return JsonAttributes.MAPPER
+        .createObjectNode()
+        .put("maxReceivesPerSecond", maxReceivesPerSecond);
   }
 
   private static ObjectNode requestJson(String contentType) {
-    return Json.MAPPER.createObjectNode().put("headerContentType", contentType);
+    return JsonAttributes.MAPPER.createObjectNode().put("headerContentType", contentType);
   }
 
   private static void withoutNulls(ObjectNode object) {

@@ -41,7 +41,7 @@ public final class ReplayPolicies {
     if (policy.isEmpty()) {
       return Checked.good("");
     }
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return bad(call, "failed to parse JSON");
     }
@@ -67,7 +67,7 @@ public final class ReplayPolicies {
     }
     return end != null && !end.isAfter(start)
         ? bad(call, END + " must be later than " + START)
-        : Checked.good(Json.compact(given));
+        : Checked.good(JsonAttributes.compact(given));
   }
 
   /** Whether the archive reaches back that far; its beginning is known only when it is asked. */
@@ -88,7 +88,7 @@ public final class ReplayPolicies {
   public static Optional<Window> window(@Nullable String stored) {
     return stored == null
         ? Optional.empty()
-        : Json.object(stored)
+        : JsonAttributes.object(stored)
             .flatMap(policy -> {
               Instant start = instant(policy.get(START));
               Instant end = instant(policy.get(END));

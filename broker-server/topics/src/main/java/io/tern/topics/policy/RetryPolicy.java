@@ -19,7 +19,7 @@ public record RetryPolicy(
 
   /** All seven fields in SNS's order. */
   ObjectNode json() {
-    return Json.MAPPER
+    return JsonAttributes.MAPPER
         .createObjectNode()
         .put("minDelayTarget", minDelaySeconds)
         .put("maxDelayTarget", maxDelaySeconds)

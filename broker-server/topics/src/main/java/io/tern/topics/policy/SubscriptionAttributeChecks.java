@@ -91,7 +91,7 @@ public final class SubscriptionAttributeChecks {
           String inForce = known != null ? known : DEFAULTS.get(attribute.getKey());
           return inForce == null
               ? attribute.getValue().isEmpty()
-              : Json.same(inForce, attribute.getValue());
+              : JsonAttributes.same(inForce, attribute.getValue());
         });
   }
 
@@ -103,7 +103,7 @@ public final class SubscriptionAttributeChecks {
   public static Optional<QueueName> deadLetterQueue(@Nullable String stored) {
     return stored == null
         ? Optional.empty()
-        : Json.object(stored)
+        : JsonAttributes.object(stored)
             .flatMap(policy -> Arn.redriveQueue(policy.path(DEAD_LETTER).asText()));
   }
 
@@ -162,7 +162,7 @@ public final class SubscriptionAttributeChecks {
   }
 
   private static Checked<String> redrive(AttributeCall call, Subject subject, String value) {
-    Optional<ObjectNode> policy = Json.object(value);
+    Optional<ObjectNode> policy = JsonAttributes.object(value);
     if (policy.isEmpty()) {
       return Checked.bad(call.refuse(REDRIVE_POLICY + ": failed to parse JSON."));
     }
@@ -178,7 +178,7 @@ public final class SubscriptionAttributeChecks {
     }
     boolean needsFifo = Arn.isFifo(subject.topic().name()) && Arn.isFifo(subject.endpoint());
     if (needsFifo == Arn.isFifo(arn)) {
-      return Checked.good(Json.compact(policy.get()));
+      return Checked.good(JsonAttributes.compact(policy.get()));
     }
     return Checked.bad(
         call.refuse(

@@ -98,7 +98,7 @@ public final class TopicAttributeChecks {
           }
           return known == null
               ? attribute.getValue().isEmpty()
-              : Json.same(known, attribute.getValue());
+              : JsonAttributes.same(known, attribute.getValue());
         });
   }
 

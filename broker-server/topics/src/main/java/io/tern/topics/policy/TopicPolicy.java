@@ -63,7 +63,7 @@ public final class TopicPolicy {
 
   /** What a topic has until somebody sets another. */
   public static String defaultOf(TopicName topic) {
-    ObjectNode document = Json.MAPPER.createObjectNode();
+    ObjectNode document = JsonAttributes.MAPPER.createObjectNode();
     document.put("Version", "2008-10-17").put("Id", "__default_policy_ID");
     ObjectNode statement = document.putArray(STATEMENT).addObject();
     statement.put(SID, "__default_statement_ID").put("Effect", "Allow");
@@ -75,18 +75,18 @@ public final class TopicPolicy {
         .putObject("Condition")
         .putObject("StringEquals")
         .put("AWS:SourceOwner", topic.account());
-    return Json.compact(document);
+    return JsonAttributes.compact(document);
   }
 
   /** A policy that a caller sets, in the form that is stored. */
   public static Checked<String> check(AttributeCall call, TopicName topic, String policy) {
-    Optional<ObjectNode> document = Json.object(policy);
+    Optional<ObjectNode> document = JsonAttributes.object(policy);
     if (document.isEmpty()) {
       return Checked.bad(call.refuse(UNREADABLE));
     }
     return problem(document.get(), Arn.of(topic))
         .<Checked<String>>map(text -> Checked.bad(call.refuse(text)))
-        .orElseGet(() -> Checked.good(Json.compact(document.get())));
+        .orElseGet(() -> Checked.good(JsonAttributes.compact(document.get())));
   }
 
   /** What is wrong with the parameters of AddPermission. */
@@ -108,14 +108,14 @@ public final class TopicPolicy {
 
   /** A policy that has got one more statement, in the form that is stored. */
   public static Checked<String> checkLonger(String policy) {
-    return tooMuch(Json.object(policy).orElseThrow())
+    return tooMuch(JsonAttributes.object(policy).orElseThrow())
         .<Checked<String>>map(text -> Checked.bad(Refusal.invalid(text)))
         .orElseGet(() -> Checked.good(stored(policy)));
   }
 
   /** An edited policy in the form that is stored. */
   public static String stored(String policy) {
-    return Json.compact(Json.object(policy).orElseThrow());
+    return JsonAttributes.compact(JsonAttributes.object(policy).orElseThrow());
   }
 
   /** What is too much is told first: only a small policy is read statement by statement. */
@@ -151,7 +151,7 @@ public final class TopicPolicy {
   }
 
   private static Optional<String> tooMuch(ObjectNode document) {
-    if (Json.compact(document).getBytes(UTF_8).length > TopicLimits.POLICY_BYTES) {
+    if (JsonAttributes.compact(document).getBytes(UTF_8).length > TopicLimits.POLICY_BYTES) {
       return Optional.of("Policy Error: longer than " + TopicLimits.POLICY_BYTES + " bytes");
     }
     List<JsonNode> statements = each(document.get(STATEMENT));

@@ -184,12 +184,12 @@ class DeliveryPoliciesTest {
   })
   void contentTypes(String type, boolean allowed) {
     String policy =
-        Json.compact(
-            Json.MAPPER
+        JsonAttributes.compact(
+            JsonAttributes.MAPPER
                 .createObjectNode()
                 .set(
                     "requestPolicy",
-                    Json.MAPPER.createObjectNode().put("headerContentType", type)));
+                    JsonAttributes.MAPPER.createObjectNode().put("headerContentType", type)));
     assertThat(DeliveryPolicies.subscription(AttributeCall.SET, policy).refusal().isEmpty())
         .isEqualTo(allowed);
   }

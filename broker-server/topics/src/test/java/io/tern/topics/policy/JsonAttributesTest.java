@@ -6,11 +6,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is no document is told to callers, not to operators. */
-class JsonTest {
+class JsonAttributesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "[]", "{", "{} {}", "{\"a\":6099e9999999999999999}", "{\"a\":1e-9999999999}"})
   void noObject(String text) {
-    assertThat(Json.object(text)).isEmpty();
+    assertThat(JsonAttributes.object(text)).isEmpty();
   }
 }

@@ -1,29 +1,28 @@
-package io.tern.node.sns;
+package io.tern.node.api;
 
 import static io.tern.node.api.Replies.unexpected;
 
-import io.tern.node.api.Caller;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.protocols.TernException;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
-import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
-import io.tern.state.TopicDefinitionCommand.ReplaceTopic;
 import io.tern.state.TopicReply;
+import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands about topics to the catalogue, waited for until the partitions follow them; shared by
- * all operations of SNS.
+ * Commands to the catalogue, waited for until the partitions follow them; shared by the operations
+ * of SQS and SNS.
  */
-final class CatalogueEdits {
+public final class CatalogueEdits {
 
   /**
    * One step of an edit.
@@ -31,24 +30,38 @@ final class CatalogueEdits {
    * @param command null when there is nothing to do
    * @param result what the operation answers with once it is done
    */
-  record Edit<T>(@Nullable CatalogueCommand command, T result) {
+  public record Edit<T>(@Nullable CatalogueCommand command, T result) {
 
     /** Nothing to do. */
-    static <T> Edit<T> none(T result) {
+    public static <T> Edit<T> none(T result) {
       return new Edit<>(null, result);
     }
   }
 
   private final PartitionRouter router;
   private final CatalogueMirror mirror;
+  private final Consumer<CatalogueCommand> check;
+  private final String subject;
 
-  CatalogueEdits(PartitionRouter router, CatalogueMirror mirror) {
+  /**
+   * The edits of one service.
+   *
+   * @param check refuses a command by {@link TernException}
+   * @param subject ends the sentence "Too many callers change"
+   */
+  public CatalogueEdits(
+      PartitionRouter router,
+      CatalogueMirror mirror,
+      Consumer<CatalogueCommand> check,
+      String subject) {
+    this.check = check;
+    this.subject = subject;
     this.router = router;
     this.mirror = mirror;
   }
 
   /** Runs a command that cannot be outdated; completed when it is in force. */
-  CompletableFuture<Reply> run(Caller caller, CatalogueCommand command) {
+  public CompletableFuture<Reply> run(Caller caller, CatalogueCommand command) {
     return ask(caller, command).thenCompose(reply -> inForce(caller, reply));
   }
 
@@ -58,7 +71,7 @@ final class CatalogueEdits {
    *
    * @param next reads, from a mirror that has caught up, and says what to do
    */
-  <T> CompletableFuture<T> edit(Caller caller, Supplier<CompletableFuture<Edit<T>>> next) {
+  public <T> CompletableFuture<T> edit(Caller caller, Supplier<CompletableFuture<Edit<T>>> next) {
     return edit(caller, next, Limits.POLICY_EDITS);
   }
 
@@ -80,29 +93,29 @@ final class CatalogueEdits {
           }
           return triesLeft > 1
               ? edit(caller, next, triesLeft - 1)
-              : CompletableFuture.failedFuture(Refusals.contended());
+              : CompletableFuture.failedFuture(
+                  new TernException(
+                      ErrorCode.SERVICE_UNAVAILABLE,
+                      "Too many callers change " + subject + ". Please try again."));
         });
   }
 
   private CompletableFuture<Reply> ask(Caller caller, CatalogueCommand command) {
-    TextChecks.checkTogether(attributesOf(command));
+    check.accept(command);
     CatalogueCommand stored =
         command instanceof PutResource put ? mirror.keyring().definitions().seal(put) : command;
     return caller.bringHome(router.send(PartitionId.CATALOGUE, stored));
   }
 
-  /** Of what replaces a definition: with what is new comes all that was stored before. */
-  private static Map<String, String> attributesOf(CatalogueCommand command) {
-    return switch (command) {
-      case ReplaceTopic topic -> topic.attributes();
-      case ReplaceSubscription subscription -> subscription.attributes();
-      case PutResource resource -> resource.attributes();
-      default -> Map.of();
-    };
-  }
-
   private CompletableFuture<Reply> inForce(Caller caller, Reply reply) {
     return switch (reply) {
+      case Reply.DefinitionTaken taken ->
+          taken.others().stream()
+              .map(other -> settled(caller, other.partition(), other.outboxNumber()))
+              .reduce(
+                  settled(caller, taken.partition(), taken.outboxNumber()),
+                  CompletableFuture::allOf)
+              .thenApply(_ -> reply);
       case TopicReply.TopicTaken taken ->
           settled(caller, taken.partition(), taken.outboxNumber()).thenApply(_ -> reply);
       case TopicReply.SubscriptionTaken taken ->

@@ -9,14 +9,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /** The JSON documents that attributes hold: read strictly, written without blanks. */
-final class Json {
+final class JsonAttributes {
   static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
 
-  private Json() {}
+  private JsonAttributes() {}
 
   static Optional<ObjectNode> object(String text) {
     try {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a delivery policy part by part and remembers the first thing that is wrong with it; one
  * policy each.
  */
-final class PolicyReader {
+final class DeliveryPolicyReader {
   /** In SNS's order. */
   private static final List<String> RETRY_MEMBERS =
       List.of(
@@ -45,7 +45,7 @@ final class PolicyReader {
 
   /** A retry policy with all its members; null are those that it does not have. */
   static ObjectNode asGiven(ObjectNode given) {
-    ObjectNode all = Json.MAPPER.createObjectNode();
+    ObjectNode all = JsonAttributes.MAPPER.createObjectNode();
     RETRY_MEMBERS.forEach(member -> all.set(member, given.get(member)));
     return all;
   }
