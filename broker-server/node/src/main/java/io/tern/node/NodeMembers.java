@@ -33,7 +33,7 @@ import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -144,8 +144,8 @@ final class NodeMembers {
 
   private Set<String> leaders() {
     return raft.partitions().stream()
-        .map(raft::leader)
-        .filter(Objects::nonNull)
+        .map(raft::knownLeader)
+        .flatMap(Optional::stream)
         .collect(Collectors.toSet());
   }
 
