@@ -57,14 +57,12 @@ class PurityTest {
     chanceOnlyIn(
             ALL,
             List.of(
-                "io.tern.node.edge.RequestHandler",
-                "io.tern.node.sns.OutgoingPublish",
+                "io.tern.node.config.RandomIds",
                 "io.tern.node.sns.SandboxApi",
                 "io.tern.node.sts.StsApi",
                 "io.tern.node.users.SecretKeys",
                 "io.tern.node.tls.Issuer",
                 "io.tern.node.sns.SnsApi",
-                "io.tern.node.sqs.NewMessages",
                 "io.tern.node.sqs.MoveTaskApi",
                 "io.tern.node.queues.CarriedContent",
                 "io.tern.node.config.NodeFolder",
