@@ -100,10 +100,7 @@ public final class TernNode {
   private final PartitionRouter router;
   private final QueueRouter queues;
   private final PartitionDuties duties;
-  private final RocksSettings rocks =
-      new RocksSettings(
-          RocksBudget.beside(Runtime.getRuntime().maxMemory()),
-          connections.shares().databaseFiles());
+  private final RocksSettings rocks;
   private final NodeMemory memory = new NodeMemory(HeapShares.ofThisNode());
   private final RaftNode raft;
   private final NodeMembers members;
@@ -134,6 +131,11 @@ public final class TernNode {
     NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
     this.config = Discovery.complete(options, folder, clock);
+    this.rocks =
+        new RocksSettings(
+            RocksBudget.beside(Runtime.getRuntime().maxMemory()),
+            connections.shares().databaseFiles(),
+            config.security().masterKey().isGiven());
     this.enrolment = Joining.of(config, folder, keys::adopt, clock);
     String self = enrolment.peer();
     this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());

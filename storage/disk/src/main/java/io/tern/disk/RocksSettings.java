@@ -9,6 +9,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionStyle;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
@@ -48,7 +49,11 @@ public final class RocksSettings implements AutoCloseable {
   private static final long DELETES_TRIGGER = 512;
   private static final double DELETES_RATIO = 0.5;
 
+  /** Hardly looks for repeats. Without any compression, small files would not be merged. */
+  private static final int HASTY_LZ4 = -1_000;
+
   private final RocksBudget budget;
+  private final CompressionOptions hasty;
   private final Cache blockCache;
   private final WriteBufferManager memtableBudget;
   private final DBOptions databaseOptions;
@@ -60,23 +65,27 @@ public final class RocksSettings implements AutoCloseable {
 
   /** Where as many files may be open as a store likes to have. */
   public RocksSettings(RocksBudget budget) {
-    this(budget, ConnectionLimits.PARTITION_FILES);
+    this(budget, ConnectionLimits.PARTITION_FILES, false);
   }
 
   /**
    * Needs the native library.
    *
    * @param openFiles that each store keeps open; others are opened when read
+   * @param isSealed whether messages are encrypted, so that compressing them gains nothing
    */
-  public RocksSettings(RocksBudget budget, int openFiles) {
+  public RocksSettings(RocksBudget budget, int openFiles, boolean isSealed) {
     loadLibrary();
     this.budget = budget;
+    hasty = new CompressionOptions().setLevel(HASTY_LZ4);
     // The memtable budget is accounted for in the cache; both together are its size.
     blockCache = new LRUCache(budget.blockCacheBytes() + budget.memtableBytes());
     memtableBudget = new WriteBufferManager(budget.memtableBytes(), blockCache, false);
     databaseOptions = databaseOptions(budget.backgroundThreads(), openFiles);
     for (Table table : Table.values()) {
-      tableOptions.put(table, tableOptions(table));
+      ColumnFamilyOptions options = tableOptions(table);
+      boolean isNoise = isSealed && (table == Table.MESSAGES || table == Table.BODIES);
+      tableOptions.put(table, isNoise ? options.setCompressionOptions(hasty) : options);
     }
     readOptions = new ReadOptions().setVerifyChecksums(true).setFillCache(true);
     scanOptions = new ReadOptions().setVerifyChecksums(true).setFillCache(false);
@@ -214,6 +223,7 @@ public final class RocksSettings implements AutoCloseable {
     List.<RocksObject>of(flushOptions, writeOptions, scanOptions, readOptions)
         .forEach(RocksObject::close);
     tableOptions.values().forEach(RocksObject::close);
-    List.<RocksObject>of(databaseOptions, memtableBudget, blockCache).forEach(RocksObject::close);
+    List.<RocksObject>of(hasty, databaseOptions, memtableBudget, blockCache)
+        .forEach(RocksObject::close);
   }
 }
