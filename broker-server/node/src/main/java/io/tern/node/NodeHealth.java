@@ -42,7 +42,9 @@ final class NodeHealth {
       return new Health(false, "starting: the catalogue " + why);
     }
     for (PartitionId partition : raft.partitions()) {
-      if (isLeaderless(partition, raft.knownLeader(partition).filter(leader -> !leader.isEmpty()).orElse(null))) {
+      if (isLeaderless(
+          partition,
+          raft.knownLeader(partition).filter(leader -> !leader.isEmpty()).orElse(null))) {
         String why = raft.isHealing(partition) ? " is being healed" : " has no leader";
         return new Health(false, "partition " + partition.number() + why);
       }

@@ -1,6 +1,5 @@
 package io.tern.node;
 
-import io.tern.node.edge.AwsEndpoint;
 import io.grpc.Server;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
@@ -22,6 +21,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.Connections;
 import io.tern.node.delivery.Deliveries;
+import io.tern.node.edge.AwsEndpoint;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.encryption.NodeKeys;

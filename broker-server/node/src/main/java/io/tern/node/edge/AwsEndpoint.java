@@ -1,12 +1,12 @@
 package io.tern.node.edge;
 
-import io.tern.node.peers.Burst;
 import io.tern.node.access.Verifier;
 import io.tern.node.api.ApiTable;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionRoom.Place;
 import io.tern.node.metrics.RequestMetrics;
+import io.tern.node.peers.Burst;
 import io.tern.protocols.WireCodec;
 import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;

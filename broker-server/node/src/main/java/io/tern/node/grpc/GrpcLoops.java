@@ -1,10 +1,10 @@
 package io.tern.node.grpc;
 
-import io.tern.node.peers.Burst;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.tern.node.connections.ConnectionRoom;
+import io.tern.node.peers.Burst;
 import io.tern.node.peers.GrpcDoor;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

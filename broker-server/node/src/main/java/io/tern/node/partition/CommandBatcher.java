@@ -1,9 +1,9 @@
 package io.tern.node.partition;
 
-import io.tern.node.peers.Burst;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.disk.CommandCodec;
 import io.tern.node.config.WallClock;
+import io.tern.node.peers.Burst;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
@@ -263,8 +263,9 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * An idle log takes what waits as soon as the {@link ExpectedCallers} are there. While entries are on their way a further one goes
-   * only when it is worth its cost: an entry costs the same for one command as for many.
+   * An idle log takes what waits as soon as the {@link ExpectedCallers} are there. While entries
+   * are on their way a further one goes only when it is worth its cost: an entry costs the same for
+   * one command as for many.
    */
   private boolean mayPropose() {
     int underWay = inFlight.get();

@@ -2,6 +2,7 @@ package io.tern.node.partition;
 
 import io.tern.state.limits.ClusterLimits;
 import java.util.concurrent.TimeUnit;
+
 /**
  * Whom the next entry of a {@link CommandBatcher} waits for. Callers that were just answered mostly
  * call again at once. An entry that left without them would split them into groups that take turns,

@@ -1,8 +1,7 @@
 package io.tern.node.partition;
 
-import io.tern.node.peers.AnswerStream;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.tern.node.peers.AnswerStream;
 import io.tern.node.peers.PeerCodec;
 import io.tern.node.raft.RaftFailure;
 import io.tern.proto.peer.PeerAnswer;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +111,7 @@ public final class ServedStream implements StreamObserver<PeerCall> {
         outcome.whenComplete((value, failure) -> {
           if (failure == null) {
             answers.add(() -> encode(id, value, fill));
-} else if (!outcome.isCancelled()) {
+          } else if (!outcome.isCancelled()) {
             fail(id, failure);
           }
         });

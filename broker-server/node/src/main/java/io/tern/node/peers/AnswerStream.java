@@ -1,14 +1,15 @@
 package io.tern.node.peers;
 
-import java.util.concurrent.Executor;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.tern.proto.peer.PeerAnswer;
-import io.tern.proto.peer.PeerCall;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.tern.proto.peer.PeerAnswer;
+import io.tern.proto.peer.PeerCall;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The serving end of another node's stream: takes its bundles apart, and bundles the answers. */
 public final class AnswerStream {
   private static final Logger LOG = LoggerFactory.getLogger(AnswerStream.class);

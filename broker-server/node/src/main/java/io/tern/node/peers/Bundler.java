@@ -1,21 +1,21 @@
 package io.tern.node.peers;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import com.google.protobuf.MessageLite;
 import io.tern.state.limits.ClusterLimits;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import com.google.protobuf.MessageLite;
 
 /**
- * Writes one side of a stream between nodes, in order. What gathers until the event loop comes to it
- * is encoded there, and goes as one message if the other node is known to take bundles. It holds no
- * more than there are calls under way.
+ * Writes one side of a stream between nodes, in order. What gathers until the event loop comes to
+ * it is encoded there, and goes as one message if the other node is known to take bundles. It holds
+ * no more than there are calls under way.
  */
 final class Bundler<T extends MessageLite> {
   private final Executor loop;

@@ -1,13 +1,14 @@
 package io.tern.node.peers;
 
 import java.util.ArrayList;
-import java.util.concurrent.Executor;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
+
 /**
  * Many callers answered in one go: those of an entry, or of a bundle from another node. What they
  * hand to an event loop meanwhile is handed over at the end as one task, so the loop wakes once.

@@ -1,6 +1,5 @@
 package io.tern.node.peers;
 
-import java.util.concurrent.Executor;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
@@ -168,7 +168,8 @@ final class PeerConnection {
       StreamObserver<PeerCall> stream =
           PeerGrpc.newStub(channel).withExecutor(Runnable::run).exchange(this);
       calls =
-          new Bundler<>(loop, all -> PeerCall.newBuilder().addAllBundle(all).build(), stream::onNext);
+          new Bundler<>(
+              loop, all -> PeerCall.newBuilder().addAllBundle(all).build(), stream::onNext);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.tern.node.peers;
 
-import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.Executor;
+
 /** The event loops for calls between nodes, both ways. They live as long as the process. */
 final class PeerLoops {
   static final EventLoopGroup ALL =

@@ -1,25 +1,22 @@
 package io.tern.node.peers;
 
-import java.util.concurrent.Executor;
-import io.grpc.Metadata;
-import org.jspecify.annotations.Nullable;
-import io.tern.proto.peer.PeerGrpc;
-import io.grpc.ServerCall;
 import io.grpc.BindableService;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.tern.node.config.TernConfig;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.tls.PortTls;
+import io.tern.proto.peer.PeerGrpc;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the server that answers other nodes, for {@code Greetings} and then for the node. */
 public final class PeerServers {
@@ -38,8 +35,8 @@ public final class PeerServers {
         .channelFactory(GrpcDoor.of(new ConnectionRoom(ConnectionLimits.PEER_CONNECTIONS)))
         .bossEventLoopGroup(PeerLoops.ALL)
         .workerEventLoopGroup(PeerLoops.ALL)
-.callExecutor(PeerServers::executor)
-.flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
+        .callExecutor(PeerServers::executor)
+        .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)
         .permitKeepAliveTime(5, TimeUnit.SECONDS)
         // A node that lost its power says nothing, and would keep what sends it a checkpoint.

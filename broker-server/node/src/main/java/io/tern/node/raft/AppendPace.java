@@ -2,9 +2,10 @@ package io.tern.node.raft;
 
 import io.tern.state.limits.ClusterLimits;
 import java.util.List;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.protocol.RaftPeerId;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.raftlog.RaftLog;
+
 /**
  * How often one follower of a busy partition is disturbed. An append costs much the same for one
  * entry as for ten, so what no caller waits for is gathered: the entries of the spare follower, and

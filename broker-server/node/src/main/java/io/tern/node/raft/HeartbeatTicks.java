@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import java.util.concurrent.TimeUnit;
+
 /**
  * Lets the idle partitions of a node send their heartbeats in the same moments, so that they share
  * the waking of threads on both sides. Used by the thread of one {@link PeerAppender}.

@@ -1,7 +1,5 @@
 package io.tern.node.raft;
 
-import java.util.Objects;
-import java.util.Optional;
 import io.tern.node.raft.PartitionMarks.Mark;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;

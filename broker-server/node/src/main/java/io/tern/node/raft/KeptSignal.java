@@ -1,8 +1,9 @@
 package io.tern.node.raft;
 
-import org.apache.ratis.util.AwaitForSignal;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.AwaitForSignal;
+
 /**
  * Wakes the one thread of a {@link PeerAppender}. A signal that comes between its last look and its
  * sleep is kept; Ratis' own would be lost, and the entry would wait for the next heartbeat.

@@ -7,9 +7,7 @@ import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.RaftLogMetricsBase;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
-import org.apache.ratis.thirdparty.com.codahale.metrics.Gauge;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
-import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 
 /**
  * What Ratis counts of one partition's log, for metrics.

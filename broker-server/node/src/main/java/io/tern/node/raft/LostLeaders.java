@@ -1,30 +1,31 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.PeriodicTask;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import io.tern.node.config.PeriodicTask;
-import org.apache.ratis.util.ProtoUtils;
+import java.util.concurrent.ScheduledExecutorService;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.Set;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Begins an election when it is due. Ratis looks only after each random sleep, which can be twice the
- * longest timeout after a leader's end, and only the follower with more of the log can win. Here a
- * follower stands after the longest timeout, or after the shortest if the leader's connection broke.
+ * Begins an election when it is due. Ratis looks only after each random sleep, which can be twice
+ * the longest timeout after a leader's end, and only the follower with more of the log can win.
+ * Here a follower stands after the longest timeout, or after the shortest if the leader's
+ * connection broke.
  *
  * <p>The conditions are those of Ratis: neither follower has heard of the leader for the shortest
  * timeout, so its lease is over, and the other has promised its vote. Groups that have not three
@@ -121,13 +122,16 @@ final class LostLeaders implements AutoCloseable {
                     .setCandidateTerm(term)
                     .setCandidateLastEntry(last.toProto())
                     .build());
-    if (promise.getServerReply().getSuccess() && promise.getTerm() == term && missesLeader(replica)) {
+    if (promise.getServerReply().getSuccess()
+        && promise.getTerm() == term
+        && missesLeader(replica)) {
       LOG.info(
           "leader lost partition={} leader={} term={}",
           RatisNames.partition(replica.getMemberId().getGroupId()).number(),
           leader,
           term);
-      // Ratis stands at once only for a leader that hands over, and refuses if it has another by now.
+      // Ratis stands at once only for a leader that hands over, and refuses if it has another by
+      // now.
       server.startLeaderElection(
           StartLeaderElectionRequestProto.newBuilder()
               .setServerRequest(head(replica, leader, replica.getId()))
@@ -151,7 +155,8 @@ final class LostLeaders implements AutoCloseable {
   }
 
   /** The third voter, if the leader and this replica are two of three that do not change. */
-  private static @Nullable RaftPeerId otherFollower(RaftServer.Division replica, RaftPeerId leader) {
+  private static @Nullable RaftPeerId otherFollower(
+      RaftServer.Division replica, RaftPeerId leader) {
     List<RaftPeerId> voters = new ArrayList<>(RatisNames.steadyVoters(replica.getRaftConf()));
     return voters.remove(leader) && voters.remove(replica.getId()) && voters.size() == 1
         ? voters.getFirst()

@@ -1,12 +1,8 @@
 package io.tern.node.raft;
 
-import org.apache.ratis.util.AwaitForSignal;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.protocol.RaftPeer;
 import io.tern.node.config.WallClock;
+import java.util.Collections;
+import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -15,11 +11,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * that one to name, asks it to get a checkpoint, hears that it has one, and asks again, until the
  * leader changes. The other is {@link NextIndex}.
  *
- * <p>It is woken only when there is something to send, and no more often than its {@link AppendPace}
- * says. Followers of the catalogue have none: callers wait for their mirrors.
+ * <p>It is woken only when there is something to send, and no more often than its {@link
+ * AppendPace} says. Followers of the catalogue have none: callers wait for their mirrors.
  */
 final class PeerAppender extends GrpcLogAppender {
   private static final long SAME_MOMENT_MILLIS = 10;
@@ -48,7 +46,11 @@ final class PeerAppender extends GrpcLogAppender {
   /** Those that the pace was last told of; used by the thread of the appender alone. */
   private @Nullable RaftConfiguration members;
 
-  private PeerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, QuickerFollower quicker) {
+  private PeerAppender(
+      RaftServer.Division server,
+      LeaderState leader,
+      FollowerInfo follower,
+      QuickerFollower quicker) {
     super(server, leader, follower);
     this.ticks = new HeartbeatTicks(server.properties().minRpcTimeoutMs() / 2);
     this.pace =
@@ -145,7 +147,8 @@ final class PeerAppender extends GrpcLogAppender {
     if (request == null) {
       return null;
     }
-    // How far each member has committed: followers keep it for clients of Ratis, and there are none.
+    // How far each member has committed: followers keep it for clients of Ratis, and there are
+    // none.
     AppendEntriesRequestProto.Builder lean = request.toBuilder().clearCommitInfos();
     if (request.getEntriesCount() > 0) {
       nextIndex.entriesSent();
@@ -199,7 +202,8 @@ final class PeerAppender extends GrpcLogAppender {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      return new PeerAppender(server, leader, follower, terms.computeIfAbsent(leader, _ -> new QuickerFollower()));
+      return new PeerAppender(
+          server, leader, follower, terms.computeIfAbsent(leader, _ -> new QuickerFollower()));
     }
   }
 }

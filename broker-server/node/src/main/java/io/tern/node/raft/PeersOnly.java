@@ -1,11 +1,10 @@
 package io.tern.node.raft;
 
-import java.util.concurrent.Executor;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.tls.PortTls;
 import io.tern.state.limits.ConnectionLimits;
 import java.util.EnumSet;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -19,6 +18,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * fail for want of the log, and tell the leader of an installation under way for ever. For what
  * else can keep one from its end see {@link Installation}.
  */
-final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
+final class PeersOnly
+    implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
   private static final String REPLICATION = "RaftServerProtocolService";
 
   private final ByteString self;
@@ -51,7 +52,8 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor, Ser
   PeersOnly(
       String self,
       @Nullable PortTls tls,
-      Function<RaftGroupId, RaftServer.@Nullable Division> replicas, LostLeaders lostLeaders) {
+      Function<RaftGroupId, RaftServer.@Nullable Division> replicas,
+      LostLeaders lostLeaders) {
     this.self = ByteString.copyFromUtf8(self);
     this.tls = tls;
     this.replicas = replicas;

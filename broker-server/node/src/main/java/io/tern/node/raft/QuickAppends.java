@@ -1,19 +1,20 @@
 package io.tern.node.raft;
 
 import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.server.DivisionInfo;
 import java.util.function.Function;
-import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A follower's side of a stream of appends. The usual one only hands entries to the thread of the
- * log, and stays on the event loop. One that may make Ratis wait leaves it: a new term is written to
- * disk, another role is ended, a log that lags has no room. Made by {@link PeersOnly}.
+ * log, and stays on the event loop. One that may make Ratis wait leaves it: a new term is written
+ * to disk, another role is ended, a log that lags has no room. Made by {@link PeersOnly}.
  */
 final class QuickAppends<Q> extends ServerCall.Listener<Q> {
   /** With as many unwritten and one more append, the queue of the log still has room. */
@@ -30,7 +31,9 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
   private volatile RaftServer.@Nullable Division replica;
 
   QuickAppends(
-      ServerCall.Listener<Q> ratis, Function<RaftGroupId, RaftServer.@Nullable Division> replicas, LostLeaders lostLeaders) {
+      ServerCall.Listener<Q> ratis,
+      Function<RaftGroupId, RaftServer.@Nullable Division> replicas,
+      LostLeaders lostLeaders) {
     this.ratis = ratis;
     this.replicas = replicas;
     this.lostLeaders = lostLeaders;

@@ -1,9 +1,6 @@
 package io.tern.node.raft;
 
 import java.util.List;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -14,10 +11,13 @@ import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall.SimpleForwarding
 import org.apache.ratis.thirdparty.io.grpc.InternalConfigurator;
 import org.apache.ratis.thirdparty.io.grpc.InternalConfiguratorRegistry;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * A leader's side of its streams of appends. A follower's success only moves some numbers, and stays
- * on the event loop; all else takes locks of Ratis, and leaves it.
+ * A leader's side of its streams of appends. A follower's success only moves some numbers, and
+ * stays on the event loop; all else takes locks of Ratis, and leaves it.
  */
 final class QuickReplies implements ClientInterceptor, InternalConfigurator {
   private QuickReplies() {}

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -63,7 +62,8 @@ final class RatisHost {
     AtomicReference<RaftServer> server = new AtomicReference<>();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        new PeersOnly(self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders));
+        new PeersOnly(
+            self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders));
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))

@@ -1,15 +1,16 @@
 package io.tern.node.raft;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.metrics.LongCounter;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.ratis.metrics.LongCounter;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
-import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
-import java.util.function.Supplier;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
+
 /**
  * What one part of Ratis counts. Of its timers, a dozen for each entry, only that of the disk runs:
  * nobody reads the others. Read by {@link LogFigures} and {@link StuckFollowers}.

@@ -1,6 +1,5 @@
 package io.tern.node.raft;
 
-import org.apache.ratis.server.RaftConfiguration;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;

@@ -1,17 +1,21 @@
 package io.tern.node.raft;
 
 import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
-import java.util.Optional;
 import org.apache.ratis.metrics.RatisMetricRegistry;
-import java.util.Set;
 import org.apache.ratis.util.TimeDuration;
-/** Keeps the {@link RatisMeters} of this process, and reports to nobody. Ratis finds it as a service. */
+
+/**
+ * Keeps the {@link RatisMeters} of this process, and reports to nobody. Ratis finds it as a
+ * service.
+ */
 public final class RatisRegistries extends MetricRegistries {
   private final Map<MetricRegistryInfo, RatisMetricRegistry> all = new ConcurrentHashMap<>();
 

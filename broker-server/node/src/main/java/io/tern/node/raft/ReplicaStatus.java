@@ -2,8 +2,6 @@ package io.tern.node.raft;
 
 import io.tern.state.PartitionId;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

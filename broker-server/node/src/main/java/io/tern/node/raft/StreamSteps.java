@@ -1,11 +1,11 @@
 package io.tern.node.raft;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
  * Runs what happens on one stream of appends, in order. A step that cannot block runs on the event

@@ -1,9 +1,11 @@
 package io.tern.node.partition;
 
-import io.tern.state.limits.ClusterLimits;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.state.limits.ClusterLimits;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
 /** How long an entry waits, and for whom. */
 class ExpectedCallersTest {
   private static final long ENTRY_NANOS = 500_000;

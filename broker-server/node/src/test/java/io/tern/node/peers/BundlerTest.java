@@ -1,13 +1,14 @@
 package io.tern.node.peers;
 
-import java.util.ArrayList;
-import io.tern.state.limits.ClusterLimits;
-import java.util.concurrent.Executor;
-import java.util.List;
-import io.tern.proto.peer.PeerAnswer;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
+import io.tern.proto.peer.PeerAnswer;
+import io.tern.state.limits.ClusterLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
 
 /** What goes into one message between nodes, and how often an event loop is woken for it. */
 class BundlerTest {

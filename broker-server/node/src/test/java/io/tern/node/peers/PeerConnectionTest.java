@@ -26,7 +26,8 @@ class PeerConnectionTest {
   void aCallToADeadNodeNeverLeftAndMayBeTriedElsewhere() throws Exception {
     String address = "127.0.0.1:" + portOfNobody();
     ManagedChannel channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
-    PeerConnection connection = new PeerConnection(address, channel, PeerLoops.current(), WallClock.system());
+    PeerConnection connection =
+        new PeerConnection(address, channel, PeerLoops.current(), WallClock.system());
     try {
       CompletableFuture<PeerAnswer> answer =
           connection.call(new PartitionId(1), PATIENCE_MILLIS, call -> {});

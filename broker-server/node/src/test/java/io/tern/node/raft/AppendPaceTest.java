@@ -1,12 +1,14 @@
 package io.tern.node.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tern.state.limits.ClusterLimits;
 import java.util.List;
-import org.apache.ratis.protocol.RaftPeerId;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Test;
+
 /** Which follower gets its entries at once, and when idle ones get a heartbeat. */
 class AppendPaceTest {
   private static final long MILLI = 1_000_000;

@@ -1,9 +1,11 @@
 package io.tern.node.raft;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Followers replace a leader that has ended without waiting for the timer of Ratis. */
 class LostLeadersTest {
   private static final int DAY_MILLIS = 86_400_000;
@@ -13,7 +15,8 @@ class LostLeadersTest {
   /** Right after entries, so that the spare follower may lack the last ones. */
   @Test
   void aLeaderWhoseStreamsEndIsReplacedByOneThatHasEverything() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, 3, LostLeadersTest::sleepy, MachineFactory::real)) {
+    try (TestCluster cluster =
+        new TestCluster(folder, 3, LostLeadersTest::sleepy, MachineFactory::real)) {
       cluster.startAll().write(TestNode::installQueue);
       cluster.untilEqual();
       for (int entry = 0; entry < 50; entry++) {
@@ -33,6 +36,13 @@ class LostLeadersTest {
     return usual.data().endsWith("n0")
         ? usual
         : new RaftSettings(
-            usual.data(), 256 << 20, 400, DAY_MILLIS, DAY_MILLIS - 1, DAY_MILLIS, 64 << 20, 600_000);
+            usual.data(),
+            256 << 20,
+            400,
+            DAY_MILLIS,
+            DAY_MILLIS - 1,
+            DAY_MILLIS,
+            64 << 20,
+            600_000);
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.node.raft;
 
-import io.tern.topics.envelope.Confirmation.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,11 +1,13 @@
 package io.tern.node.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Where the steps of a stream run, and that they keep their order. */
 class StreamStepsTest {
   private final StreamSteps steps = new StreamSteps();
