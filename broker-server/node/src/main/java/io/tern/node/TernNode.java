@@ -1,6 +1,5 @@
 package io.tern.node;
 
-import io.tern.node.edge.AwsEndpoint;
 import io.grpc.Server;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
@@ -22,6 +21,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.Connections;
 import io.tern.node.delivery.Deliveries;
+import io.tern.node.edge.AwsEndpoint;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.encryption.NodeKeys;
@@ -100,10 +100,7 @@ public final class TernNode {
   private final PartitionRouter router;
   private final QueueRouter queues;
   private final PartitionDuties duties;
-  private final RocksSettings rocks =
-      new RocksSettings(
-          RocksBudget.beside(Runtime.getRuntime().maxMemory()),
-          connections.shares().databaseFiles());
+  private final RocksSettings rocks;
   private final NodeMemory memory = new NodeMemory(HeapShares.ofThisNode());
   private final RaftNode raft;
   private final NodeMembers members;
@@ -134,6 +131,11 @@ public final class TernNode {
     NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
     this.config = Discovery.complete(options, folder, clock);
+    this.rocks =
+        new RocksSettings(
+            RocksBudget.beside(Runtime.getRuntime().maxMemory()),
+            connections.shares().databaseFiles(),
+            config.security().masterKey().isGiven());
     this.enrolment = Joining.of(config, folder, keys::adopt, clock);
     String self = enrolment.peer();
     this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
@@ -157,7 +159,7 @@ public final class TernNode {
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.readings = new NodeReadings(config.dataDirectory(), metrics, clock);
+    this.readings = new NodeReadings(config.dataDirectory(), metrics);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);

@@ -1,18 +1,20 @@
 package io.tern.node.raft;
 
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.server.DivisionInfo;
+import java.util.Optional;
 import java.util.function.Function;
-import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A follower's side of a stream of appends. The usual one only hands entries to the thread of the
- * log, and stays on the event loop. One that may make Ratis wait leaves it: a new term is written to
- * disk, another role is ended, a log that lags has no room. Made by {@link PeersOnly}.
+ * log, and stays on the event loop. One that may make Ratis wait leaves it: a new term is written
+ * to disk, another role is ended, a log that lags has no room. Made by {@link PeersOnly}.
  */
 final class QuickAppends<Q> extends ServerCall.Listener<Q> {
   /** With as many unwritten and one more append, the queue of the log still has room. */
@@ -22,15 +24,19 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
 
   private final ServerCall.Listener<Q> ratis;
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
+  private final LostLeaders lostLeaders;
   private final StreamSteps steps = new StreamSteps();
 
   /** A stream is of one partition. Looking for its replica may wait, so a slow step does it. */
   private volatile RaftServer.@Nullable Division replica;
 
   QuickAppends(
-      ServerCall.Listener<Q> ratis, Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
+      ServerCall.Listener<Q> ratis,
+      Function<RaftGroupId, RaftServer.@Nullable Division> replicas,
+      LostLeaders lostLeaders) {
     this.ratis = ratis;
     this.replicas = replicas;
+    this.lostLeaders = lostLeaders;
   }
 
   @Override
@@ -71,16 +77,23 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
 
   @Override
   public void onHalfClose() {
-    steps.slow(ratis::onHalfClose);
+    ended(ratis::onHalfClose);
   }
 
   @Override
   public void onCancel() {
-    steps.slow(ratis::onCancel);
+    ended(ratis::onCancel);
   }
 
   @Override
   public void onComplete() {
     steps.slow(ratis::onComplete);
+  }
+
+  private void ended(Runnable tellRatis) {
+    steps.slow(() -> {
+      tellRatis.run();
+      Optional.ofNullable(replica).ifPresent(lostLeaders::streamEnded);
+    });
   }
 }

@@ -13,6 +13,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -62,6 +63,13 @@ final class RatisNames {
   /** A member without a vote. */
   static RaftPeer listener(Peer peer) {
     return RaftPeer.newBuilder(peer(peer)).setStartupRole(RaftPeerRole.LISTENER).build();
+  }
+
+  /** Who has a vote; nobody while that changes. */
+  static List<RaftPeerId> steadyVoters(RaftConfiguration members) {
+    return members.getPreviousPeers().isEmpty()
+        ? members.getCurrentPeers().stream().map(RaftPeer::getId).toList()
+        : List.of();
   }
 
   /** Null while Ratis does not have the group. */
