@@ -8,13 +8,13 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.training.TrainingLoad;
+import io.tern.node.users.SecretKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -91,7 +91,7 @@ final class ClusterTraining {
 
   /** Signatures are verified, and requests without one are served too: both ways are trained. */
   private static Security verifying() {
-    String secret = UUID.randomUUID().toString();
+    String secret = SecretKeys.secret();
     return new Security(
         new AccessConfig("log", TrainingLoad.ACCESS_KEY, secret, null, "", false),
         Security.NONE.tls(),
