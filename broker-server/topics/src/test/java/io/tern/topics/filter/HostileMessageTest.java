@@ -164,7 +164,7 @@ class HostileMessageTest {
     assertThat(FilterPolicy.parse(deep, FilterScope.MESSAGE_BODY))
         .isEqualTo(
             new PolicyRefusal.Malformed(
-                "failed to parse JSON. MessageValues nesting depth (129) exceeds the maximum allowed"
+                "failed to parse JSON. Document nesting depth (129) exceeds the maximum allowed"
                     + " (128)"));
     String digits = "{\"a\":[" + "1".repeat(1_001) + "]}";
     assertThat(FilterPolicy.parse(digits, FilterScope.MESSAGE_BODY))
