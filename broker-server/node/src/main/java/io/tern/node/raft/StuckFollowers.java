@@ -27,6 +27,9 @@ final class StuckFollowers {
   /** Contradictions in so many rounds in a row are no passing disorder. */
   private static final int ROUNDS = 3;
 
+  /** The same while others commit: a node that starts under load contradicts for some seconds. */
+  private static final int ROUNDS_WHILE_BUSY = 10;
+
   /** Rounds in which nothing is done again: a change of leader must have time to help. */
   private static final int PATIENCE_ROUNDS = 60;
 
@@ -42,6 +45,7 @@ final class StuckFollowers {
   private final Map<String, Integer> unattended = new HashMap<>();
 
   private int patience;
+  private long committed;
 
   /** A follower that only another leader can help, if there is one. */
   Optional<String> look(RaftServer.Division division) {
@@ -67,6 +71,9 @@ final class StuckFollowers {
     if (metrics.isEmpty()) {
       return Optional.empty();
     }
+    long committedBefore = committed;
+    committed = division.getRaftLog().getLastCommittedIndex();
+    int rounds = committed > committedBefore ? ROUNDS_WHILE_BUSY : ROUNDS;
     Optional<String> stuck = Optional.empty();
     for (int i = 0; i < matches.length; i++) {
       String follower = followers.get(i).getId().getId().toStringUtf8();
@@ -76,7 +83,7 @@ final class StuckFollowers {
       sightings.put(follower, now);
       // Behind the purged log a follower is brought a checkpoint instead, and contradicts too.
       boolean hasItsNextEntry = matches[i] + 1 >= division.getRaftLog().getStartIndex();
-      if (now.rounds() >= ROUNDS && hasItsNextEntry) {
+      if (now.rounds() >= rounds && hasItsNextEntry) {
         stuck = Optional.of(follower);
       }
     }
