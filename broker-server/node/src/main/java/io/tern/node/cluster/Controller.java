@@ -34,6 +34,7 @@ final class Controller {
   private final FirstMembers firstMembers;
   private final LogicLevels levels;
   private final MemberRepairs repairs;
+  private final Leftovers leftovers;
   private final MoveSteps steps;
   private final LeaderBalancer leaders;
 
@@ -62,6 +63,7 @@ final class Controller {
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
     this.levels = new LogicLevels(ports.sender());
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
+    this.leftovers = new Leftovers(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);
     this.leaders = new LeaderBalancer(ports.work(), ports.clock(), again);
   }
@@ -89,6 +91,7 @@ final class Controller {
             known.membership().settings(),
             watch.health(placements));
     repairs.round(placements, watch, steps::concern);
+    leftovers.round(known, watch);
     steps.carryOut(
         PlacementPlanner.plan(view, PlacementLimits.DEFAULT).stream()
             .filter(step -> !repairs.concern(step.before().partition()))

@@ -18,7 +18,6 @@ import io.tern.state.catalogue.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -55,7 +54,8 @@ public final class RemoteReplicas implements ReplicaWork {
 
   @Override
   public CompletableFuture<Void> add(PartitionId partition, PeerId added, List<PeerId> voters) {
-    return leader(partition, voters)
+    return standings(partition, voters)
+        .thenCompose(standings -> leaderAmong(partition, standings))
         .thenCompose(leader -> {
           return make(partition, added, leader.term())
               .thenCompose(_ -> awaitListener(partition, added))
@@ -91,7 +91,13 @@ public final class RemoteReplicas implements ReplicaWork {
       PartitionId partition, PeerId removed, List<PeerId> voters) {
     List<PeerId> asked = new ArrayList<>(voters);
     asked.add(removed);
-    return leader(partition, asked)
+    return standings(partition, asked)
+        .thenCompose(standings ->
+            // The plan is some seconds old: a node may have failed since.
+            2 * standings.stream().map(Standing::peer).filter(voters::contains).count()
+                    > voters.size()
+                ? leaderAmong(partition, standings)
+                : failed("No majority of the replicas that stay answers"))
         .thenCompose(leader -> {
           if (leader.peer().equals(removed)) {
             // The next try meets another leader: Ratis would close the one that is removed.
@@ -170,14 +176,13 @@ public final class RemoteReplicas implements ReplicaWork {
   /** What is needed to know of a replica. */
   private record Standing(PeerId peer, boolean leads, long term, long applied) {}
 
-  private CompletableFuture<Standing> leader(PartitionId partition, List<PeerId> asked) {
-    return standings(partition, asked)
-        .thenCompose(standings -> {
-          Optional<Standing> leader = standings.stream().filter(Standing::leads).findFirst();
-          return leader
-              .map(CompletableFuture::completedFuture)
-              .orElseGet(() -> failed("Partition " + partition.number() + " has no leader"));
-        });
+  private static CompletableFuture<Standing> leaderAmong(
+      PartitionId partition, Collection<Standing> standings) {
+    return standings.stream()
+        .filter(Standing::leads)
+        .findFirst()
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> failed("Partition " + partition.number() + " has no leader"));
   }
 
   /** Of those that answer. */

@@ -36,6 +36,26 @@ class ControllerTest {
   }
 
   @Test
+  void aNodeThatWasRemovedWhileItWasSilentIsEmptiedLater() {
+    World world = started(1, 2, "a1", "b1", "c1");
+    world.replicas.set(peer("a1"), false);
+    join(world, "a2", "a2");
+    set(world, "a1", NodeState.REMOVED);
+    rest(world);
+    assertThat(world.replicas.held(peer("a1"))).contains(new PartitionId(1));
+
+    world.replicas.set(peer("a1"), true);
+
+    rest(world);
+    assertThat(world.replicas.held(peer("a1"))).allMatch(PartitionId::isCatalogue);
+  }
+
+  @Test
+  void aNodeThatFailsRightBeforeARemovalHoldsItUp() {
+    randomHistory(342);
+  }
+
+  @Test
   void aNodeThatCameBackLeadsOnlyAfterAWhile() {
     World world = started(1, 6, "a1", "b1", "c1");
     rest(world);

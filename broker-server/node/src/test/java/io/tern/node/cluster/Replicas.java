@@ -8,6 +8,7 @@ import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
+import io.tern.state.limits.ClusterLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Replicas implements ReplicaWork {
   private static final class Host {
     private final String zone;
     private boolean up = true;
+    private long changedMillis;
     private final TreeMap<PartitionId, Long> held = new TreeMap<>();
 
     Host(String zone) {
@@ -67,6 +69,7 @@ final class Replicas implements ReplicaWork {
 
   void set(PeerId peer, boolean up) {
     host(peer).up = up;
+    host(peer).changedMillis = world.wallMillis();
   }
 
   boolean isUp(PeerId peer) {
@@ -79,7 +82,7 @@ final class Replicas implements ReplicaWork {
 
   /** The disk is gone, and with it the peer. */
   void wipe(PeerId peer) {
-    host(peer).up = false;
+    set(peer, false);
     host(peer).held.clear();
   }
 
@@ -178,10 +181,20 @@ final class Replicas implements ReplicaWork {
         answer,
         () -> {
           lead(partition);
+          // As RemoteReplicas does. Of older failures the plan must know, or the test fails.
+          if (2 * voters.stream().filter(this::isUp).count() <= voters.size()
+              && voters.stream().anyMatch(this::hasJustFailed)) {
+            throw RaftFailure.unavailable("no majority of those that stay");
+          }
           change(partition, voters);
           return null;
         });
     return answer;
+  }
+
+  private boolean hasJustFailed(PeerId peer) {
+    return !isUp(peer)
+        && world.wallMillis() - host(peer).changedMillis <= 2 * ClusterLimits.NODE_SILENCE_MILLIS;
   }
 
   /** As Raft does it: a leader that goes hands over first. */
