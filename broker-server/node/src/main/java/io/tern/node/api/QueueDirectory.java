@@ -11,9 +11,9 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import io.tern.state.limits.TextLimits;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class QueueDirectory {
   private record Address(String url, String account) {}
 
-  private final Memo<Address, QueueName> names = new Memo<>(TextLimits.REPEATED_TEXTS);
+  private final Memo<Address, QueueName> names = new Memo<>(ConnectionLimits.REPEATED_TEXTS);
   private final CatalogueMirror mirror;
   private final Supplier<CompletableFuture<Void>> barrier;
   private final TernConfig.Identity identity;
@@ -98,7 +98,7 @@ public final class QueueDirectory {
     QueueName name = names.find(address);
     if (name == null) {
       name = QueueAddress.parse(address.url(), address.account());
-      if (address.url().length() <= TextLimits.REPEATED_CHARACTERS) {
+      if (address.url().length() <= ConnectionLimits.REPEATED_CHARACTERS) {
         names.keep(address, name);
       }
     }

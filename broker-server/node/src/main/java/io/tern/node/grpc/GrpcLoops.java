@@ -19,7 +19,7 @@ final class GrpcLoops {
   private final EventLoopGroup loops;
 
   GrpcLoops(int count) {
-    this.loops = GrpcDoor.loops("grpc-", count);
+    this.loops = GrpcDoor.loops("grpc", count);
   }
 
   /** Lets the server run on these loops, its calls too, with the connections that have room. */

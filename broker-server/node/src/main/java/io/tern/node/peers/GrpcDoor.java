@@ -15,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.connections.ConnectionRoom.Place;
 import io.tern.state.limits.ConnectionLimits;
@@ -46,7 +47,8 @@ public final class GrpcDoor extends ChannelInboundHandlerAdapter {
   public static EventLoopGroup loops(String name, int count) {
     return new MultiThreadIoEventLoopGroup(
         count,
-        Thread.ofPlatform().daemon().name(name, 0).factory(),
+        // Netty keeps buffers at hand for threads of its own only.
+        new DefaultThreadFactory(name, /* daemon= */ true),
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 /** The event loops for calls between nodes, both ways. They live as long as the process. */
 final class PeerLoops {
   static final EventLoopGroup ALL =
-      GrpcDoor.loops("peer-", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+      GrpcDoor.loops("peer", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   private PeerLoops() {}
 

@@ -2,7 +2,7 @@ package io.tern.protocols.signature;
 
 import io.tern.protocols.Memo;
 import io.tern.protocols.WireRequest;
-import io.tern.state.limits.TextLimits;
+import io.tern.state.limits.ConnectionLimits;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ public final class RecentClaims {
   /** An Authorization header up to its signature, and X-Amz-Date. */
   private record Repeated(String beginning, String moment) {}
 
-  private final Memo<Repeated, SignatureClaim> recent = new Memo<>(TextLimits.REPEATED_TEXTS);
+  private final Memo<Repeated, SignatureClaim> recent = new Memo<>(ConnectionLimits.REPEATED_TEXTS);
 
   /** See {@link ClaimReader#read}. */
   public Optional<SignatureClaim> read(WireRequest request) {
@@ -42,7 +42,7 @@ public final class RecentClaims {
   }
 
   private static boolean endsWithSignature(String header, int signatureAt) {
-    return signatureAt <= TextLimits.REPEATED_CHARACTERS
+    return signatureAt <= ConnectionLimits.REPEATED_CHARACTERS
         && header.startsWith(LAST_PART, signatureAt - LAST_PART.length())
         && header.indexOf(',', signatureAt) < 0
         && !Character.isWhitespace(header.charAt(signatureAt))

@@ -63,5 +63,11 @@ public final class ConnectionLimits {
   /** The pause between two looks at those files. */
   public static final long CERTIFICATE_LOOK_MILLIS = 1_000;
 
+  /** Texts of one kind that callers repeat, and that a node reads once: URLs of queues, claims. */
+  public static final int REPEATED_TEXTS = 1_024;
+
+  /** A longer one is read each time. */
+  public static final int REPEATED_CHARACTERS = 512;
+
   private ConnectionLimits() {}
 }

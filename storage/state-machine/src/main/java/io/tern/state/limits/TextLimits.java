@@ -27,11 +27,5 @@ public final class TextLimits {
   /** Characters of an error's text: of a longer one both ends are told. */
   public static final int ERROR_CHARACTERS = 2_048;
 
-  /** Texts of one kind that callers repeat, and that a node reads once: URLs of queues, claims. */
-  public static final int REPEATED_TEXTS = 1_024;
-
-  /** A longer one is read each time. */
-  public static final int REPEATED_CHARACTERS = 512;
-
   private TextLimits() {}
 }
