@@ -59,7 +59,7 @@ def parse_arguments():
         help=f"of {', '.join(KINDS)} (default {','.join(DEFAULT_SERVERS)}); one named twice runs twice",
     )  # fmt: skip
     parser.add_argument("--duration", type=float, metavar="S", help="measured seconds of each run (5)")
-    parser.add_argument("--warmup", type=float, metavar="S", help="the longest warm-up of a server (240)")
+    parser.add_argument("--warmup", type=float, metavar="S", help="the longest warm-up of a server (900)")
     parser.add_argument("--repeat", type=int, metavar="N", help="runs of each row; the median counts (5)")
     parser.add_argument("--cold", type=int, metavar="S", help="seconds of the first run of cold; others take 10 (60)")
     parser.add_argument("--rolls", type=int, metavar="N", default=1, help="runs of rolling-restart; all count (1)")
@@ -70,7 +70,7 @@ def parse_arguments():
     if parser.parse_args().quick:
         parser.set_defaults(duration=2, warmup=10, repeat=1, cold=10, pause=1)
     else:
-        parser.set_defaults(duration=5, warmup=240, repeat=5, cold=60, pause=10)
+        parser.set_defaults(duration=5, warmup=900, repeat=5, cold=60, pause=10)
     plan = parser.parse_args()
     if min(plan.repeat, plan.rolls, plan.duration, plan.cold) <= 0 or min(plan.warmup, plan.pause) < 0:
         parser.error("--repeat, --rolls, --duration and --cold are positive, --warmup and --pause are not negative")

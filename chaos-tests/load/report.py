@@ -157,10 +157,10 @@ def yardsticks(server):
 
 def ratio_table(rows, servers, lines):
     pairs = [
-        (row.name, server.name, other, select(lines, row.name, other))
+        (name, server.name, other, select(lines, name, other))
         for server in servers
         for other in yardsticks(server)
-        for row in rows
+        for name in dict.fromkeys(row.name for row in rows)
     ]
     pairs += [("send-16-follower", s.name, "at its leader", select(lines, "send-16-leader", s.name)) for s in servers]
     body = []

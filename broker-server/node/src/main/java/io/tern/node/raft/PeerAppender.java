@@ -43,6 +43,9 @@ final class PeerAppender extends GrpcLogAppender {
   /** Used by the thread of the appender alone. */
   private boolean asked;
 
+  /** The newest commit for which a follower of the catalogue got a heartbeat of its own. */
+  private volatile long announcedCommit;
+
   /** Those that the pace was last told of; used by the thread of the appender alone. */
   private @Nullable RaftConfiguration members;
 
@@ -73,7 +76,7 @@ final class PeerAppender extends GrpcLogAppender {
         return;
       }
     }
-    if (!isRunning() || shouldSendAppendEntries()) {
+    if (!isRunning() || shouldSendAppendEntries() || owes(getRaftLog().getLastCommittedIndex())) {
       signal.signal();
     }
   }
@@ -121,11 +124,27 @@ final class PeerAppender extends GrpcLogAppender {
     if (hasAppendEntries()) {
       return super.getWaitTimeMs();
     }
+    long committed = getRaftLog().getLastCommittedIndex();
+    if (owes(committed)) {
+      announcedCommit = committed;
+      triggerHeartbeat();
+    }
     long untilTick = ticks.waitMillis(clock.monotonicNanos());
     if (untilTick == 0 && !hasJustHadHeartbeat()) {
       triggerHeartbeat();
     }
     return Math.clamp(getHeartbeatWaitTimeMs(), 0, untilTick);
+  }
+
+  /**
+   * Ratis tells of a commit with its next heartbeat only. Whoever changes the catalogue at a
+   * follower would wait a quarter of a second for the mirror there.
+   */
+  private boolean owes(long committed) {
+    return pace == null
+        && committed > announcedCommit
+        && getFollower().getMatchIndex() >= committed
+        && !hasPendingDataRequests();
   }
 
   /** Woken a little late for a tick, Ratis finds one due by itself. */

@@ -93,6 +93,11 @@ final class TestCluster implements AutoCloseable {
     return node.start();
   }
 
+  /** Starts a node with that partition in place of the usual one. */
+  void startFounding(String id, PartitionId partition) {
+    running.put(id, node(id, peers, List.of(partition)).start());
+  }
+
   /** A node that is not started yet. */
   TestNode node(String id) {
     return node(id, peers, List.of(TestNode.PARTITION));
