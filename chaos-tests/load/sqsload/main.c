@@ -195,6 +195,11 @@ static void warm_up_and_measure(struct run *run, struct outcome *outcome) {
   if (outcome->seconds <= 0) die("nothing was received in the measured window");
 }
 
+// Empty answers alone would not do: they come at once, and overtake the receives that have the last messages.
+static bool all_received(const struct run *run) {
+  return run->ledger.unique >= run->ledger.acknowledged && workload_drained(run);
+}
+
 // Receives what is left, to see that every acknowledged message comes.
 static void drain(struct run *run, struct outcome *outcome) {
   enum workload workload = run->options.workload;
@@ -202,7 +207,7 @@ static void drain(struct run *run, struct outcome *outcome) {
   run->phase = PHASE_DRAIN;
   run->ledger.empty_in_a_row = 0;
   workload_start_phase(run);
-  loop_until(run, in_seconds(DRAIN_LIMIT_SECONDS), workload_drained);
+  loop_until(run, in_seconds(DRAIN_LIMIT_SECONDS), all_received);
   outcome->lost = (long)run->ledger.acknowledged - (long)run->ledger.unique;
 }
 
