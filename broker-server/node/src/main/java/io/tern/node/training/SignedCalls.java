@@ -2,29 +2,20 @@ package io.tern.node.training;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.WallClock;
-import io.tern.protocols.signature.CanonicalRequest;
-import io.tern.protocols.signature.HeaderNames;
-import io.tern.protocols.signature.Sha256;
-import io.tern.protocols.signature.SignatureScope;
+import io.tern.node.delivery.AwsSignature;
+import io.tern.state.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Calls to one node as an SDK makes them, for {@link Exercises}. An error is an exception. */
 record SignedCalls(String address, String region, String secret, WallClock clock) {
-  private static final DateTimeFormatter MOMENT =
-      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
   /** The members of the request have single quotes for double ones. */
   String json(String operation, String members) throws IOException {
     return post(
@@ -47,44 +38,18 @@ record SignedCalls(String address, String region, String secret, WallClock clock
 
   private String post(String service, String text, Map<String, String> headers) throws IOException {
     byte[] body = text.getBytes(UTF_8);
+    String url = "http://" + address + "/";
+    Credentials key = new Credentials(TrainingLoad.ACCESS_KEY, secret, region, "");
     HttpURLConnection connection =
-        (HttpURLConnection)
-            URI.create("http://" + address + "/").toURL().openConnection(Proxy.NO_PROXY);
+        (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
     connection.setDoOutput(true);
-    signed(service, headers, body).forEach(connection::setRequestProperty);
+    AwsSignature.ofPost(url, headers, Bytes.of(body), key, service, clock.wallMillis())
+        .forEach(connection::setRequestProperty);
     try (OutputStream request = connection.getOutputStream()) {
       request.write(body);
     }
     try (InputStream answer = connection.getInputStream()) {
       return new String(answer.readAllBytes(), UTF_8);
     }
-  }
-
-  private Map<String, String> signed(String service, Map<String, String> given, byte[] body) {
-    String moment = MOMENT.format(Instant.ofEpochMilli(clock.wallMillis()));
-    SortedMap<String, String> headers = new TreeMap<>(given);
-    headers.put("host", address);
-    headers.put("x-amz-date", moment);
-    String names = String.join(";", headers.keySet());
-    String canonical =
-        CanonicalRequest.of(
-            "POST",
-            "/",
-            "",
-            HeaderNames.of(names),
-            name -> headers.getOrDefault(name, ""),
-            Sha256.digest(body));
-    SignatureScope scope =
-        new SignatureScope(moment.substring(0, moment.indexOf('T')), region, service);
-    headers.put(
-        "Authorization",
-        "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-            .formatted(
-                SignatureScope.ALGORITHM,
-                TrainingLoad.ACCESS_KEY,
-                scope.text(),
-                names,
-                scope.sign(scope.key(secret), moment, canonical)));
-    return headers;
   }
 }
