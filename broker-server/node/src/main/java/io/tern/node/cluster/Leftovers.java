@@ -7,6 +7,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
+import io.tern.state.limits.ClusterLimits;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
  * round.
  */
 final class Leftovers {
-  private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long PAUSE_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(ClusterLimits.LEFTOVERS_MILLIS);
 
   private final ReplicaWork work;
   private final WallClock clock;

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.node.config.PeriodicTask;
+import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +40,6 @@ final class LostLeaders implements AutoCloseable {
 
   /** The second asks later, so that they do not split their votes. */
   private static final long SECOND_MILLIS = 150;
-
-  /** Two that ask in the same moment promise each other their votes, and neither stands. */
-  private static final int TRIES = 3;
 
   private final RaftSettings settings;
   private final ScheduledExecutorService timer =
@@ -92,7 +90,9 @@ final class LostLeaders implements AutoCloseable {
         .start(() -> {
           try {
             Thread.sleep(millis + turnMillis);
-            for (int tries = 1; asksInVain(replica, leader, other) && tries < TRIES; tries++) {
+            for (int tries = 1;
+                asksInVain(replica, leader, other) && tries < ClusterLimits.ELECTION_TRIES;
+                tries++) {
               Thread.sleep(settings.electionMinMillis() + turnMillis);
             }
           } catch (IOException | InterruptedException | RuntimeException failure) {

@@ -54,6 +54,15 @@ public final class ClusterLimits {
   /** Members that are others than recorded are put right after so long: a step may be ending. */
   public static final long REPAIR_MILLIS = 10_000;
 
+  /** Between two questions to removed nodes for what they still hold. */
+  public static final long LEFTOVERS_MILLIS = 60_000;
+
+  /**
+   * Times that a follower asks for a vote before Ratis' timer does. Two that ask in the same moment
+   * promise each other theirs, and neither stands.
+   */
+  public static final int ELECTION_TRIES = 3;
+
   /** Leaders are evened out only after so long without an election. */
   public static final long CALM_MILLIS = 10_000;
 
