@@ -34,11 +34,6 @@ final class NodeThreads {
     return checkpointSends;
   }
 
-  /** Half the cores: the other half applies, syncs and reads. Fewer loops also batch better. */
-  static int eventLoops() {
-    return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-  }
-
   private static ThreadFactory named(String name) {
     return Thread.ofPlatform().daemon().name(name).factory();
   }

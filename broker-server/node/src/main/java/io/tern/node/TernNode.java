@@ -13,6 +13,7 @@ import io.tern.node.cluster.DepartureService;
 import io.tern.node.cluster.Departures;
 import io.tern.node.cluster.PeerDepartures;
 import io.tern.node.cluster.PeerService;
+import io.tern.node.config.EventLoops;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.NodeFolder.Enrolment;
@@ -138,7 +139,7 @@ public final class TernNode {
             config.security().masterKey().isGiven());
     this.enrolment = Joining.of(config, folder, keys::adopt, clock);
     String self = enrolment.peer();
-    this.vertx = NodePorts.vertx(config, connections, NodeThreads.eventLoops());
+    this.vertx = NodePorts.vertx(config, connections, EventLoops.count());
     this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
@@ -237,9 +238,8 @@ public final class TernNode {
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
     readings.start(mirror, router, raft, tenants);
-    ports.openAws(
-        NodeThreads.eventLoops(), apis.operations(), access.verifier(), topics::certificate);
-    ports.openGrpc(NodeThreads.eventLoops(), connections.grpc(), apis);
+    ports.openAws(EventLoops.count(), apis.operations(), access.verifier(), topics::certificate);
+    ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
     catchUp.begin();
     nodeHealth.serving();
     signingKeys.serving();

@@ -2,7 +2,6 @@ package io.tern.node.grpc;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.peers.Burst;
 import io.tern.node.peers.GrpcDoor;
@@ -33,12 +32,10 @@ final class GrpcLoops {
 
   /** The loop that the caller is on. */
   Executor current() {
-    for (EventExecutor loop : loops) {
-      if (loop.inEventLoop()) {
-        return Burst.gathering(loop);
-      }
-    }
-    throw new IllegalStateException("a call of gRPC that is not on an event loop");
+    return GrpcDoor.current(loops)
+        .map(Burst::gathering)
+        .orElseThrow(
+            () -> new IllegalStateException("a call of gRPC that is not on an event loop"));
   }
 
   /** Ends the threads; the server is closed already. */

@@ -16,10 +16,12 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.tern.node.connections.ConnectionRoom;
 import io.tern.node.connections.ConnectionRoom.Place;
 import io.tern.state.limits.ConnectionLimits;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,6 +52,16 @@ public final class GrpcDoor extends ChannelInboundHandlerAdapter {
         // Netty keeps buffers at hand for threads of its own only.
         new DefaultThreadFactory(name, /* daemon= */ true),
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  }
+
+  /** The one of these loops that the caller is on. */
+  public static Optional<Executor> current(EventLoopGroup loops) {
+    for (EventExecutor loop : loops) {
+      if (loop.inEventLoop()) {
+        return Optional.of(loop);
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.EventLoops;
 import io.tern.state.limits.Limits;
 import java.io.File;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class RatisProperties {
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, OUTSTANDING_APPENDS);
     // Its event loops are its own, as RaftDoor needs it.
     GrpcConfigKeys.Server.setBossGroupSize(p, 1);
-    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    int loops = EventLoops.count();
     GrpcConfigKeys.Server.setWorkerGroupSize(p, loops);
     GrpcConfigKeys.Client.setWorkerGroupSize(p, loops);
     elections(p, settings);
