@@ -25,6 +25,8 @@ done
 mkdir -p "$root/etc" "$root/data" "$root/usr/bin"
 mkdir -m 1777 "$root/tmp"
 chown 10001:10001 "$root/data" 2>/dev/null || true
+# For the first line of the command tern.
+copy /usr/bin/env
 ln -s /opt/java/bin/java "$root/usr/bin/java"
 echo 'root:x:0:0:root:/:/none
 tern:x:10001:10001:tern:/:/none' >"$root/etc/passwd"

@@ -10,11 +10,14 @@ root=$(cd "$here/../.." && pwd)
 base=${2:-}
 if [ -z "$base" ]; then
   # Another JDK or C library makes another base.
-  base=tern-base:$(cat "$("$here/../local/find-jdk.sh")/release" <(ldd --version) | cksum | cut -d ' ' -f 1)
+  base=tern-base:$(cat "$("$here/../local/find-jdk.sh")/release" "$here/base.sh" <(ldd --version) | cksum | cut -d ' ' -f 1)
   docker image inspect "$base" >/dev/null 2>&1 ||
     "$here/base.sh" | docker import -c 'ENV PATH=/opt/java/bin:/usr/bin' -c 'ENV LANG=C.UTF-8' - "$base" >/dev/null
 fi
+context=$(mktemp -d)
+trap 'rm -rf "$context"' EXIT
+"$here/context.sh" "$context"
 # The old builder is everywhere; the new one would ask a registry for the base image.
-DOCKER_BUILDKIT=0 docker build -q -f "$root/deploy/Dockerfile" -t "$tag" --build-arg "BASE_IMAGE=$base" \
+DOCKER_BUILDKIT=0 docker build -q -t "$tag" --build-arg "BASE_IMAGE=$base" \
   ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
-  --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" "$root"
+  --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" "$context"

@@ -23,10 +23,12 @@ if [ -z "$base" ]; then
   "${tool[@]}" config --env PATH=/opt/java/bin:/usr/bin --env LANG=C.UTF-8 "$container"
   "${tool[@]}" commit -q --rm "$container" "$base" >/dev/null
 fi
+"$here/context.sh" "$store/context"
+echo "Training the JVM of the image: ${TRAINING_SECONDS:-40} seconds of load, and about as long around it." >&2
 # OCI's own format knows no health checks.
-"${tool[@]}" build -q --isolation chroot --format docker -f "$root/deploy/Dockerfile" -t "$tag" \
+"${tool[@]}" build -q --isolation chroot --format docker -t "$tag" \
   --build-arg "BASE_IMAGE=$base" --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" \
   ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
-  "$root" >/dev/null
+  "$store/context" >/dev/null
 rm -f "$file"
 "${tool[@]}" push -q "$tag" "docker-archive:$file:$tag"

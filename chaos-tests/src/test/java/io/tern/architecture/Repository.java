@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class Repository {
   private static final Set<String> FILLED_BY_MACHINES =
-      Set.of("target", "node_modules", "data", "data-cluster", "__pycache__");
+      Set.of("target", "dist", "node_modules", "data", "data-cluster", "__pycache__");
 
   private static final Set<String> HIDDEN_AND_OURS = Set.of(".ci", ".github", ".mvn");
 

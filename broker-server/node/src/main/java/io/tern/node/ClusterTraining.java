@@ -131,7 +131,7 @@ final class ClusterTraining {
     return configs;
   }
 
-  private static List<Integer> freePorts() throws IOException {
+  static List<Integer> freePorts() throws IOException {
     List<ServerSocket> probes = new ArrayList<>();
     try {
       while (probes.size() < NODES * PORTS) {

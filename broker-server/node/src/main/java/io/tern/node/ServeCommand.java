@@ -192,6 +192,7 @@ final class ServeCommand implements Callable<Integer> {
         new ClusterTraining(config, () -> new NodeMetrics(tracing.tracing(config.nodeId())))
             .run(trainingSeconds);
       }
+      CacheOrder.placeIfWanted(trainingSeconds);
       node.awaitStop();
       return 0;
     } catch (IOException | UncheckedIOException | StorageFailure failure) {
