@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public final class PeerCheckpoints implements CheckpointFetcher {
   }
 
   @Override
+  public Set<String> nodes() {
+    return peers.known();
+  }
+
+  @Override
   public CompletableFuture<Standing> prepare(PartitionId partition, String node) {
     ManagedChannel channel = peers.channel(node).orElse(null);
     if (channel == null) {
@@ -73,7 +79,6 @@ public final class PeerCheckpoints implements CheckpointFetcher {
     return new Standing(
         told.getLeads(),
         told.getTerm(),
-        told.getLeader().isEmpty() ? null : told.getLeader(),
         told.getIndex(),
         Bytes.of(told.getMembers().toByteArray()));
   }

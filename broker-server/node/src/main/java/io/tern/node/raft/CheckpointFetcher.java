@@ -2,6 +2,7 @@ package io.tern.node.raft;
 
 import io.tern.state.PartitionId;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Brings a checkpoint from another node. Replication asks, the peer calls answer. */
@@ -21,4 +22,7 @@ public interface CheckpointFetcher {
    * checkpoint that holds it: what it then has is all that was acknowledged before the question.
    */
   CompletableFuture<Standing> prepare(PartitionId partition, String node);
+
+  /** The nodes that can be asked, whether they have the partition or not. */
+  Set<String> nodes();
 }

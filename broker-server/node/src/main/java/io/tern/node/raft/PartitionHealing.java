@@ -8,13 +8,11 @@ import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings one damaged replica back from the others while Ratis does not know of it here, so that it
  * neither votes nor acknowledges meanwhile. {@link RaftNode} runs it on a thread of its own. Why it
- * may forget what it had is in docs/decisions/0033-healing.md.
+ * may forget what it had is in docs/decisions/0064-healing-while-members-change.md.
  */
 final class PartitionHealing {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionHealing.class);
@@ -37,6 +35,9 @@ final class PartitionHealing {
   private static final long FIRST_PAUSE_MILLIS = 500;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** A node that has proven, after it was asked, that it leads. */
+  private record Leader(String node, Standing standing) {}
 
   private final PartitionId partition;
   private final List<String> others;
@@ -83,8 +84,7 @@ final class PartitionHealing {
   boolean heal(String damage) throws IOException, InterruptedException {
     long startNanos = clock.monotonicNanos();
     begin(damage);
-    boolean voteKept = vote.exists() && vote.damage().isEmpty();
-    Optional<AppliedIndex> fetched = fetch(voteKept);
+    Optional<AppliedIndex> fetched = fetch();
     if (fetched.isEmpty()) {
       return false;
     }
@@ -119,106 +119,88 @@ final class PartitionHealing {
     Files.createDirectories(current);
   }
 
-  private Optional<AppliedIndex> fetch(boolean voteKept) throws IOException, InterruptedException {
+  private Optional<AppliedIndex> fetch() throws IOException, InterruptedException {
     long toldNanos = clock.monotonicNanos();
     long pauseMillis = FIRST_PAUSE_MILLIS;
+    Optional<AppliedIndex> fetched = Optional.empty();
     while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
-      Map<String, Standing> answers = ask(others, voteKept);
-      if (answers.values().stream().noneMatch(Standing::leads)) {
-        answers.putAll(ask(named(answers.values()), voteKept));
-      }
-      Optional<AppliedIndex> fetched = fetch(answers, voteKept);
-      if (fetched.isPresent()) {
-        return fetched;
+      Optional<Leader> leader = findLeader();
+      if (leader.isPresent()) {
+        fetched = fetched.isPresent() ? fetched : fetchFrom(leader.get());
+        // A checkpoint that is newer than the answer may hold other members: the next answer tells.
+        if (fetched.isPresent() && fetched.get().index() <= leader.get().standing().index()) {
+          adopt(leader.get().standing());
+          return fetched;
+        }
       }
       pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-      if (clock.monotonicNanos() - toldNanos > TELL_NANOS) {
+      if (leader.isEmpty() && clock.monotonicNanos() - toldNanos > TELL_NANOS) {
         toldNanos = clock.monotonicNanos();
         LOG.warn(
-            "Partition {} waits to be healed: of the other nodes {} answer {}, and one must lead it"
-                + "{}. Start the others, or look why they have no majority",
+            "Partition {} waits to be healed: none of the other nodes {} leads it. Start the others,"
+                + " or look why they have no majority",
             partition.number(),
-            answers.size(),
-            answers.keySet(),
-            voteKept ? "" : " and all must answer, since the vote is lost");
+            whomToAsk());
       }
     }
     return Optional.empty();
   }
 
-  private Optional<AppliedIndex> fetch(Map<String, Standing> answers, boolean voteKept)
-      throws IOException, InterruptedException {
-    Optional<Map.Entry<String, Standing>> leader =
-        answers.entrySet().stream().filter(answer -> answer.getValue().leads()).findFirst();
-    if (leader.isEmpty() || !(voteKept || answers.keySet().containsAll(others))) {
-      return Optional.empty();
-    }
+  private Optional<AppliedIndex> fetchFrom(Leader leader) throws InterruptedException {
+    CompletableFuture<AppliedIndex> fetching =
+        shelf.fetch(leader.node(), leader.standing().index());
+    arriving = fetching;
     try {
-      CompletableFuture<AppliedIndex> fetching =
-          shelf.fetch(leader.get().getKey(), leader.get().getValue().index());
-      arriving = fetching;
-      AppliedIndex fetched = fetching.get(FETCH_MINUTES, TimeUnit.MINUTES);
-      if (!leader.get().getValue().members().equals(Bytes.EMPTY)) {
-        group.write(leader.get().getValue().members());
-      }
-      if (!voteKept) {
-        long term = answers.values().stream().mapToLong(Standing::term).max().orElse(0);
-        // A vote for itself: in this term it can be given to nobody else any more.
-        vote.write(term, self);
-      }
-      return Optional.of(fetched);
+      return Optional.of(fetching.get(FETCH_MINUTES, TimeUnit.MINUTES));
     } catch (ExecutionException | TimeoutException failure) {
       // The shelf has said so; the next round may find another leader.
       return Optional.empty();
     }
   }
 
-  /** Who leads by the word of those asked, and became a member since this replica was sound. */
-  private List<String> named(Collection<Standing> answers) {
-    return answers.stream()
-        .map(Standing::leader)
-        .filter(leader -> leader != null && !leader.equals(self) && !others.contains(leader))
-        .map(String::valueOf)
-        .distinct()
-        .toList();
+  private void adopt(Standing leader) throws IOException {
+    if (!leader.members().equals(Bytes.EMPTY)) {
+      group.write(leader.members());
+    }
+    if (vote.term().orElse(0) < leader.term()) {
+      // A vote for itself: in this term it neither stands nor votes any more.
+      vote.write(leader.term(), self);
+    }
   }
 
-  /** Asks all at once; returns when enough have answered, or all that will. */
-  private Map<String, Standing> ask(List<String> nodes, boolean voteKept)
-      throws InterruptedException {
-    Map<String, Standing> answers = new ConcurrentHashMap<>();
-    CompletableFuture<Void> enough = new CompletableFuture<>();
+  /** Every node, since all members that this replica knew may have been replaced. */
+  private Set<String> whomToAsk() {
+    Set<String> nodes = new TreeSet<>(others);
+    nodes.addAll(ports.fetcher().nodes());
+    nodes.remove(self);
+    return nodes;
+  }
+
+  /** Asks all at once; returns when one leads, or all have answered that will. */
+  private Optional<Leader> findLeader() throws InterruptedException {
+    CompletableFuture<Optional<Leader>> found = new CompletableFuture<>();
     CompletableFuture<?>[] asking =
-        nodes.stream()
-            .map(node -> ask(node, answers, voteKept, enough))
-            .toArray(CompletableFuture<?>[]::new);
-    var _ = CompletableFuture.allOf(asking).whenComplete((_, _) -> enough.complete(null));
+        whomToAsk().stream().map(node -> ask(node, found)).toArray(CompletableFuture<?>[]::new);
+    var _ =
+        CompletableFuture.allOf(asking).whenComplete((_, _) -> found.complete(Optional.empty()));
     try {
-      enough.get(ASK_MILLIS, TimeUnit.MILLISECONDS);
+      return found.get(ASK_MILLIS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException slow) {
       LOG.debug("not all nodes answered", slow);
+      return Optional.empty();
     }
-    return new HashMap<>(answers);
   }
 
-  private CompletableFuture<Void> ask(
-      String node,
-      Map<String, Standing> answers,
-      boolean voteKept,
-      CompletableFuture<Void> enough) {
+  private CompletableFuture<Standing> ask(String node, CompletableFuture<Optional<Leader>> found) {
     return ports
         .fetcher()
         .prepare(partition, node)
-        .handle((standing, failure) -> {
-          if (failure == null) {
-            answers.put(node, standing);
-            if (standing.leads() && voteKept) {
-              enough.complete(null);
-            }
-          } else {
+        .whenComplete((standing, failure) -> {
+          if (failure != null) {
             LOG.debug("{} does not say where it stands", node, failure);
+          } else if (standing.leads()) {
+            found.complete(Optional.of(new Leader(node, standing)));
           }
-          return null;
         });
   }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.zip.CRC32C;
 import org.apache.ratis.util.AtomicFileOutputStream;
@@ -76,6 +77,16 @@ final class VoteFile {
     return properties.size() == 2
         && properties.getProperty(TERM, "").matches("\\d{1,18}")
         && properties.getProperty(VOTE) != null;
+  }
+
+  /** The term that it holds; empty when it is lost or damaged. */
+  OptionalLong term() throws IOException {
+    if (!exists() || damage().isPresent()) {
+      return OptionalLong.empty();
+    }
+    Properties properties = new Properties();
+    properties.load(new StringReader(Files.readString(file, StandardCharsets.ISO_8859_1)));
+    return OptionalLong.of(Long.parseLong(properties.getProperty(TERM, "0")));
   }
 
   /** Writes it durably. */

@@ -250,14 +250,13 @@ class GroupChangesTest {
     }
   }
 
-  private static void add(TestCluster cluster, TestNode added, List<Peer> members)
-      throws Exception {
+  static void add(TestCluster cluster, TestNode added, List<Peer> members) throws Exception {
     RaftNode leader = cluster.leader().raft();
     added.raft().changes().make(PARTITION, leader.status(PARTITION).term());
     cluster.setMembers(members, List.of());
   }
 
-  private static void remove(TestCluster cluster, String id, List<Peer> members) throws Exception {
+  static void remove(TestCluster cluster, String id, List<Peer> members) throws Exception {
     TestNode leaving = cluster.running(id);
     if (leaving.leads()) {
       leaving.raft().transferLeadership(PARTITION, null).get(20, TimeUnit.SECONDS);

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -118,32 +117,6 @@ class HealingTest {
       waiting.raft().changes().make(TestNode.PARTITION, term);
       assertThat(waiting.raft().partitions()).containsExactly(TestNode.PARTITION);
       assertThat(waiting.fatal).isEmpty();
-    }
-  }
-
-  @Test
-  @Tag("nightly")
-  void a_member_that_came_meanwhile_may_lead() throws Exception {
-    try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
-      fill(cluster, 5);
-      stop(cluster, SICK);
-      Peer newcomer = TestCluster.peers("m", 1).getFirst();
-      TestNode added = cluster.startNewcomer(newcomer);
-      long term = cluster.leader().raft().status(TestNode.PARTITION).term();
-      added.raft().changes().make(TestNode.PARTITION, term);
-      List<Peer> members = new ArrayList<>(cluster.peers());
-      members.add(newcomer);
-      cluster.setMembers(members, List.of());
-      cluster
-          .leader()
-          .raft()
-          .transferLeadership(TestNode.PARTITION, "m0")
-          .get(20, TimeUnit.SECONDS);
-      TestCluster.until(added::leads);
-      flip(largest(TestNode.current(folder.resolve(SICK)), "log_"), 0.5);
-
-      cluster.start(SICK);
-      untilHealed(cluster);
     }
   }
 

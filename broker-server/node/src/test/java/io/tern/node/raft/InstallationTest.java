@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -172,6 +173,11 @@ class InstallationTest {
       CompletableFuture<Path> fetch = new CompletableFuture<>();
       begun.add(fetch);
       return fetch;
+    }
+
+    @Override
+    public Set<String> nodes() {
+      return Set.of();
     }
 
     @Override

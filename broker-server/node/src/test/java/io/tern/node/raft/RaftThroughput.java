@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -117,6 +118,11 @@ final class RaftThroughput implements TermListener {
     @Override
     public CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into) {
       return CompletableFuture.failedFuture(new IllegalStateException("nothing to fetch here"));
+    }
+
+    @Override
+    public Set<String> nodes() {
+      return Set.of();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -42,6 +43,9 @@ final class TestCluster implements AutoCloseable {
   private final UnaryOperator<RaftSettings> settings;
   private final MachineFactory machines;
   private final Map<String, TestNode> running = new ConcurrentSkipListMap<>();
+
+  /** Runs when a checkpoint is asked for, before it is chosen. */
+  volatile Runnable beforeFetch = () -> {};
 
   TestCluster(Path root, int nodes, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
     this.root = root;
@@ -127,6 +131,7 @@ final class TestCluster implements AutoCloseable {
   private final class FolderFetcher implements CheckpointFetcher {
     @Override
     public CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into) {
+      beforeFetch.run();
       TestNode source = running.get(leader);
       if (source == null) {
         return CompletableFuture.failedFuture(new IllegalStateException(leader + " is not there"));
@@ -138,6 +143,11 @@ final class TestCluster implements AutoCloseable {
       } catch (IOException | RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
+    }
+
+    @Override
+    public Set<String> nodes() {
+      return running.keySet();
     }
 
     @Override

@@ -38,6 +38,8 @@ final class TestNode implements AutoCloseable, TermListener {
   private static final QueueName NAME = new QueueName("000000000000", "orders");
 
   final String id;
+  final RaftSettings settings;
+  final RaftPorts ports;
   final Path data;
   final List<Throwable> fatal = new CopyOnWriteArrayList<>();
   final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
@@ -67,24 +69,21 @@ final class TestNode implements AutoCloseable, TermListener {
             ? RaftSettings.single(data)
             : new RaftSettings(data, 256 << 20, 400, 800, 50, 300, 64 << 20, 600_000);
     this.machine = machines.make(PARTITION, null);
-    this.raft =
-        new RaftNode(
-            settings.apply(base),
-            id,
-            peers,
-            founding,
-            new RaftPorts(
-                rocks,
-                machines,
-                (command, failure) -> {
-                  throw new AssertionError("a rule failed: " + command, failure);
-                },
-                this,
-                fetcher,
-                WallClock.system(),
-                fatal::add,
-                new NodeMemory(HeapShares.ofThisNode()),
-                TlsConfig.NONE));
+    this.settings = settings.apply(base);
+    this.ports =
+        new RaftPorts(
+            rocks,
+            machines,
+            (command, failure) -> {
+              throw new AssertionError("a rule failed: " + command, failure);
+            },
+            this,
+            fetcher,
+            WallClock.system(),
+            fatal::add,
+            new NodeMemory(HeapShares.ofThisNode()),
+            TlsConfig.NONE);
+    this.raft = new RaftNode(this.settings, id, peers, founding, ports);
   }
 
   RaftNode raft() {
@@ -145,8 +144,7 @@ final class TestNode implements AutoCloseable, TermListener {
   CompletableFuture<Standing> standing() {
     ReplicaStatus status = raft.status(PARTITION);
     if (!status.ready()) {
-      return CompletableFuture.completedFuture(
-          new Standing(false, status.term(), status.leader(), -1, Bytes.EMPTY));
+      return CompletableFuture.completedFuture(new Standing(false, status.term(), -1, Bytes.EMPTY));
     }
     return submit(new Command.Tick())
         .thenCompose(_ -> {
@@ -154,7 +152,7 @@ final class TestNode implements AutoCloseable, TermListener {
           return raft.takeCheckpoint(PARTITION)
               .thenApply(_ ->
                   new Standing(
-                      true, raft.status(PARTITION).term(), id, committed, raft.members(PARTITION)));
+                      true, raft.status(PARTITION).term(), committed, raft.members(PARTITION)));
         });
   }
 
