@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := $(JDK) mvn -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image warm run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image package library warm run cluster bench
 
 build: ## Builds the jar of the server and of the command tern.
 	@$(MVN) package -DskipTests -pl broker-server/node -am
@@ -70,6 +70,12 @@ kubernetes: ## Installs and upgrades the chart on the Kubernetes of KUBECONFIG: 
 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local
 	@deploy/image/build.sh $(or $(TAG),tern:local)
+
+package: build ## Builds the archive, the Debian package, the single jar and the image file, with their checksums.
+	@$(JDK) deploy/package/build.sh $(ARGS)
+
+library: ## Writes the Java client to a folder that is a Maven repository: make library FOLDER=target/repository
+	@$(JDK) deploy/local/library.sh "$(or $(FOLDER),target/repository)"
 
 warm: build ## Trains the JVM for this build, so that nodes of this checkout start warm: make warm TRAINING_SECONDS=40
 	@$(JDK) deploy/local/node-cache.sh || echo 'No AOT cache: nodes start cold.'
