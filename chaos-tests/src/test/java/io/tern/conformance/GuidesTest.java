@@ -41,10 +41,10 @@ class GuidesTest {
   @Test
   void quickStartInDocker() throws Exception {
     assumeTrue(Shell.attempt("docker", "info").isOk(), "no Docker daemon answers");
-    PrintedCommands page = PrintedCommands.of("docs/quick-start.md");
+    PrintedCommands page = PrintedCommands.of("docs/docker.md");
     String name = "tern-guide-" + UUID.randomUUID();
     try {
-      docker(name, page.block("## Docker"));
+      docker(name, page.block("## One node"));
       URI endpoint =
           URI.create("http://" + Shell.attempt("docker", "port", name, "9324").output().strip());
       await("the container answers")

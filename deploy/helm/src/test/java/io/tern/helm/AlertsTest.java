@@ -15,8 +15,9 @@ class AlertsTest {
   private static final Pattern METRIC = Pattern.compile("\\b(?:tern|sns)_[a-z0-9_]+");
 
   @Test
-  void alertsAreOfMetricsThatThePageOfOperationsExplains() throws IOException {
+  void alertsAreOfMetricsThatThePagesExplain() throws IOException {
     String page = Files.readString(Path.of("..", "..", "docs", "operations.md"));
+    String metrics = Files.readString(Path.of("..", "..", "docs", "metrics.md"));
     Path example = Chart.FOLDER.resolve("examples").resolve("three-zones.yaml");
     List<?> rules =
         Chart.list(Rendered.of(example).at("PrometheusRule", "spec", "groups", 0, "rules"));
@@ -27,7 +28,7 @@ class AlertsTest {
       String expression = String.valueOf(rule.get("expr"));
       assertThat(expression).contains("namespace=\"tern\"").doesNotContain("NODES");
       assertThat(METRIC.matcher(expression).results().map(match -> match.group()))
-          .allSatisfy(metric -> assertThat(page).contains("`" + metric + "`"));
+          .allSatisfy(metric -> assertThat(metrics).contains("`" + metric + "`"));
     }
   }
 }
