@@ -27,10 +27,11 @@ class RabbitMq(Server):
     def is_installed():
         return (SCRIPTS / "rabbitmq-server").exists()
 
-    def __init__(self, name, first_port, data):
+    def __init__(self, name, first_port, data, size=len(NAMES)):
         if not self.is_installed():
             raise ServerFailed(f"RabbitMQ is not in {SCRIPTS}. Install rabbitmq-server, or set RABBITMQ_SCRIPTS")
-        ports = [first_port + 2 * i for i in range(len(NAMES))]
+        self.names = NAMES[:size]
+        ports = [first_port + 2 * i for i in range(size)]
         mapper_port = ports[-1] + 2
         require_free(range(first_port, mapper_port + 1))
         self.perf_test = fetched("perf-test")
@@ -55,7 +56,7 @@ class RabbitMq(Server):
         settings = [
             f"listeners.tcp.1 = 127.0.0.1:{port}",
             "cluster_formation.peer_discovery_backend = classic_config",
-            *(f"cluster_formation.classic_config.nodes.{i} = {each}" for i, each in enumerate(NAMES, 1)),
+            *(f"cluster_formation.classic_config.nodes.{i} = {each}" for i, each in enumerate(self.names, 1)),
         ]
         (folder / "rabbitmq.conf").write_text("\n".join(settings) + "\n")
         environment = self.environment | {
@@ -77,7 +78,7 @@ class RabbitMq(Server):
         self.mapper.launch()
         self.mapper.await_ready()
         super().start()
-        self.control("await_online_nodes", str(len(NAMES)))
+        self.control("await_online_nodes", str(len(self.names)))
         if version := re.search(r"RabbitMQ \S+ on Erlang \S+", self.nodes[0].log.read_text(errors="replace")):
             self.durability += f"; {version[0]}"
 

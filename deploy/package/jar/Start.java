@@ -2,7 +2,9 @@ package io.tern.jar;
 
 import io.tern.node.SingleJar;
 
-/** The main class of the single jar. Compiled for Java 8, so that an old Java can say what to do. */
+/**
+ * The main class of the single jar. Compiled for Java 8, so that an old Java can say what to do.
+ */
 public final class Start {
   private Start() {}
 
@@ -10,7 +12,10 @@ public final class Start {
     String java = System.getProperty("java.specification.version");
     String system = String.join(" ", System.getProperty("os.name"), System.getProperty("os.arch"));
     if (java.startsWith("1.") || Integer.parseInt(java) < 25) {
-      fail("this is Java " + java + "; install Java 25 (for example Temurin 25), and start the jar with it");
+      fail(
+          "this is Java "
+              + java
+              + "; install Java 25 (for example Temurin 25), and start the jar with it");
     }
     if (!system.matches("(Linux|Mac OS X) (amd64|x86_64|aarch64)")) {
       fail("this jar needs Linux or macOS on x86-64 or ARM64, and this is " + system);

@@ -33,11 +33,16 @@ final class Libraries {
 
   private Libraries() {}
 
-  /** In the order of the JVM. tern.jar is first: it replaces a class of Ratis to make it durable. */
+  /**
+   * In the order of the JVM. tern.jar is first: it replaces a class of Ratis to make it durable.
+   */
   static List<Path> classPath() throws IOException {
     try (JarFile tern = new JarFile(BUILT.resolve("tern.jar").toFile())) {
       String others = tern.getManifest().getMainAttributes().getValue("Class-Path");
-      return Stream.of(("tern.jar " + others).split(" +")).map(BUILT::resolve).filter(jar -> !UNUSED.matcher(name(jar)).matches()).toList();
+      return Stream.of(("tern.jar " + others).split(" +"))
+          .map(BUILT::resolve)
+          .filter(jar -> !UNUSED.matcher(name(jar)).matches())
+          .toList();
     }
   }
 
@@ -65,7 +70,8 @@ final class Libraries {
     Files.createDirectory(folder.resolve("lib"));
     for (Path jar : jars) {
       Path copy = Files.write(folder.resolve(BUILT.relativize(jar)), Files.readAllBytes(jar));
-      try (ZipFile whole = new ZipFile(jar.toFile()); FileSystem left = FileSystems.newFileSystem(copy)) {
+      try (ZipFile whole = new ZipFile(jar.toFile());
+          FileSystem left = FileSystems.newFileSystem(copy)) {
         for (String entry : whole.stream().map(ZipEntry::getName).toList()) {
           if (isForeign(entry, systems)) {
             Files.delete(left.getPath(entry));

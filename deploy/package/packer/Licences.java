@@ -7,10 +7,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The licences of what is in a package, for {@link Packer}. A library without one stops the build. */
+/**
+ * The licences of what is in a package, for {@link Packer}. A library without one stops the build.
+ */
 final class Licences {
   private static final Path KNOWN = Path.of("deploy/package/licences");
-  private static final Pattern LEGAL = Pattern.compile("META-INF/.*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
+  private static final Pattern LEGAL =
+      Pattern.compile("META-INF/.*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
 
   private static final String HEAD =
       """
@@ -35,7 +38,8 @@ final class Licences {
       try (ZipFile zip = new ZipFile(jar.toFile())) {
         for (ZipEntry entry : zip.stream().filter(each -> isLegal(each.getName())).toList()) {
           Path own = Files.createDirectories(folder.resolve(library));
-          Files.copy(zip.getInputStream(entry), own.resolve(Path.of(entry.getName()).getFileName()));
+          Files.copy(
+              zip.getInputStream(entry), own.resolve(Path.of(entry.getName()).getFileName()));
         }
       }
     }
@@ -48,7 +52,9 @@ final class Licences {
     Path list = KNOWN.resolve("libraries.txt");
     for (String line : Files.readAllLines(list)) {
       String[] sides = line.split(": ", 2);
-      if (!line.startsWith("#") && Stream.of(sides[1].split(" ")).anyMatch(name -> (library + "-").startsWith(name + "-"))) {
+      if (!line.startsWith("#")
+          && Stream.of(sides[1].split(" "))
+              .anyMatch(name -> (library + "-").startsWith(name + "-"))) {
         return sides[0];
       }
     }

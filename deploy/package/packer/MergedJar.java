@@ -54,7 +54,8 @@ final class MergedJar {
     for (Path jar : jars) {
       merged.add(jar, systems);
     }
-    try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+    try (ZipOutputStream zip =
+        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
       for (Map.Entry<String, byte[]> each : merged.files.entrySet()) {
         ZipEntry entry = new ZipEntry(each.getKey());
         entry.setTimeLocal(ALWAYS);
@@ -65,7 +66,17 @@ final class MergedJar {
   }
 
   private static void compileStart(Path tern, Path into) throws IOException {
-    String[] line = {"--release", "8", "-nowarn", "-Xlint:-options", "-cp", tern.toString(), "-d", into.toString(), "deploy/package/jar/Start.java"};
+    String[] line = {
+      "--release",
+      "8",
+      "-nowarn",
+      "-Xlint:-options",
+      "-cp",
+      tern.toString(),
+      "-d",
+      into.toString(),
+      "deploy/package/jar/Start.java"
+    };
     if (ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, line) != 0) {
       throw new IOException("the main class of the jar does not compile");
     }
@@ -75,7 +86,10 @@ final class MergedJar {
     try (JarFile jar = new JarFile(path.toFile(), false, JarFile.OPEN_READ, JAVA)) {
       for (JarEntry entry : jar.versionedStream().toList()) {
         String name = entry.getName();
-        if (entry.isDirectory() || OF_ONE_JAR.matcher(name).matches() || Licences.isLegal(name) || Libraries.isForeign(name, systems)) {
+        if (entry.isDirectory()
+            || OF_ONE_JAR.matcher(name).matches()
+            || Licences.isLegal(name)
+            || Libraries.isForeign(name, systems)) {
           continue;
         }
         byte[] content = jar.getInputStream(entry).readAllBytes();

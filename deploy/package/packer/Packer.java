@@ -43,12 +43,19 @@ final class Packer {
     Files.createDirectories(folder);
     Files.write(folder.resolve("node.options"), node);
     Files.write(folder.resolve("linux.options"), LINUX_FLAGS);
-    Files.write(folder.resolve("command.options"), Files.readAllLines(LAUNCH.resolve("command.options")));
+    Files.write(
+        folder.resolve("command.options"), Files.readAllLines(LAUNCH.resolve("command.options")));
   }
 
   private static void launcher(List<Path> jars, Path script) throws IOException {
-    String command = jars.stream().map(Libraries::name).filter(name -> name.startsWith("tern-command-")).findFirst().orElseThrow();
-    Files.writeString(script, Files.readString(LAUNCH.resolve("tern")).replace("@COMMAND_JAR@", command));
+    String command =
+        jars.stream()
+            .map(Libraries::name)
+            .filter(name -> name.startsWith("tern-command-"))
+            .findFirst()
+            .orElseThrow();
+    Files.writeString(
+        script, Files.readString(LAUNCH.resolve("tern")).replace("@COMMAND_JAR@", command));
     script.toFile().setExecutable(true, false);
   }
 }

@@ -29,7 +29,8 @@ final class CacheMaker {
   private static final int KEPT = 2;
 
   private static final int STEP_SECONDS = 900;
-  private static final List<String> PORTS = List.of("--admin-port", "--grpc-port", "--port", "--peer-port", "--raft-port");
+  private static final List<String> PORTS =
+      List.of("--admin-port", "--grpc-port", "--port", "--peer-port", "--raft-port");
 
   private final Path jar = Path.of(System.getProperty("java.class.path"));
   private final Path cache;
@@ -48,7 +49,8 @@ final class CacheMaker {
 
   /** Takes the folder to make, the command's jar, and the seconds of load. */
   public static void main(String[] arguments) throws InterruptedException {
-    CacheMaker maker = new CacheMaker(Path.of(arguments[0]), arguments[1], Integer.parseInt(arguments[2]));
+    CacheMaker maker =
+        new CacheMaker(Path.of(arguments[0]), arguments[1], Integer.parseInt(arguments[2]));
     Runtime.getRuntime().addShutdownHook(new Thread(maker::end));
     Thread.ofPlatform().daemon().start(maker::endWithNode);
     try {
@@ -99,10 +101,17 @@ final class CacheMaker {
   /** Recording and creating are two steps, so that their JVMs do not need memory at once. */
   private void train() throws IOException, InterruptedException {
     List<Integer> ports = ClusterTraining.freePorts();
-    finish(node(recording("node"), ports, "--data=trained", "--stop-when-ready", "--training-seconds=" + loadSeconds));
+    finish(
+        node(
+            recording("node"),
+            ports,
+            "--data=trained",
+            "--stop-when-ready",
+            "--training-seconds=" + loadSeconds));
     finish(node(creating("node"), ports));
     ports = ClusterTraining.freePorts();
-    Process node = node(List.of("-XX:AOTMode=on", "-XX:AOTCache=made/node.aot"), ports, "--data=tried");
+    Process node =
+        node(List.of("-XX:AOTMode=on", "-XX:AOTCache=made/node.aot"), ports, "--data=tried");
     try {
       for (int seconds = 0; !isReady(ports.get(0)); seconds++) {
         if (node.waitFor(1, TimeUnit.SECONDS) || seconds == STEP_SECONDS) {
@@ -122,12 +131,18 @@ final class CacheMaker {
 
   /** Without machine code: a home folder may be used on other processors. */
   private static List<String> creating(String name) {
-    return List.of("-XX:AOTMode=create", "-XX:AOTConfiguration=" + name, "-XX:AOTCache=made/" + name + ".aot",
-        "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
+    return List.of(
+        "-XX:AOTMode=create",
+        "-XX:AOTConfiguration=" + name,
+        "-XX:AOTCache=made/" + name + ".aot",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-AOTAdapterCaching");
   }
 
-  private Process node(List<String> flags, List<Integer> ports, String... options) throws IOException {
-    List<String> line = new ArrayList<>(List.of(jar.resolveSibling("bin/tern").toString(), "serve"));
+  private Process node(List<String> flags, List<Integer> ports, String... options)
+      throws IOException {
+    List<String> line =
+        new ArrayList<>(List.of(jar.resolveSibling("bin/tern").toString(), "serve"));
     for (int i = 0; i < PORTS.size(); i++) {
       line.add(PORTS.get(i) + "=" + ports.get(i));
     }
@@ -142,20 +157,25 @@ final class CacheMaker {
     line.add(System.getProperty("java.home") + "/bin/java");
     line.add("@" + jar.resolveSibling("flags/command.options"));
     line.addAll(flags);
-    line.addAll(List.of("-cp", commandJar, CommandTraining.class.getName(), "127.0.0.1:" + grpcPort));
+    line.addAll(
+        List.of("-cp", commandJar, CommandTraining.class.getName(), "127.0.0.1:" + grpcPort));
     return start(new ProcessBuilder(line));
   }
 
   /** Not while {@link #end} looks for what was started. */
   private synchronized Process start(ProcessBuilder step) throws IOException {
-    Process process = step.directory(work.toFile()).redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+    Process process =
+        step.directory(work.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .start();
     process.getOutputStream().close();
     return process;
   }
 
   private void finish(Process step) throws IOException, InterruptedException {
-    if (!step.waitFor((long) STEP_SECONDS + loadSeconds, TimeUnit.SECONDS) || step.exitValue() != 0) {
+    if (!step.waitFor((long) STEP_SECONDS + loadSeconds, TimeUnit.SECONDS)
+        || step.exitValue() != 0) {
       step.destroyForcibly().waitFor();
       throw new IOException("the training did not finish, see " + log);
     }
@@ -179,8 +199,11 @@ final class CacheMaker {
       }
     }
     try (Stream<Path> all = Files.list(cache.resolveSibling("."))) {
-      List<Path> old = all.filter(each -> each.getFileName().toString().matches("aot-\\d+"))
-          .sorted(Comparator.comparingLong(each -> -each.toFile().lastModified())).skip(KEPT - 1).toList();
+      List<Path> old =
+          all.filter(each -> each.getFileName().toString().matches("aot-\\d+"))
+              .sorted(Comparator.comparingLong(each -> -each.toFile().lastModified()))
+              .skip(KEPT - 1)
+              .toList();
       for (Path each : old) {
         Files.move(each, work.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
       }

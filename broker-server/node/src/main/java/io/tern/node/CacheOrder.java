@@ -31,7 +31,10 @@ final class CacheOrder {
   static void placeIfWanted(int loadSeconds) {
     String cache = System.getProperty("tern.cache");
     if (cache != null) {
-      Thread.ofPlatform().daemon().name("aot-cache").start(() -> place(Path.of(cache).toAbsolutePath(), loadSeconds));
+      Thread.ofPlatform()
+          .daemon()
+          .name("aot-cache")
+          .start(() -> place(Path.of(cache).toAbsolutePath(), loadSeconds));
     }
   }
 
@@ -39,7 +42,8 @@ final class CacheOrder {
     try {
       Thread.sleep(DELAY);
       Path caches = Files.createDirectories(cache.resolveSibling("."));
-      long memoryBytes = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+      long memoryBytes =
+          ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
       if (Math.min(memoryBytes, caches.toFile().getUsableSpace()) < LEAST_BYTES) {
         throw new IOException("it needs 3 GiB of memory and of free disk");
       }
@@ -51,7 +55,8 @@ final class CacheOrder {
         throw new IOException(reason);
       }
     } catch (IOException failure) {
-      LOG.info("no AOT cache is made, see TERN_CACHE folder={} reason={}", cache, failure.getMessage());
+      LOG.info(
+          "no AOT cache is made, see TERN_CACHE folder={} reason={}", cache, failure.getMessage());
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
@@ -60,8 +65,19 @@ final class CacheOrder {
   private static ProcessBuilder maker(Path cache, int loadSeconds) {
     String jdk = System.getProperty("java.home");
     ProcessBuilder maker =
-        new ProcessBuilder("nice", "-n", "19", jdk + "/bin/java", "-Xmx16m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-            CacheMaker.class.getName(), cache.toString(), System.getProperty("tern.commandJar"), Integer.toString(loadSeconds));
+        new ProcessBuilder(
+            "nice",
+            "-n",
+            "19",
+            jdk + "/bin/java",
+            "-Xmx16m",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("java.class.path"),
+            CacheMaker.class.getName(),
+            cache.toString(),
+            System.getProperty("tern.commandJar"),
+            Integer.toString(loadSeconds));
     maker.environment().keySet().retainAll(HANDED_ON);
     maker.environment().put("JAVA_HOME", jdk);
     maker.environment().put("TERN_CACHE", "off");

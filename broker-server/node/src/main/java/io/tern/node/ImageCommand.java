@@ -10,7 +10,8 @@ final class ImageCommand {
   public static void main(String[] arguments) {
     String[] words = Arrays.copyOfRange(arguments, 1, arguments.length);
     if (words.length > 0 && words[0].equals("serve") && !Arrays.asList(words).contains("--help")) {
-      System.err.println("tern: a node needs the flags of the image's entry point; give 'serve' to that");
+      System.err.println(
+          "tern: a node needs the flags of the image's entry point; give 'serve' to that");
       System.exit(2);
     }
     Main.main(words);

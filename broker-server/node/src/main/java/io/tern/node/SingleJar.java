@@ -33,14 +33,20 @@ public final class SingleJar {
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private static final Set<String> COLLECTORS =
-      Set.of("-XX:+UseSerialGC", "-XX:+UseParallelGC", "-XX:+UseG1GC", "-XX:+UseZGC", "-XX:+UseShenandoahGC");
+      Set.of(
+          "-XX:+UseSerialGC",
+          "-XX:+UseParallelGC",
+          "-XX:+UseG1GC",
+          "-XX:+UseZGC",
+          "-XX:+UseShenandoahGC");
 
   private SingleJar() {}
 
   /** Without a word of the command it serves. Returns only if the JVM cannot be started. */
   public static void start(String[] arguments) throws Throwable {
     List<String> words = new ArrayList<>(List.of(arguments));
-    if (words.isEmpty() || (words.getFirst().startsWith("-") && !OF_THE_COMMAND.contains(words.getFirst()))) {
+    if (words.isEmpty()
+        || (words.getFirst().startsWith("-") && !OF_THE_COMMAND.contains(words.getFirst()))) {
       words.addFirst(SERVE);
     }
     List<String> line = new ArrayList<>();
@@ -53,6 +59,7 @@ public final class SingleJar {
     if (given.stream().anyMatch(COLLECTORS::contains)) {
       line.removeAll(COLLECTORS);
     }
+    line.add("-Dtern.welcome=" + (arguments.length == 0));
     line.addAll(given);
     line.add("--enable-native-access=ALL-UNNAMED");
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
@@ -61,7 +68,8 @@ public final class SingleJar {
   }
 
   private static List<String> flags(String file) throws IOException {
-    try (InputStream text = Objects.requireNonNull(SingleJar.class.getResourceAsStream("/META-INF/flags/" + file))) {
+    try (InputStream text =
+        Objects.requireNonNull(SingleJar.class.getResourceAsStream("/META-INF/flags/" + file))) {
       return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }
@@ -82,9 +90,13 @@ public final class SingleJar {
     Linker linker = Linker.nativeLinker();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment words = strings(line, arena);
-      int _ = (int) linker
-          .downcallHandle(linker.defaultLookup().findOrThrow("execve"), FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS))
-          .invokeExact(words.get(ADDRESS, 0), words, strings(environment(), arena));
+      int _ =
+          (int)
+              linker
+                  .downcallHandle(
+                      linker.defaultLookup().findOrThrow("execve"),
+                      FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS))
+                  .invokeExact(words.get(ADDRESS, 0), words, strings(environment(), arena));
     }
   }
 
@@ -94,7 +106,8 @@ public final class SingleJar {
     MemorySegment list = arena.allocate(ADDRESS, texts.size() + 1L);
     for (int i = 0; i < texts.size(); i++) {
       byte[] bytes = texts.get(i).getBytes(ofTheSystem);
-      list.setAtIndex(ADDRESS, i, arena.allocate(bytes.length + 1L).copyFrom(MemorySegment.ofArray(bytes)));
+      list.setAtIndex(
+          ADDRESS, i, arena.allocate(bytes.length + 1L).copyFrom(MemorySegment.ofArray(bytes)));
     }
     return list;
   }

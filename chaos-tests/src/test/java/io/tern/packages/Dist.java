@@ -1,0 +1,75 @@
+package io.tern.packages;
+
+import io.tern.chaos.container.Shell;
+import io.tern.command.Version;
+import io.tern.conformance.PrintedCommands;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The packages of this build and of a next version, made once in each JVM for the tests here. */
+final class Dist {
+  static final String VERSION = Version.NUMBER;
+  static final String NEXT = VERSION + ".1";
+  static final String JAR = "tern-" + VERSION + ".jar";
+  static final String TAR = "tern-" + VERSION + ".tar.gz";
+  static final String DEB = "tern_" + VERSION + "_all.deb";
+  static final String IMAGE = "tern-" + VERSION + "-image.tar.gz";
+  static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  private Dist() {}
+
+  static Path folder() {
+    return Built.FOLDER;
+  }
+
+  static void build(Path folder, String kinds) {
+    host("DIST=$1 ../deploy/package/build.sh " + kinds, folder.toString());
+  }
+
+  /** Runs commands on this machine; all must succeed. */
+  static String host(String commands, String... arguments) {
+    List<String> line = new ArrayList<>(List.of("sh", "-euc", commands, "sh"));
+    line.addAll(List.of(arguments));
+    return Shell.run(
+        PATIENCE,
+        Map.of(
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "TRAINING_SECONDS",
+            System.getenv().getOrDefault("TRAINING_SECONDS", "0")),
+        line);
+  }
+
+  /** The first block of the page after a line that begins so. */
+  static String printed(String words) throws IOException {
+    return PrintedCommands.of("docs/install.md").block(words);
+  }
+
+  /** The same commands for the next version. */
+  static String next(String commands) {
+    return commands.replace(VERSION, NEXT);
+  }
+
+  /** Loaded, and so built, when the folder is first asked for. */
+  private static final class Built {
+    static final Path FOLDER = all();
+
+    /** {@code -Dtern.dist} names packages that are there already, as those of a release. */
+    private static Path all() {
+      Path folder = Path.of("target", "packages").toAbsolutePath();
+      host("rm -rf \"$1\"", folder.toString());
+      String given = System.getProperty("tern.dist");
+      if (given == null) {
+        build(folder, "jar tar deb");
+      } else {
+        host("cp -R \"$1\" \"$2\"", given, folder.toString());
+      }
+      host("src/test/packages/next-version.sh \"$@\"", folder.toString(), VERSION, NEXT);
+      return folder;
+    }
+  }
+}

@@ -1,0 +1,333 @@
+package io.tern.packages;
+
+import static io.tern.packages.Dist.next;
+import static io.tern.packages.Dist.printed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tern.chaos.container.Shell;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each package from its installation to its removal, by the commands of docs/install.md. With
+ * {@code -Dtern.firstJar} it also takes over the data of the first release.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PackagesTest {
+  private final List<Row> table = new ArrayList<>();
+
+  @BeforeAll
+  void needsContainers() {
+    EmptyMachine.assumePossible();
+  }
+
+  @AfterAll
+  void printTable() {
+    System.out.println(Row.HEAD);
+    table.forEach(System.out::println);
+  }
+
+  @Test
+  void jar() throws IOException {
+    Row row = row(Dist.JAR);
+    String start = printed("## On a laptop");
+    try (EmptyMachine laptop = EmptyMachine.laptop()) {
+      assertThat(laptop.run(printed("Check the files")))
+          .contains(Dist.JAR + ": OK", Dist.TAR + ": OK", Dist.DEB + ": OK");
+      row.time(() -> {});
+      row.time(() -> laptop.serve(start));
+      row.time(() -> laptop.caller().send("kept"));
+      laptop.caller().session(laptop.exec() + start.strip());
+      assertThat(laptop.run(printed("The jar is also"))).contains("kept");
+      assertThat(laptop.flags()).contains("-XX:+ExitOnOutOfMemoryError");
+      assertThat(laptop.run("cat node.log")).doesNotContainIgnoringCase("warn", "error");
+      row.time(() -> {
+        laptop.stop("KILL");
+        laptop.serve(next(start));
+        laptop.caller().receive("kept");
+      });
+      laptop.stop("TERM");
+      takeOverFirstRelease(laptop, start);
+      row.time(() -> laptop.run("rm tern-*.jar; test -s data/node.properties"));
+    }
+  }
+
+  @Test
+  void archive() throws IOException {
+    Row row = row(Dist.TAR);
+    List<String> lines = printed("### The archive").lines().toList();
+    assertThat(lines).hasSize(2);
+    String install = lines.getFirst() + "\n" + printed("A link in");
+    try (EmptyMachine laptop = EmptyMachine.laptop()) {
+      row.time(() -> laptop.run(install));
+      row.time(() -> laptop.serve(lines.getLast()));
+      row.time(() -> laptop.caller().send("kept"));
+      laptop.caller().session(laptop.exec() + "tern");
+      assertThat(laptop.run("cat node.log")).doesNotContainIgnoringCase("warn", "error");
+      row.time(() -> {
+        laptop.stop("TERM");
+        laptop.run(next(install));
+        laptop.serve(next(lines.getLast()));
+        laptop.caller().receive("kept");
+      });
+      laptop.stop("KILL");
+      takeOverFirstRelease(laptop, "tern serve");
+      row.time(() -> laptop.run(printed("Removing the archive")));
+      laptop.run("test -s data/node.properties; ! command -v tern");
+    }
+  }
+
+  @Test
+  void debianPackage() throws IOException {
+    Row row = row(Dist.DEB);
+    String install = printed("## On a server");
+    try (EmptyMachine server = EmptyMachine.server()) {
+      Caller caller = server.caller();
+      row.time(() -> server.run(install));
+      row.time(caller::awaitReady);
+      row.time(() -> caller.send("kept"));
+      caller.session(server.exec() + "tern");
+      assertThat(server.run("systemd-analyze verify tern.service")).isEmpty();
+      assertThat(server.run(printed("Its state")))
+          .contains("tern.service; enabled")
+          .doesNotContain("WARN", "ERROR");
+      assertThat(server.run("stat -c '%U %G %a' /var/lib/tern /etc/tern"))
+          .isEqualTo("tern tern 700\nroot tern 750");
+      server.run(printed("Changes count"));
+      row.time(() -> {
+        server.run(next(install));
+        caller.awaitReady();
+        caller.receive("kept");
+      });
+      assertThat(server.run("systemctl status --full tern")).contains("-Xmx1g", "\"level\"");
+      if (System.getProperty("tern.firstJar") != null) {
+        server.run("systemctl stop tern");
+        writeByFirstRelease(server, "/var/lib/tern");
+        server.run("chown -R tern:tern /var/lib/tern\n" + next(install));
+        caller.awaitReady();
+        caller.receive("old");
+      }
+      List<String> removal = printed("Removing the package").lines().toList();
+      row.time(() -> server.run(removal.getFirst()));
+      server.run("grep ^log-format /etc/tern/tern.properties; ! systemctl is-active tern");
+      assertThat(server.run(removal.getLast())).contains("the data stays in /var/lib/tern");
+      assertThat(
+              server
+                  .run("ls -d /*/tern /*/[bcl]*/tern /var/lib/tern/node.* 2>/dev/null || true")
+                  .lines())
+          .contains("/var/lib/tern/node.properties")
+          .allMatch(path -> path.startsWith("/var/lib/tern"));
+    }
+  }
+
+  /** Names and the published port are others: this machine may have a Tern. */
+  @Tag("nightly")
+  @Test
+  void image() throws IOException {
+    assumeTrue(Shell.attempt("buildah", "--version").isOk(), "no buildah");
+    String tag = "tern:" + Dist.VERSION;
+    assumeTrue(
+        !Shell.attempt("docker", "image", "inspect", tag).isOk(), tag + " would be replaced");
+    if (!Files.exists(Dist.folder().resolve(Dist.IMAGE))) {
+      Dist.build(Dist.folder(), "image");
+    }
+    Row row = row(Dist.IMAGE);
+    String name = "tern-package-" + UUID.randomUUID();
+    UnaryOperator<String> here =
+        commands ->
+            commands.replaceAll("(?m) tern(?= |$|:/)", " " + name).replace(":9324:9324", "::9324");
+    List<String> lines = here.apply(printed("## In a container")).lines().toList();
+    try {
+      row.time(() -> Dist.host("cd \"$1\"; " + lines.getFirst(), Dist.folder().toString()));
+      row.time(() -> Caller.in(Dist.host(lines.getLast())).awaitReady());
+      row.time(() -> Caller.in(name).send("kept"));
+      Caller.in(name).session("docker exec " + name + " tern");
+      assertThat(Dist.host("docker logs " + name)).doesNotContain("[aot", "ERROR");
+      row.time(() -> {
+        Dist.host("docker stop --time 30 $1; docker rm $1", name);
+        Caller.in(Dist.host(lines.getLast())).awaitReady();
+        Caller.in(name).receive("kept");
+      });
+      row.time(() -> Dist.host(here.apply(printed("Removing container"))));
+      Dist.host("docker volume inspect " + name);
+    } finally {
+      Dist.host(
+          "set +e; docker rm --force $1; docker volume rm $1; docker rmi $2; true", name, tag);
+    }
+  }
+
+  @Tag("nightly")
+  @Test
+  void archiveAsService() throws IOException {
+    try (EmptyMachine server = EmptyMachine.server()) {
+      server.run("echo TERN_HOST=0.0.0.0 >/etc/default/tern\n" + printed("### Another Linux"));
+      server.caller().awaitReady();
+      server.until("test -s /var/lib/tern/root-key");
+      server.until("journalctl --unit tern | grep 'AOT cache'");
+      assertThat(server.run("systemctl restart tern; journalctl --unit tern"))
+          .contains("later starts are quicker")
+          .doesNotContain("Failed with");
+      server.caller().awaitReady();
+      server.run("grep node.aot /proc/$(systemctl show --value --property MainPID tern)/cmdline");
+    }
+  }
+
+  @Tag("nightly")
+  @Test
+  void cluster() throws IOException {
+    String network = "tern-package-" + UUID.randomUUID();
+    Dist.host("docker network create --internal " + network);
+    try (EmptyMachine n1 = EmptyMachine.inNetwork(network, "n1");
+        EmptyMachine n2 = EmptyMachine.inNetwork(network, "n2");
+        EmptyMachine n3 = EmptyMachine.inNetwork(network, "n3")) {
+      for (EmptyMachine each : List.of(n1, n2, n3)) {
+        each.begin("node", printed("## A cluster"));
+      }
+      for (EmptyMachine each : List.of(n1, n2, n3)) {
+        each.caller().awaitReady();
+        each.until("test -s data/root-key");
+      }
+      String queue = "set -a; . ./data/root-key; java -jar " + Dist.JAR + " queue ";
+      n1.run(queue + "create orders");
+      n2.run(queue + "send orders 'one tea'");
+      assertThat(n3.run(queue + "receive orders")).contains("one tea");
+    } finally {
+      Shell.attempt("docker", "network", "rm", network);
+    }
+  }
+
+  private Row row(String file) throws IOException {
+    table.add(new Row(file));
+    return table.getLast();
+  }
+
+  private static void takeOverFirstRelease(EmptyMachine laptop, String start) {
+    if (System.getProperty("tern.firstJar") != null) {
+      writeByFirstRelease(laptop, "data");
+      laptop.serve(start);
+      laptop.caller().receive("old");
+      laptop.stop("TERM");
+    }
+  }
+
+  private static void writeByFirstRelease(EmptyMachine machine, String data) {
+    Path jar = Path.of(System.getProperty("tern.firstJar"));
+    machine.copy(jar, "/opt");
+    machine.copy(jar.resolveSibling("lib"), "/opt");
+    machine.run("rm -r " + data);
+    machine.serve("java -jar /opt/tern.jar serve --data " + data);
+    machine.caller().send("old");
+    machine.stop("TERM");
+  }
+
+  // Here, and not in classes of their own, so that the packages are built once.
+
+  @Test
+  void jarHasOurClassesFirstAndAllProviders() throws IOException {
+    String durable = "org/apache/ratis/util/AtomicFileOutputStream.class";
+    try (ZipFile jar = new ZipFile(Dist.folder().resolve(Dist.JAR).toFile());
+        ZipFile ours = new ZipFile(System.getProperty("tern.jar"))) {
+      assertThat(text(jar, durable)).isEqualTo(text(ours, durable));
+      assertThat(text(jar, "META-INF/services/org.apache.ratis.metrics.MetricRegistries"))
+          .contains("io.tern.");
+      assertThat(text(jar, "META-INF/services/io.grpc.LoadBalancerProvider"))
+          .contains("PickFirst", "RoundRobin");
+      assertThat(text(jar, "META-INF/licences/INDEX.txt")).contains("rocksdbjni", "logback");
+      assertThat(jar.stream().map(ZipEntry::getName))
+          .noneMatch(name -> name.matches(".*\\.(SF|dll)|META-INF/versions/.*"))
+          .filteredOn(name -> name.startsWith("librocksdbjni"))
+          .hasSize(4);
+    }
+  }
+
+  private static String text(ZipFile jar, String name) throws IOException {
+    return new String(
+        jar.getInputStream(jar.getEntry(name)).readAllBytes(), StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void launchersTakeWhatTheyAreGiven() {
+    try (EmptyMachine laptop = EmptyMachine.laptop()) {
+      String jar = "LANG=C.UTF-8 java -XX:+UseG1GC -jar " + Dist.JAR;
+      assertThat(laptop.run(jar + " --port 'thé *' || echo status $?"))
+          .contains("'thé *'", "status 2");
+      laptop.run("tar -xf " + Dist.TAR + "; ln -s tern-*/bin 'b n'; ln -s 'b n/tern' link");
+      assertThat(
+              laptop.run("env -i JAVA_HOME=/nowhere ./link serve --port 'thé *' || echo status $?"))
+          .contains("'thé *'", "status 2");
+
+      String flags = "TERN_JAVA_OPTIONS=-XX:+PrintCommandLineFlags ./link serve --help";
+      assertThat(laptop.run(flags)).contains("UseTransparentHugePages");
+      laptop.run("mkdir -p .local/bin; cd .local/bin; echo 'echo $AS' >uname; chmod +x uname");
+      assertThat(laptop.run("AS='Darwin arm64' " + flags))
+          .contains("ExitOnOutOfMemoryError")
+          .doesNotContain("UseTransparentHugePages");
+      assertThat(laptop.run("! AS='Linux s390x' ./link serve")).hasLineCount(1).contains("s390x");
+
+      Dist.host(laptop.exec().replace("exec", "exec --user root") + "chmod 0 /usr/lib/jvm");
+      assertThat(laptop.run("! ./link serve")).hasLineCount(1).contains("found no Java 25");
+    }
+  }
+
+  @Tag("nightly")
+  @Test
+  void secondBuildHasTheSameBytes(@TempDir Path again) throws IOException {
+    Dist.build(again, "jar tar deb");
+    assertThat(Files.readAllLines(again.resolve("SHA256SUMS")))
+        .hasSize(3)
+        .isSubsetOf(Files.readAllLines(Dist.folder().resolve("SHA256SUMS")));
+  }
+
+  @Tag("nightly")
+  @Test
+  void cacheIsWholeOrAbsentAndNeverStale() throws IOException {
+    String mapped = "grep -c node.aot /proc/$(cat node.pid)/maps || true";
+    String command = "JDK_JAVA_OPTIONS=-XX:+PrintCommandLineFlags tern --version";
+    try (EmptyMachine laptop = EmptyMachine.laptop()) {
+      laptop.run("tar -xf " + Dist.TAR + "; chmod -R a-w tern-*/\n" + printed("A link in"));
+      laptop.serve("TERN_CACHE=/usr/lib tern serve");
+      laptop.until("grep 'no AOT cache is made' node.log");
+      laptop.stop("TERM");
+
+      laptop.serve("tern serve");
+      laptop.until("test -d .cache/tern/aot-training/trained");
+      laptop.stop("KILL");
+      assertThat(laptop.run("ls .cache/tern")).doesNotContainPattern("aot-\\d");
+
+      laptop.run("for old in 1 2; do mkdir .cache/tern/aot-$old; done");
+      laptop.serve("tern serve");
+      laptop.begin("other", "TERN_ACCESS=closed TERN_DATA=other tern serve --port 9400");
+      laptop.until("grep -q 'AOT cache' node.log && grep -q 'AOT cache' other.log");
+      laptop.run("grep quicker node.log; grep quicker other.log; kill $(cat other.pid)");
+      assertThat(laptop.run("ls -d .cache/tern/*/")).hasLineCount(2);
+      laptop.stop("TERM");
+
+      laptop.serve("tern serve");
+      assertThat(laptop.run(mapped)).isNotEqualTo("0");
+      laptop.run("JDK_JAVA_OPTIONS=-XX:AOTMode=on tern queue list");
+      assertThat(laptop.run(command)).contains("command.aot");
+      laptop.stop("TERM");
+
+      laptop.run("cp -Rs /usr/lib/jvm/jdk jdk; sed -i '$a PATCHED=1' jdk/release");
+      assertThat(laptop.run("JAVA_HOME=$PWD/jdk " + command)).doesNotContain("command.aot");
+      // Of the same size and date, as two builds may be.
+      laptop.run("cd tern-*/; chmod u+w .; cp -p tern.jar new; mv -f new tern.jar");
+      assertThat(laptop.run(command)).doesNotContain("command.aot");
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The packages, installed on empty machines as docs/install.md prints it. */
+@NullMarked
+package io.tern.packages;
+
+import org.jspecify.annotations.NullMarked;
