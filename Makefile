@@ -1,24 +1,23 @@
-# Every verb is one line; the scripts behind them find a JDK 25 by themselves.
+# Every verb is one line; the scripts behind them find a JDK 25 and Maven, or fetch them.
 JDK := deploy/local/with-jdk.sh
-MVN := $(JDK) mvn -q
+MVN := deploy/local/progress.sh ./mvnw -q
 .DEFAULT_GOAL := build
 .PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image package library warm run cluster bench
 
-build: ## Builds the jar of the server and of the command tern.
-	@$(MVN) package -DskipTests -pl broker-server/node -am
-	@$(JDK) deploy/local/class-cache.sh || echo 'No AOT cache: the command tern starts slower.'
+build: ## Builds the jar of the server and of the command tern, without the gates.
+	@$(JDK) deploy/local/build.sh
 
 check: ## Runs every gate and the tests that need no cluster.
 	@$(MVN) verify -pl '!chaos-tests'
 
 test: ## Runs every gate and every test; installs the client SDKs that the tests use.
-	@chaos-tests/src/test/clients/install.sh && $(JDK) .ci/slowest mvn verify -T 2 -Dtern.tests=beside
+	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -T 2 -Dtern.tests=beside
 
 nightly: ## Runs the tests that "make test" leaves to the night: every fault once, and what guards limits that seldom change.
-	@chaos-tests/src/test/clients/install.sh && $(JDK) .ci/slowest mvn verify -pl chaos-tests -am -Dgroups=nightly
+	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -pl chaos-tests -am -Dgroups=nightly
 
 conformance: ## Runs every conformance case with both SDKs, on one node and on three; make test has each on one of them. With ACCESS=closed of a closed cluster.
-	@chaos-tests/src/test/clients/install.sh && $(JDK) .ci/slowest mvn verify -pl chaos-tests -am -Dtern.tests=beside -Dtern.skipOthers -Dtern.everyDeployment=true -Dtern.access=$(or $(ACCESS),open)
+	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -pl chaos-tests -am -Dtern.tests=beside -Dtern.skipOthers -Dtern.everyDeployment=true -Dtern.access=$(or $(ACCESS),open)
 
 fill: ## Fills the memory of one node and of three with everything that clients can make grow: make fill SECONDS=600 HEAP=512m
 	@$(MVN) verify -pl chaos-tests -am -Dtest='MemoryTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m)
@@ -26,14 +25,14 @@ fill: ## Fills the memory of one node and of three with everything that clients 
 scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
 	@$(MVN) test -pl storage/state-machine -am -Dtest='ScriptTest' -Dsurefire.failIfNoSpecifiedTests=false -Dscripts.rewrite=true
 
-cli-docs: ## Rewrites docs/cli.md from the commands.
+cli-docs: ## Rewrites docs/cli.md and docs/configuration.md from the commands.
 	@$(MVN) test -pl broker-server/node -am -Dtest='CommandPagesTest' -Dsurefire.failIfNoSpecifiedTests=false -Dcli.rewrite=true
 
 manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
 	@$(MVN) test -pl deploy/helm -Dtest='InstallManifestTest' -Dmanifests.rewrite=true
 
 simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FIRST=1, or SEED=17, or TRACE=17
-	@$(MVN) verify -pl chaos-tests -am -Dtest='ClusterSimulatorTest#promisesHold' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE))
+	@$(MVN) verify -pl chaos-tests -am -Dtest='ClusterSimulatorTest#promisesHold,$(if $(SEED)$(TRACE),,HealingSimulatorTest#promisesHold)' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE))
 
 kills: ## Kills nodes under load: make kills KILLS=20
 	@chaos-tests/src/test/clients/install.sh && $(MVN) verify -pl chaos-tests -am -Dtest='KillTest,FanOutTest' -Dgroups='!never' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10)
@@ -57,7 +56,7 @@ signatures: ## Changes one byte of signed requests, twenty times each: make sign
 	@$(MVN) test -pl broker-server/protocols -am -Dtest='RandomSignaturesTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.signatures=$(or $(REQUESTS),50000) -Dtern.signatures.seed=$(or $(SEED),1)
 
 upgrade: ## Takes three nodes of the first release to this version, back, and on to closed and sealed, under load.
-	@jar=$$($(JDK) chaos-tests/first-release.sh) && $(MVN) verify -pl chaos-tests -am -Dtest='FirstReleaseTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.firstJar="$$jar"
+	@jar=$$($(JDK) chaos-tests/first-release.sh) && $(MVN) verify -pl chaos-tests -am -Dtest='FirstReleaseTest,PackagesTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.firstJar="$$jar"
 
 recovery: build ## Measures how long queues take no message after a fault: make recovery TIMES=100
 	@$(JDK) chaos-tests/chaos.sh RecoveryMain -Dchaos.times=$(or $(TIMES),10) $(ARGS)
@@ -72,19 +71,19 @@ image: build ## Builds the image of a node on this machine's JDK: make image TAG
 	@deploy/image/build.sh $(or $(TAG),tern:local)
 
 package: build ## Builds the archive, the Debian package, the single jar and the image file, with their checksums.
-	@$(JDK) deploy/package/build.sh $(ARGS)
+	@$(JDK) deploy/package/build.sh $(KINDS)
 
 library: ## Writes the Java client to a folder that is a Maven repository: make library FOLDER=target/repository
-	@$(JDK) deploy/local/library.sh "$(or $(FOLDER),target/repository)"
+	@deploy/local/library.sh "$(or $(FOLDER),target/repository)" $(ARGS)
 
 warm: build ## Trains the JVM for this build, so that nodes of this checkout start warm: make warm TRAINING_SECONDS=40
-	@$(JDK) deploy/local/node-cache.sh || echo 'No AOT cache: nodes start cold.'
+	@$(JDK) deploy/local/progress.sh deploy/local/node-cache.sh || echo 'No AOT cache: nodes start cold.'
 
 run: build ## Serves one durable node with data in ./data: make run ARGS="--port 9324"
-	@$(JDK) deploy/local/serve.sh $(ARGS)
+	@$(JDK) deploy/local/serve.sh --welcome $(ARGS)
 
 cluster: warm ## Serves three nodes in three zones on this machine.
 	@$(JDK) deploy/local/cluster.sh $(ARGS)
 
 bench: warm ## Measures one node, three nodes, ElasticMQ and RabbitMQ in one run: make bench ARGS="--quick"
-	@$(JDK) chaos-tests/load/bench.sh $(ARGS)
+	@MVN="$$PWD/mvnw" $(JDK) chaos-tests/load/bench.sh $(ARGS)

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tern</groupId>
   <artifactId>tern</artifactId>
@@ -7,12 +7,17 @@
   <packaging>pom</packaging>
   <name>Tern</name>
   <description>A durable, clustered message broker that speaks Amazon SQS and SNS</description>
+  <url>${tern.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${tern.url}.git</connection>
+    <url>${tern.url}</url>
+  </scm>
 
   <modules>
     <module>proto</module>
@@ -27,6 +32,8 @@
   <properties>
     <!-- Tags of the tests to run, as JUnit combines them; make nightly asks for the others. -->
     <groups>!nightly</groups>
+    <!-- Tern has no public home, and this name never resolves. Whoever publishes the library gives the real one. -->
+    <tern.url>https://tern.invalid/tern</tern.url>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -89,9 +96,13 @@
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+    <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
+    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
+    <!-- The newest that runs on Maven 3.8.7. -->
+    <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
     <!-- The 3.x to 5.x lines need Maven 3.9; Debian has 3.8.7. -->
     <protobuf-maven-plugin.version>2.13.1</protobuf-maven-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
@@ -495,6 +506,26 @@
             <showWarnings>true</showWarnings>
           </configuration>
         </plugin>
+        <!-- A published POM stands alone: users get neither our parent nor the versions of the server. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>${flatten-maven-plugin.version}</version>
+          <configuration>
+            <flattenMode>oss</flattenMode>
+            <outputDirectory>${project.build.directory}/library</outputDirectory>
+            <flattenedPomFilename>published.pom</flattenedPomFilename>
+          </configuration>
+          <executions>
+            <execution>
+              <id>published-pom</id>
+              <phase>package</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -537,7 +568,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>Tern needs a JDK 25. Use make, which finds one, or set JAVA_HOME.</message>
+                  <message>Tern needs a JDK 25. Use make or ./mvnw, which find one, or set JAVA_HOME.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.8.7,)</version>
@@ -572,6 +603,9 @@
         <file>
           <missing>src/main/proto</missing>
         </file>
+        <property>
+          <name>!tern.quick</name>
+        </property>
       </activation>
       <build>
         <plugins>
@@ -600,6 +634,158 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Only the jars, for make build and make library: no gates, no tests. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>tern.quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>versions</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The compiler makes this folder, which stays empty: it is the mark for the profile after-quick. -->
+              <generatedSourcesDirectory>${project.build.directory}/ungated</generatedSourcesDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The compiler would take the classes of a quick build as done, and no gate would see their sources. -->
+    <profile>
+      <id>after-quick</id>
+      <activation>
+        <file>
+          <exists>target/ungated</exists>
+        </file>
+        <property>
+          <name>!tern.quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>ungated</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/classes</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>ungated/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- What is published of the Java client beside its jars; see docs/client.md. -->
+    <profile>
+      <id>library</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${maven-source-plugin.version}</version>
+            <configuration>
+              <outputDirectory>${project.build.directory}/library</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${maven-javadoc-plugin.version}</version>
+            <configuration>
+              <jarOutputDirectory>${project.build.directory}/library</jarOutputDirectory>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOptions>
+                <option>-J-XX:TieredStopAtLevel=1</option>
+                <option>-J-XX:+UseParallelGC</option>
+              </additionalJOptions>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

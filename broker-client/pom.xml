@@ -10,6 +10,7 @@
   <packaging>pom</packaging>
   <name>Tern client and command</name>
   <modules>
+    <module>bom</module>
     <module>client</module>
     <module>command</module>
   </modules>

@@ -6,7 +6,7 @@ cd "$(dirname "$0")"
 program=$1
 shift
 # Compiled by Maven like every test; run without it, for hours, with what it found for the class path.
-mvn -q -f ../pom.xml test-compile dependency:build-classpath -pl chaos-tests -am -Dmdep.outputFile=target/class-path \
+../deploy/local/progress.sh ../mvnw -q -f ../pom.xml test-compile dependency:build-classpath -pl chaos-tests -am -Dmdep.outputFile=target/class-path \
   -Dmdep.includeScope=test -Dspotless.check.skip
 # Testcontainers' own helper would come from a registry, and this machine may itself look like a container.
 export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1 TESTCONTAINERS_CHECKS_DISABLE=true

@@ -8,9 +8,12 @@
   </parent>
   <artifactId>tern-proto</artifactId>
   <name>Tern proto: the words</name>
+  <description>The messages and gRPC services of Tern's API</description>
   <properties>
     <!-- The client library has them too. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- What is made of src/main/proto/api. All else is for nodes alone, in the jar with the classifier internal. -->
+    <tern.public>%regex[io/tern/proto/(access|cluster|messaging|sns|sqs|sts|wire)/.*]</tern.public>
   </properties>
   <dependencies>
     <dependency>
@@ -53,6 +56,79 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- No gate looks at generated code, so a quick build leaves no mark here. -->
+          <generatedSourcesDirectory>${project.build.directory}/generated-sources/annotations</generatedSourcesDirectory>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <includes>
+                <include>${tern.public}</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>internal</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>internal</classifier>
+              <excludes>
+                <exclude>${tern.public}</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>library</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>internal</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>${tern.public}</include>
+              </includes>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <sourceFileIncludes>
+                <include>${tern.public}</include>
+              </sourceFileIncludes>
+              <noindex>true</noindex>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

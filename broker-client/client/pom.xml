@@ -8,6 +8,7 @@
   </parent>
   <artifactId>tern-client</artifactId>
   <name>Tern client</name>
+  <description>The Java client of Tern: queues and topics over gRPC</description>
   <properties>
     <!-- What applications run on, not what the server does. -->
     <maven.compiler.release>17</maven.compiler.release>

@@ -16,6 +16,12 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-proto</artifactId>
+      <version>${project.version}</version>
+      <classifier>internal</classifier>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-state-machine</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -241,7 +247,8 @@
                   <compilerarg value="-proc:none" />
                 </javac>
                 <jar destfile="${project.build.directory}/lib/picocli-${picocli.version}.jar" basedir="${project.build.directory}/picocli/classes" />
-                <unzip src="${org.rocksdb:rocksdbjni:jar}" dest="${project.build.directory}/native">
+                <!-- A node of make run may have it loaded. -->
+                <unzip src="${org.rocksdb:rocksdbjni:jar}" dest="${project.build.directory}/native" overwrite="false">
                   <patternset includes="librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so" />
                 </unzip>
               </target>

@@ -1,34 +1,49 @@
-#!/bin/bash
+#!/usr/bin/env bash
 # Makes the AOT cache of the command tern: starts a node on free ports, runs each kind of command
-# once, and keeps what the JVM has loaded. Called by make build and deploy/local/tern; does nothing
-# when the archive is newer than the jar.
+# once, and keeps what the JVM has loaded. With --node, as build.sh calls it, what the node has loaded
+# is kept too; without, it does nothing when the cache is newer than the jar. Needs bash 3.2 and curl.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-target=$here/../../broker-server/node/target
-cache=${1:-$target/tern-command.aot}
+target=$(cd "$here/../../broker-server/node/target" && pwd)
+cache=$target/tern-command.aot
 # The flags of deploy/local/tern: an archive is of no use under others.
 netty=io.grpc.netty.shaded.io.netty
 flags=(-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -XX:+UseTransparentHugePages
   -Djdk.reflect.useNativeAccessorOnly=true --sun-misc-unsafe-memory-access=allow
   "-D$netty.transport.noNative=true" "-D$netty.jfr.enabled=false" -Dpicocli.disable.closures=true)
-if [ "$cache" -nt "$target/tern.jar" ]; then exit 0; fi
+if [ "${1:-}" != --node ] && [ "$cache" -nt "$target/tern.jar" ]; then exit 0; fi
+# The settings of the user's own node are not for this one.
+for name in ${!TERN_*}; do unset "$name"; done
 port=$("$here/free-ports.sh")
-work=$(mktemp -d)
+work=$(mktemp -d "$target/training.XXXXXX")
 node=
 stop() {
-  if [ -n "$node" ]; then kill "$node" 2>/dev/null && wait "$node" || true; fi
+  if [ -n "$node" ] && kill -KILL "$node" 2>/dev/null; then wait "$node" 2>/dev/null || true; fi
   rm -rf "$work"
 }
 trap stop EXIT
-"$here/serve.sh" --data "$work/data" --port "$port" --admin-port $((port + 1)) \
+server=("$here/serve.sh")
+if [ "${1:-}" = --node ]; then
+  # Profiles of a start alone would make later starts compile what they need only once.
+  server=(java "@$target/../src/main/launch/jvm.options" -Xmx1g -Djava.library.path="$target/native" -XX:-AOTRecordTraining
+    -XX:AOTCacheOutput="$work/node" -Xlog:aot=off -jar "$target/tern.jar" serve)
+fi
+"${server[@]}" --data "$work/data" --port "$port" --admin-port $((port + 1)) \
   --peer-port $((port + 2)) --raft-port $((port + 3)) --grpc-port $((port + 4)) >"$work/log" 2>&1 &
 node=$!
 for _ in $(seq 300); do
-  if curl -fs -o /dev/null "http://127.0.0.1:$((port + 1))/health/ready"; then break; fi
-  if ! kill -0 "$node" 2>/dev/null; then tail -5 "$work/log" >&2 && exit 1; fi
+  if curl --noproxy '*' -fs -o /dev/null "http://127.0.0.1:$((port + 1))/health/ready"; then break; fi
+  if ! kill -0 "$node" 2>/dev/null; then tail -n 5 "$work/log" >&2 && exit 1; fi
   sleep 0.2
 done
 java "${flags[@]}" -XX:AOTCacheOutput="$work/archive" -Xlog:disable \
   -cp "$(echo "$target"/lib/tern-command-*.jar)" io.tern.command.CommandTraining "127.0.0.1:$((port + 4))" </dev/null >>"$work/log" 2>&1 \
-  || { tail -5 "$work/log" >&2 && exit 1; }
+  || { tail -n 5 "$work/log" >&2 && exit 1; }
 mv "$work/archive" "$cache"
+if [ "${1:-}" = --node ]; then
+  # The JVM writes its cache as it ends.
+  kill "$node"
+  wait "$node" || true
+  node=
+  mv "$work/node" "$target/tern-start.aot"
+fi

@@ -1,6 +1,6 @@
-#!/bin/bash
+#!/usr/bin/env bash
 # Three nodes in three zones on this machine, until Ctrl-C. Called by make cluster; options go to
-# every node. Node i listens on 9324, 9334, 9344; its other ports follow.
+# every node. Node i listens on 9324, 9334, 9344; its other ports follow. Needs bash 3.2 and curl.
 here=$(cd "$(dirname "$0")" && pwd)
 data=${DATA:-data-cluster}
 members="n1/zone-a=127.0.0.1:9326:9327:9328,n2/zone-b=127.0.0.1:9336:9337:9338,n3/zone-c=127.0.0.1:9346:9347:9348"
@@ -22,7 +22,7 @@ for i in 1 2 3; do
 done
 for i in 1 2 3; do
   base=$((9314 + 10 * i))
-  until curl -fs -o /dev/null "http://127.0.0.1:$((base + 1))/health/ready"; do
+  until curl --noproxy '*' -fs -o /dev/null "http://127.0.0.1:$((base + 1))/health/ready"; do
     if ! kill -0 "${pids[$((i - 1))]}" 2>/dev/null; then
       echo "node n$i did not start; see $data/n$i.log" >&2
       stop

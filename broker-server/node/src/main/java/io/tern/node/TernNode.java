@@ -252,6 +252,7 @@ public final class TernNode {
         config.listen().port(),
         config.listen().grpcPort(),
         config.dataDirectory());
+    Welcome.tell(config, access.directory().mode());
   }
 
   /**
