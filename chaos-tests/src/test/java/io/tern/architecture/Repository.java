@@ -16,7 +16,7 @@ import java.util.Set;
  * The files of this checkout that people write: all text files outside the folders that builds and
  * servers fill. Used by {@link TidyTest}.
  */
-final class Repository {
+public final class Repository {
   private static final Set<String> FILLED_BY_MACHINES =
       Set.of("target", "node_modules", "data", "data-cluster", "__pycache__");
 
@@ -24,16 +24,16 @@ final class Repository {
 
   private final Path root;
 
-  Repository() {
+  public Repository() {
     this.root = findRoot(Path.of("").toAbsolutePath());
   }
 
-  Path root() {
+  public Path root() {
     return root;
   }
 
   /** All text files, each read whole. */
-  List<SourceFile> files() {
+  public List<SourceFile> files() {
     List<SourceFile> found = new ArrayList<>();
     try {
       Files.walkFileTree(

@@ -5,7 +5,7 @@ package io.tern.architecture;
  *
  * @param path relative to the root
  */
-record SourceFile(String path, String text) {
+public record SourceFile(String path, String text) {
 
   /** What follows the last dot of the name; empty without one. */
   String extension() {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * What the JVM keeps of the commands, made as {@code make build} makes it: without it each call of
  * {@link Tern} takes several times the work.
  */
-final class CommandCache {
+public final class CommandCache {
   private static final Path SCRIPTS = Path.of("..", "deploy", "local").toAbsolutePath();
   private static final long MADE_WITHIN_SECONDS = 120;
   private static boolean isMade;
@@ -19,7 +19,7 @@ final class CommandCache {
   private CommandCache() {}
 
   /** Makes it unless it is there; one process at a time. */
-  static synchronized void ensure() {
+  public static synchronized void ensure() {
     if (isMade) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.tern.command;
 
 import io.tern.command.output.Exit;
+import io.tern.command.values.CommandLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -53,6 +54,7 @@ public sealed interface Branch {
         spec.mixinStandardHelpOptions(true);
       }
       spec.usageMessage()
+          .width(CommandLimits.HELP_COLUMNS)
           .sortOptions(false)
           .exitCodeListHeading("%nExit codes:%n")
           .exitCodeList(Exit.meanings());

@@ -13,7 +13,7 @@ import picocli.CommandLine;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  tern serve --data ./data",
+      "  tern serve --data ./data    # in a terminal of its own",
       "  tern queue create orders",
       "  tern queue send orders 'one tea, please'",
       "  tern queue receive orders --delete"

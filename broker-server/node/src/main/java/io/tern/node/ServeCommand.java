@@ -35,6 +35,7 @@ import picocli.CommandLine;
     name = ServeWord.NAME,
     mixinStandardHelpOptions = true,
     sortOptions = false,
+    abbreviateSynopsis = true,
     description = {
       ServeWord.DESCRIPTION,
       "Every option may also be given in the environment, --admin-port as TERN_ADMIN_PORT, or in",
@@ -42,8 +43,10 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern serve --data ./data",
-      "  tern serve --node-id n1 --host 10.0.0.1 --data /var/lib/tern --cluster \\",
-      "      n1/zone-a=10.0.0.1:9326:9327,n2/zone-b=10.0.0.2:9326:9327,n3/zone-c=10.0.0.3:9326:9327",
+      "",
+      "  tern serve --node-id n1 --host 0.0.0.0 --data /var/lib/tern --cluster \\",
+      "      n1/zone-a=10.0.1.5:9326:9327,n2/zone-b=10.0.2.5:9326:9327,n3/zone-c=10.0.3.5:9326:9327",
+      "",
       "  tern serve --node-id n1 --zone zone-a --host 0.0.0.0 --data /var/lib/tern \\",
       "      --cluster-dns tern-nodes --advertise n1.tern-nodes"
     })

@@ -2,57 +2,112 @@ package io.tern.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Writes docs/cli.md from the commands themselves: each with the help that it prints. For {@link
- * CommandPagesTest}.
- */
+/** Writes docs/cli.md from the commands themselves. For {@link CommandPagesTest}. */
 final class CommandPages {
   private static final String HEAD =
       """
       # The command `tern`
 
-      Written by `make cli-docs` from the commands themselves; a test fails when it is not up to date.
-      `deploy/local/tern` runs the command from a checkout. Times are written as `30s`, `5m`, `12h`,
-      `4d` or plain seconds. With `--output json` a command prints one JSON document, whose keys stay
-      as they are from version to version; what is absent is left out. Errors are one line on the
-      error stream.
+      `tern serve` runs a node; most other commands talk to a running one. Each has `--help` and `--version`.
+      In a checkout the command is in `deploy/local`. `make cli-docs` writes this page from the commands.
 
+      """;
+  private static final String COMMON =
+      """
+
+      ## What all commands share
+
+      Times are written as `30s`, `5m`, `12h`, `4d` or plain seconds. With `--output json` a command prints one
+      JSON document, whose keys stay as they are from version to version; what is absent is left out. Errors are
+      one line on the error stream. Commands with `[COMMON]` take these options:
       """;
 
   private CommandPages() {}
 
   /** The whole file. */
   static String of(CommandLine root) {
-    StringBuilder page = new StringBuilder(HEAD);
-    List<CommandLine> all = new ArrayList<>();
-    collect(root, all);
-    for (CommandLine command : all) {
-      String name = command.getCommandSpec().qualifiedName();
-      page.append("- [").append(name).append("](#").append(name.replace(' ', '-')).append(")\n");
+    StringBuilder page = new StringBuilder(HEAD).append("| Command | Subcommands |\n|---|---|\n");
+    for (CommandLine word : root.getSubcommands().values()) {
+      List<String> below = word.getSubcommands().values().stream().map(CommandPages::link).toList();
+      page.append("| %s | %s |\n".formatted(link(word), String.join(", ", below)));
     }
-    for (CommandLine command : all) {
-      page.append("\n## ").append(command.getCommandSpec().qualifiedName()).append("\n\n```\n");
-      page.append(help(command)).append("```\n");
+    page.append(examples(root.getCommandSpec())).append(COMMON);
+    CommandSpec any = Objects.requireNonNull(root.getSubcommands().get("import")).getCommandSpec();
+    page.append(table(mixedIn(any, "client"))).append("\n| Exit code | Meaning |\n|---|---|\n");
+    any.usageMessage().exitCodeList().forEach((code, meaning) -> page.append("| %s | %s |\n".formatted(code.strip(), meaning)));
+    for (CommandLine word : root.getSubcommands().values()) {
+      page.append("\n## ").append(section(word.getCommandSpec()));
+      word.getSubcommands().values().forEach(each -> page.append("\n### ").append(section(each.getCommandSpec())));
     }
     return page.toString();
   }
 
-  private static String help(CommandLine command) {
-    StringBuilder help = new StringBuilder();
-    command
-        .getUsageMessage(CommandLine.Help.Ansi.OFF)
-        .lines()
-        .forEach(line -> help.append(line.stripTrailing()).append('\n'));
-    return help.toString();
+  /** Help as Markdown: options become code, and no sign ends a cell or begins emphasis. */
+  static String prose(String help) {
+    return help.replaceAll("--[a-z][a-z-]*[a-z]", "`$0`").replaceAll("[|*<]", "\\\\$0");
   }
 
-  private static void collect(CommandLine command, List<CommandLine> all) {
-    all.add(command);
-    for (Map.Entry<String, CommandLine> each : command.getSubcommands().entrySet()) {
-      collect(each.getValue(), all);
+  private static String link(CommandLine command) {
+    return "[%s](#%s)".formatted(command.getCommandName(), command.getCommandSpec().qualifiedName("-"));
+  }
+
+  private static String section(CommandSpec command) {
+    String[] description = command.usageMessage().description();
+    String name = command.qualifiedName();
+    if (command.name().equals("serve")) {
+      return "%s\n\n%s Its options are in [configuration.md](configuration.md).\n%s".formatted(name, description[0], examples(command));
     }
+    String head = name + "\n\n" + prose(String.join("\n", description)) + "\n";
+    if (!command.subcommands().isEmpty()) {
+      return head;
+    }
+    List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
+    command.options().stream().filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp()).forEach(own::add);
+    boolean asksNode = own.removeAll(mixedIn(command, "client"));
+    boolean hasKey = own.removeAll(mixedIn(command, "masterKey"));
+    return head
+        + "\n`" + usage(name, own) + (asksNode ? " [COMMON]`" : "`")
+        + (hasKey ? ", with [the options of the master key](configuration.md#master-key)\n" : "\n")
+        + table(own)
+        + examples(command);
+  }
+
+  private static String usage(String name, List<ArgSpec> arguments) {
+    Stream<String> words = arguments.stream().filter(each -> each.isPositional() || each.required()).map(each -> each.required() ? typed(each) : "[" + typed(each) + "]");
+    boolean hasMore = arguments.stream().anyMatch(each -> each.isOption() && !each.required());
+    return Stream.concat(Stream.of(name), words).collect(Collectors.joining(" ")) + (hasMore ? " [OPTIONS]" : "");
+  }
+
+  private static List<ArgSpec> mixedIn(CommandSpec command, String mixin) {
+    return command.mixins().getOrDefault(mixin, CommandSpec.create()).args();
+  }
+
+  private static String table(List<ArgSpec> arguments) {
+    return arguments.isEmpty() ? "" : arguments.stream()
+        .map(each -> "| `%s` | %s |\n".formatted(typed(each), prose(String.join(" ", each.description()))))
+        .collect(Collectors.joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
+  }
+
+  private static String typed(ArgSpec argument) {
+    String value = argument.paramLabel().replaceAll("[<>]", "").toUpperCase(Locale.ROOT) + (argument.isMultiValue() ? "..." : "");
+    return argument instanceof OptionSpec option
+        ? String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + value)
+        : value;
+  }
+
+  /** An empty line parts examples that are not to be run one after the other. */
+  private static String examples(CommandSpec command) {
+    return Stream.of(String.join("\n", command.usageMessage().footer()).split("\n\n", -1))
+        .map(example -> "\n```\n" + example.stripIndent() + "\n```\n")
+        .collect(Collectors.joining());
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -27,11 +28,33 @@ class CommandPagesTest {
 
   @Test
   void theFileIsUpToDate() throws IOException {
-    String written = CommandPages.of(root);
-    if (Boolean.getBoolean("cli.rewrite")) {
-      Files.writeString(FILE, written);
+    assertWritten(FILE, CommandPages.of(root));
+  }
+
+  @Test
+  void theOptionsOfANodeAreUpToDate() throws IOException {
+    Path file = FILE.resolveSibling("configuration.md");
+    CommandLine serve = Objects.requireNonNull(root.getSubcommands().get("serve"));
+    // Else the defaults would be those of this process' environment.
+    serve.setDefaultValueProvider(_ -> null);
+    assertWritten(file, OptionsPage.of(Files.readString(file), serve.getCommandSpec()));
+  }
+
+  @Test
+  void helpBreaksNoExample() {
+    List<CommandLine> all = new ArrayList<>(List.of(root));
+    collectLeaves(root, all);
+    for (CommandLine command : all) {
+      assertThat(command.getUsageMessage(CommandLine.Help.Ansi.OFF).lines())
+          .contains(command.getCommandSpec().usageMessage().footer());
     }
-    assertThat(FILE).as("run make cli-docs").hasContent(written);
+  }
+
+  private static void assertWritten(Path file, String written) throws IOException {
+    if (Boolean.getBoolean("cli.rewrite")) {
+      Files.writeString(file, written);
+    }
+    assertThat(file).as("run make cli-docs").hasContent(written);
   }
 
   @Test

@@ -46,8 +46,13 @@ final class Chart {
 
   /** The objects that it makes of the values. */
   static List<Map<String, Object>> objects(Path values, String kubernetes) {
+    return objects(text(values, kubernetes));
+  }
+
+  /** The documents of a text. */
+  static List<Map<String, Object>> objects(String yaml) {
     List<Map<String, Object>> objects = new ArrayList<>();
-    for (Object document : load().loadAllFromString(text(values, kubernetes))) {
+    for (Object document : load().loadAllFromString(yaml)) {
       if (document != null) {
         objects.add(map(document));
       }

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.certmanager.api.model.v1.Certificate;
 import io.fabric8.certmanager.api.model.v1.Issuer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -34,7 +36,9 @@ final class KubernetesSchemas {
       Map.ofEntries(
           Map.entry("v1/ConfigMap", ConfigMap.class),
           Map.entry("v1/Namespace", Namespace.class),
-          Map.entry("v1/Secret", Secret.class),
+          Map.entry("v1/Pod", Pod.class),
+Map.entry("gateway.networking.k8s.io/v1/HTTPRoute", HTTPRoute.class),
+Map.entry("v1/Secret", Secret.class),
           Map.entry("cert-manager.io/v1/Certificate", Certificate.class),
           Map.entry("cert-manager.io/v1/Issuer", Issuer.class),
           Map.entry("v1/Service", Service.class),

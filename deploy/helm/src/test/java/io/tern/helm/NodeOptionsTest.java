@@ -122,11 +122,9 @@ class NodeOptionsTest {
   }
 
   private static Set<String> optionsOfServe() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs").resolve("cli.md"));
-    String serve =
-        page.substring(page.indexOf("\n## tern serve"), page.indexOf("\n## tern cluster"));
-    return Pattern.compile("(?m)^ +--([a-z-]+)=?")
-        .matcher(serve)
+    String page = Files.readString(ROOT.resolve("docs").resolve("configuration.md"));
+    return Pattern.compile("(?m)^\\| `--([a-z-]+)")
+        .matcher(page)
         .results()
         .map(option -> option.group(1))
         .collect(Collectors.toCollection(TreeSet::new));

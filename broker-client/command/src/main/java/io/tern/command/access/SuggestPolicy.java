@@ -30,7 +30,9 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern access suggest /var/log/tern/*.log",
-      "  kubectl logs -l app.kubernetes.io/name=tern --since 168h | tern access suggest --user shop"
+      "",
+      "  kubectl logs -l app.kubernetes.io/name=tern --since 168h --tail -1 |",
+      "      tern access suggest --user shop"
     })
 public final class SuggestPolicy implements Callable<Integer> {
   /** Where the message of a line begins, as text and as JSON; later words may be a caller's. */

@@ -33,7 +33,7 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern bench",
-      "  tern bench --producers 4 --consumers 4 --time 1m",
+      "  tern bench --producers 4 --consumers 4 --time 20s",
       "  tern bench --rate 1000 --size 4096 --output json"
     })
 public final class BenchCommand implements Callable<Integer> {

@@ -14,7 +14,7 @@ import picocli.CommandLine;
       "Says whether the cluster is healthy, as the node that is asked sees it.",
       "Healthy means: every node answers, every partition has a leader, no replica heals."
     },
-    footer = "  tern cluster status --endpoint 10.0.0.1:9328")
+    footer = "  tern cluster status --endpoint 10.0.1.5:9328")
 public final class ClusterStatus implements Callable<Integer> {
   private final Console console;
 

@@ -17,7 +17,7 @@ import picocli.CommandLine;
       "Works for dead nodes too. When it is done, the node holds nothing and may be stopped.",
       "Shows how far it is; interrupting the command does not stop the removal."
     },
-    footer = {"  tern cluster remove n1", "  tern cluster remove n1 --for-now"})
+    footer = {"  tern cluster remove n1", "", "  tern cluster remove n1 --for-now"})
 public final class RemoveNode implements Callable<Integer> {
   private final Console console;
 

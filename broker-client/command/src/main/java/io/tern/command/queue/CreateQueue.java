@@ -21,6 +21,7 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern queue create orders --visibility-timeout 1m --retention 7d",
+      "  tern queue create orders.fifo",
       "  tern queue create failed",
       "  tern queue create work --dead-letter-queue failed --max-receives 5"
     })

@@ -30,7 +30,7 @@ import picocli.CommandLine;
     footer = {
       "  tern queue receive orders --wait 20s",
       "  tern queue receive orders --max 10 --delete --output json",
-      "  tern queue receive orders --follow --max 1000"
+      "  tern queue receive orders --follow --max 100"
     })
 public final class ReceiveMessages implements Callable<Integer> {
   private final Console console;

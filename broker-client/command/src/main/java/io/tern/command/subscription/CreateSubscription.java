@@ -23,6 +23,7 @@ import picocli.CommandLine;
       "Whoever is not a queue has to confirm before messages come."
     },
     footer = {
+      "  tern queue create billing && tern queue create review",
       "  tern subscription create new-orders --queue billing --raw",
       "  tern subscription create new-orders --queue review \\",
       "      --filter '{\"amount\": [{\"numeric\": [\">\", 100]}]}'",

@@ -16,8 +16,8 @@ import picocli.CommandLine;
     name = "delete",
     description = "Ends a subscription; messages that it delivered stay where they are.",
     footer = {
-      "  tern subscription delete \\",
-      "      arn:aws:sns:us-east-1:000000000000:new-orders:6b1f6d3c-0d0f-4b6e-9d2c-1c2b3a4d5e6f"
+      "  ARN=$(tern subscription list --topic new-orders | awk '$3 ~ /billing$/ {print $4}')",
+      "  tern subscription delete \"$ARN\""
     })
 public final class DeleteSubscription implements Callable<Integer> {
   private final Console console;

@@ -84,5 +84,8 @@ public final class CommandLimits {
   /** How often a change of keys is asked about before the command gives up: for three minutes. */
   public static final long KEY_QUESTIONS = 180_000 / PROGRESS_MILLIS;
 
+  /** Columns of a command's help. An example that is longer would be broken into two commands. */
+  public static final int HELP_COLUMNS = 100;
+
   private CommandLimits() {}
 }

@@ -25,7 +25,8 @@ import picocli.CommandLine;
       "region in AWS_REGION."
     },
     footer = {
-      "  tern cluster backup /backups/monday",
+      "  tern cluster backup /var/backups/tern/monday",
+      "",
       "  tern cluster backup https://s3.example.com/my-bucket/tern/monday"
     })
 public final class BackupCommand implements Callable<Integer> {

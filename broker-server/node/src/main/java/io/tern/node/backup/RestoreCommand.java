@@ -24,7 +24,7 @@ import picocli.CommandLine;
       "the same --data and --node-id."
     },
     footer = {
-      "  tern cluster restore /backups/monday --data /var/lib/tern --node-id n1",
+      "  tern cluster restore /var/backups/tern/monday --data /var/lib/tern --node-id n1",
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Console console;

@@ -1,0 +1,41 @@
+package io.tern.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the pages print works as it is printed. The output of a walk is in target/clients. */
+class WalksTest {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void programs() throws Exception {
+    walk("programs");
+  }
+
+  @Test
+  void commands() throws Exception {
+    walk("commands");
+  }
+
+  @Tag("nightly")
+  @Test
+  void cluster() throws Exception {
+    walk("cluster");
+  }
+
+  @Tag("nightly")
+  @Test
+  void extras() throws Exception {
+    walk("extras");
+  }
+
+  private void walk(String name) throws Exception {
+    assumeTrue(Walk.isPossible(), "unshare makes no namespaces here");
+    Walk walk = new Walk(name);
+    assertThat(walk.run(folder)).containsAll(walk.claims());
+  }
+}

@@ -1,0 +1,36 @@
+# The examples of the commands that one node is enough for. It is closed and has a master key.
+openssl rand -base64 32 >master.key
+export TERN_ACCESS=closed TERN_MASTER_KEY_FILE=master.key
+echo '{"cups": 2}' | tee order.json >booking.json
+echo 'queues { from-elasticmq {} }' >elasticmq.conf
+echo '{Local: {Queues: [{Name: from-goaws}]}, Dev: {Queues: [{Name: from-dev}]}}' >goaws.yaml
+printf 'format: tern\naccess: {users: {worker: {policies: [TernReceive]}}}\n' >access.yaml
+
+page docs/cli.md
+run tern-serve
+eventually grep -q "its first key" /var/log/tern/node.log
+run tern-cluster-root-key
+source ./output
+export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+run tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
+run tern-queue-create tern-queue-list tern-queue-describe tern-queue-send tern-queue-receive
+says 'one tea, please'
+run tern-queue-peek tern-queue-purge tern-queue-redrive
+run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
+run tern-subscription-list tern-subscription-describe
+says billing
+run tern-subscription-delete tern-topic-delete
+run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check
+says allowed
+run tern-key-disable tern-key-enable tern-key-delete tern-user-delete
+run tern-access-apply tern-access-export tern-access-mode
+AWS_ACCESS_KEY_ID=stranger tern queue send orders tea
+eventually grep -q would-refuse /var/log/tern/node.log
+run tern-access-suggest
+says sqs:SendMessage
+run tern-queue-delete tern-encryption-status tern-encryption-rotate tern-import
+says from-dev
+
+page docs/moving.md
+run from-elasticmq from-goaws
+says from-goaws
