@@ -18,7 +18,8 @@ mapfile -t files < <(
   dpkg -L coreutils dpkg perl-base init-system-helpers libstdc++6 | grep -E '^(/usr)?/(s?bin|lib|share/dpkg)/' | grep -v /systemd/
   command -v sh sed grep tar gzip diff hostname getent ldconfig useradd groupadd nologin mount systemctl journalctl systemd-analyze
   printf '%s\n' /lib/systemd/systemd{,-journald,-executor} /lib/systemd/system/systemd-journald.{service,socket} \
-    /lib/systemd/system/{basic,multi-user,network-online,shutdown,sockets,sysinit}.target /etc/login.defs /usr/lib/os-release
+    /lib/systemd/system/{basic,multi-user,network-online,shutdown,sockets,sysinit}.target /etc/login.defs /usr/lib/os-release \
+    /usr/lib/locale/C.utf8/{*,*/*}
 )
 mapfile -t libraries < <(ldd "${files[@]}" 2>/dev/null | grep -oP '/\S+(?= \(0x)' | sort -u)
 # Those of Java and RocksDB.

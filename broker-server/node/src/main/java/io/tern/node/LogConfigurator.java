@@ -46,6 +46,10 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.grpc").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
+    // On a machine without a network Netty names its channels at random, which is as good.
+    for (String netty : new String[] {"io.netty", "io.grpc.netty.shaded.io.netty"}) {
+      context.getLogger(netty + ".util.internal.MacAddressUtil").setLevel(Level.ERROR);
+    }
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
