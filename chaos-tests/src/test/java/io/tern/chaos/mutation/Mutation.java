@@ -19,9 +19,16 @@ public enum Mutation {
               "sends(database, id, id.toString(), row.getDeduplication()),",
               "List.of(),"))),
 
-  /** What a courier brings is taken whatever was taken before. */
+  /**
+   * What a courier brings is taken whatever was taken before; and outboxes are settled so late that
+   * a new leader always has something to bring again.
+   */
   INBOX_WITHOUT_NUMBERS(
       List.of(
+          new Edit(
+              "broker-server/node/src/main/java/io/tern/node/partition/OutboxCourier.java",
+              "settle(new Command.SettleOutbox(destination, upTo));",
+              "alarm.after(settleMillis == 0 ? 0 : 3_000, () -> settle(new Command.SettleOutbox(destination, upTo)));"),
           new Edit(
               "storage/state-machine/src/main/java/io/tern/state/crossing/Inbox.java",
               "if (previous > taken) {",

@@ -47,9 +47,9 @@ record PlantedBug(
             Optional.of(Mutation.INBOX_WITHOUT_NUMBERS),
             List.of("fan-out", "fifo-topic", "dead-letter"),
             List.of(
-                new Step(List.of(nemesis("kill-leader")), 4_000, 2_000),
-                new Step(List.of(nemesis("partition-minority")), 5_000, 2_000),
-                new Step(List.of(nemesis("kill-leader")), 4_000, 2_000)),
+                new Step(List.of(), 5_000, 0),
+                // Whoever leads the topic's home is among them.
+                new Step(List.of(nemesis("kill-all")), 2_000, 4_000)),
             Set.of("fan-out")),
         new PlantedBug(
             "clock-not-clamped",
