@@ -26,7 +26,7 @@ server=("$here/serve.sh")
 if [ "${1:-}" = --node ]; then
   # Profiles of a start alone would make later starts compile what they need only once.
   server=(java "@$target/../src/main/launch/jvm.options" -Xmx1g -Djava.library.path="$target/native" -XX:-AOTRecordTraining
-    -XX:AOTCacheOutput="$work/node" -Xlog:aot=off -jar "$target/tern.jar" serve)
+    -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$work/node" -Xlog:aot=off -jar "$target/tern.jar" serve)
 fi
 "${server[@]}" --data "$work/data" --port "$port" --admin-port $((port + 1)) \
   --peer-port $((port + 2)) --raft-port $((port + 3)) --grpc-port $((port + 4)) >"$work/log" 2>&1 &
@@ -36,14 +36,15 @@ for _ in $(seq 300); do
   if ! kill -0 "$node" 2>/dev/null; then tail -n 5 "$work/log" >&2 && exit 1; fi
   sleep 0.2
 done
-java "${flags[@]}" -XX:AOTCacheOutput="$work/archive" -Xlog:disable \
-  -cp "$(echo "$target"/lib/tern-command-*.jar)" io.tern.command.CommandTraining "127.0.0.1:$((port + 4))" </dev/null >>"$work/log" 2>&1 \
-  || { tail -n 5 "$work/log" >&2 && exit 1; }
+command_jvm() {
+  java "${flags[@]}" -Xlog:disable -XX:AOTConfiguration="$work/loaded" -cp "$(echo "$target"/lib/tern-command-*.jar)" "$@" \
+    </dev/null >>"$work/log" 2>&1 || { tail -n 5 "$work/log" >&2 && exit 1; }
+}
+command_jvm -XX:AOTMode=record io.tern.command.CommandTraining "127.0.0.1:$((port + 4))"
+# The node's JVM writes its cache as it ends, while that of the command is made.
+kill "$node"
+command_jvm -XX:AOTMode=create -XX:AOTCache="$work/archive"
 mv "$work/archive" "$cache"
-if [ "${1:-}" = --node ]; then
-  # The JVM writes its cache as it ends.
-  kill "$node"
-  wait "$node" || true
-  node=
-  mv "$work/node" "$target/tern-start.aot"
-fi
+wait "$node" || true
+node=
+if [ "${1:-}" = --node ]; then mv "$work/node" "$target/tern-start.aot"; fi

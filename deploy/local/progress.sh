@@ -12,7 +12,7 @@ tell() {
   while sleep 1 2>/dev/null && kill -0 $$ 2>/dev/null; do
     seconds=$((seconds + 1))
     [ $((seconds % (seconds > 180 ? 60 : 10))) = 0 ] || continue
-    module=$(sed -n 's/^.INFO. Building \(.*\) [0-9][^ ]*  *\(\[[0-9/]*\]\)$/\2 \1/p' "${log:-/dev/null}" | tail -n 1)
+    module=$(sed -n 's,^.INFO. Building .*\[\([0-9]*\)/\([0-9]*\)\]$,module \1 of \2,p' "${log:-/dev/null}" | tail -n 1)
     echo "  $seconds s: ${module:-at work}" >&2
   done
 }

@@ -3,6 +3,7 @@ package io.tern.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -115,8 +116,8 @@ class FetchTest {
 
   @Test
   void mavenIsFetchedUnlessTheMachineHasAGoodOne() throws Exception {
-    try (Terminal usual = new Terminal(folder)) {
-      usual.run("ln -s \"$(tern/mvnw -B -v | sed -n 's/^Maven home: //p')\" real-maven");
+    try (Terminal usual = new Terminal(Files.createDirectory(folder.resolve("usual")))) {
+      usual.run("cd ..; ln -s \"$(tern/mvnw -B -v | sed -n 's/^Maven home: //p')\" real-maven");
     }
     String version = "TERN_JDK_FOLDERS=$WORK/linux tern/mvnw -v";
     assertThat(terminal.run("PATH=$WORK/real-maven/bin:$PATH " + version)).contains("version: 25");

@@ -3,6 +3,7 @@ package io.tern.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,5 +137,7 @@ final class Terminal implements AutoCloseable {
   @Override
   public void close() {
     jobs.stream().filter(job -> job.process().isAlive()).forEach(Job::stop);
+    // JUnit would warn of each link in it.
+    FileTrees.delete(folder);
   }
 }
