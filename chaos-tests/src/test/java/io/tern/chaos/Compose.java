@@ -43,7 +43,8 @@ final class Compose implements AutoCloseable {
         .findFirst();
   }
 
-  static Compose up(List<String> program) throws IOException {
+  /** Nothing runs yet. */
+  static Compose of(List<String> program) throws IOException {
     String text = Files.readString(FOLDER.resolve("compose.yaml"));
     List<String> usual = PORT.matcher(text).results().map(MatchResult::group).toList();
     List<Integer> free = FreePorts.find(usual.size());
@@ -61,7 +62,6 @@ final class Compose implements AutoCloseable {
             command, free.stream().map(port -> URI.create("http://127.0.0.1:" + port)).toList());
     // A test run that is interrupted must not leave containers behind.
     Runtime.getRuntime().addShutdownHook(new Thread(compose::close));
-    compose.run("up", "--detach");
     return compose;
   }
 
@@ -72,6 +72,11 @@ final class Compose implements AutoCloseable {
 
   String container(String service) {
     return run("ps", "--quiet", service);
+  }
+
+  /** Runs a line that a page prints for the file. */
+  void runPrinted(String line) {
+    run(line.strip().replace("docker compose --file deploy/compose.yaml ", "").split(" ", -1));
   }
 
   String run(String... words) {

@@ -1,10 +1,10 @@
 package io.tern.chaos;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.container.Shell;
+import io.tern.conformance.PrintedCommands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,17 +24,21 @@ class ComposeTest {
   void survivesDockerKill() throws Exception {
     Optional<List<String>> program = Compose.program();
     assumeTrue(program.isPresent(), "no Docker Compose");
-    try (Compose compose = Compose.up(program.orElseThrow())) {
+    PrintedCommands page = PrintedCommands.of("docs/docker.md");
+    List<String> killAndStart = page.block("Any of").lines().toList();
+    try (Compose compose = Compose.of(program.orElseThrow())) {
+      compose.runPrinted(page.block("## Three nodes"));
       List.of("n1", "n2", "n3").forEach(node -> awaitHealthy(compose.container(node)));
       try (FaultRun run = FaultRun.start(compose.endpoints())) {
         String killed = compose.container("n1");
-        run.kill("n1", () -> assertThat(Shell.attempt("docker", "kill", killed).isOk()).isTrue());
+        run.kill("n1", () -> compose.runPrinted(killAndStart.getFirst()));
         run.awaitSends();
-        compose.run("start", "n1");
+        compose.runPrinted(killAndStart.getLast());
         awaitHealthy(killed);
         run.awaitSends();
         run.finish("compose");
       }
+      compose.runPrinted(page.block("`--profile"));
     }
   }
 

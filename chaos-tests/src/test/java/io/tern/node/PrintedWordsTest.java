@@ -1,6 +1,7 @@
 package io.tern.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tern.command.output.Console;
 import io.tern.pages.Page;
 import java.util.ArrayList;
@@ -10,9 +11,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Wherever a page calls {@code tern}, in a sentence or a table too, its words and options exist. */
+/**
+ * Wherever a page calls {@code tern}, in a sentence or a table too, its words and options exist.
+ */
 class PrintedWordsTest {
-  private static final Pattern CALL = Pattern.compile("(?:^\\s*|[|(] ?|do |-- |bin/|tern/)tern(?:\\.jar)? ([a-z][^|;#&)]*)");
+  private static final Pattern CALL =
+      Pattern.compile("(?:^\\s*|[|(] ?|do |-- |bin/|tern/)tern(?:\\.jar)? ([a-z][^|;#&)]*)");
 
   private final CommandLine root = Main.commands(Console.ofProcess()).everything();
 
@@ -25,7 +29,8 @@ class PrintedWordsTest {
 
   @Test
   void whatItLacksIsFound() {
-    assertThat(unknown("tern queue lst | tern queue send a --count 1 --cont=2")).containsExactly("lst", "--cont");
+    assertThat(unknown("tern queue lst | tern queue send a --count 1 --cont=2"))
+        .containsExactly("lst", "--cont");
   }
 
   private List<String> unknown(String line) {
@@ -36,7 +41,9 @@ class PrintedWordsTest {
         CommandLine below = command.getSubcommands().get(word);
         if (below != null) {
           command = below;
-        } else if (word.startsWith("--") ? command.getCommandSpec().findOption(word) == null : !command.getSubcommands().isEmpty()) {
+        } else if (word.startsWith("--")
+            ? command.getCommandSpec().findOption(word) == null
+            : !command.getSubcommands().isEmpty()) {
           unknown.add(word);
         }
       }

@@ -1,6 +1,7 @@
 package io.tern.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tern.architecture.Repository;
 import io.tern.architecture.SourceFile;
 import java.util.List;
@@ -17,7 +18,10 @@ class ManualTest {
   private static final List<Page> PAGES = Page.all();
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           a port is taken           | troubleshooting | A port is taken           | --port
           a disk is full            | troubleshooting | A disk is full            | purge
           a queue seems empty       | troubleshooting | A queue seems empty       | tern queue peek
@@ -29,24 +33,42 @@ class ManualTest {
           how to back up            | backup          | Back up                   | cluster backup
           what a limit is           | limits          | Memory                    | RequestThrottled
           """)
-  void anAnswerIsWithinTwoLinksOfReadme(String question, String name, String heading, String answer) {
+  void anAnswerIsWithinTwoLinksOfReadme(
+      String question, String name, String heading, String answer) {
     Page page = page("docs/" + name + ".md");
-    assertThat(page("README.md").links()).as(question).anyMatch(first -> first.equals(page.path()) || page(first).links().contains(page.path()));
-    assertThat(page.text().split("\n## ", -1)).as(question).anyMatch(section -> section.startsWith(heading + "\n") && section.contains(answer));
+    assertThat(page("README.md").links())
+        .as(question)
+        .anyMatch(first -> first.equals(page.path()) || page(first).links().contains(page.path()));
+    assertThat(page.text().split("\n## ", -1))
+        .as(question)
+        .anyMatch(section -> section.startsWith(heading + "\n") && section.contains(answer));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"docs/", "docs/decisions/"})
   void theIndexNamesEveryPage(String folder) {
     List<String> named = page(folder + "README.md").links();
-    assertThat(PAGES.stream().map(Page::path).filter(path -> path.matches(folder + "[^/]+") && !named.contains(path))).containsExactly(folder + "README.md");
+    assertThat(
+            PAGES.stream()
+                .map(Page::path)
+                .filter(path -> path.matches(folder + "[^/]+") && !named.contains(path)))
+        .containsExactly(folder + "README.md");
   }
 
   @Test
   void troubleshootingQuotesTheProduct() {
-    String product = new Repository().files().stream().filter(file -> file.path().contains("/src/main/")).map(SourceFile::text).collect(Collectors.joining());
-    List<String> quotes = Pattern.compile("(?m)^\\| `([^`]+)`").matcher(page("docs/troubleshooting.md").text()).results()
-        .flatMap(quote -> Stream.of(quote.group(1).split(" ?\\.{3} ?", -1))).toList();
+    String product =
+        new Repository()
+            .files().stream()
+                .filter(file -> file.path().contains("/src/main/"))
+                .map(SourceFile::text)
+                .collect(Collectors.joining());
+    List<String> quotes =
+        Pattern.compile("(?m)^\\| `([^`]+)`")
+            .matcher(page("docs/troubleshooting.md").text())
+            .results()
+            .flatMap(quote -> Stream.of(quote.group(1).split(" ?\\.{3} ?", -1)))
+            .toList();
     assertThat(quotes).isNotEmpty().allMatch(product::contains);
   }
 
@@ -61,21 +83,29 @@ class ManualTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"A node used\nto end.", "A random test found it.", "| Found by |", "See issue 7."})
+  @ValueSource(
+      strings = {"A node used\nto end.", "A random test found it.", "| Found by |", "See issue 7."})
   void aDiaryIsFound(String text) {
     assertThat(PageRules.diary(new Page("a.md", text + " A key is used to sign."))).hasSize(1);
   }
 
   @Test
   void aCopyAndAStaleHeadlineAreFound() {
-    assertThat(PageRules.copies(List.of(
-            new Page("docs/performance.md", "| 4,601 | 0.31 of RabbitMQ | for 1,000"),
-            new Page("a.md", "It takes 4,601, in batches of 1,000."),
-            new Page("README.md", "4,601, at 0.29 of RabbitMQ"))))
-        .containsExactly("a.md has '4,601' of docs/performance.md", "README.md has '0.29 of RabbitMQ' of no page");
+    assertThat(
+            PageRules.copies(
+                List.of(
+                    new Page("docs/performance.md", "| 4,601 | 0.31 of RabbitMQ | for 1,000"),
+                    new Page("a.md", "It takes 4,601, in batches of 1,000."),
+                    new Page("README.md", "4,601, at 0.29 of RabbitMQ"))))
+        .containsExactly(
+            "a.md has '4,601' of docs/performance.md",
+            "README.md has '0.29 of RabbitMQ' of no page");
   }
 
   private static Page page(String path) {
-    return PAGES.stream().filter(page -> page.path().equals(path)).findFirst().orElseThrow(() -> new AssertionError("there is no " + path));
+    return PAGES.stream()
+        .filter(page -> page.path().equals(path))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("there is no " + path));
   }
 }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 record Walk(String name) {
   static final Path FOLDER = Page.ROOT.resolve("chaos-tests/src/test/pages");
 
-  private static final String APART = "unshare --map-root-user --net --mount-proc --pid --fork --kill-child";
+  private static final String APART =
+      "unshare --map-root-user --net --mount-proc --pid --fork --kill-child";
   private static final Pattern WORD = Pattern.compile("(?m)^(page|run|block) ([\\w./ -]+)");
 
   /** Containers without privileges, and systems other than Linux, have no namespaces to give. */
@@ -31,7 +32,8 @@ record Walk(String name) {
   List<String> claims() throws IOException {
     List<String> claims = new ArrayList<>();
     String page = "";
-    for (Matcher line = WORD.matcher(Files.readString(FOLDER.resolve(name + ".sh"))); line.find(); ) {
+    for (Matcher line = WORD.matcher(Files.readString(FOLDER.resolve(name + ".sh")));
+        line.find(); ) {
       for (String word : line.group(2).strip().split(" +", -1)) {
         if (line.group(1).equals("page")) {
           page = word;
@@ -53,9 +55,14 @@ record Walk(String name) {
       }
     }
     CommandCache.ensure();
-    PrintedCommands.run("walk-" + name,
+    PrintedCommands.run(
+        "walk-" + name,
         "exec %s bash '%s/reader.bash' %s '%s'".formatted(APART, FOLDER, name, folder),
-        Map.of("JAVA_HOME", System.getProperty("java.home"), "LIBRARIES", System.getProperty("java.class.path")));
+        Map.of(
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "LIBRARIES",
+            System.getProperty("java.class.path")));
     return Files.readAllLines(folder.resolve("used"));
   }
 }

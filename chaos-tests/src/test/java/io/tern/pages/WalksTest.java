@@ -2,6 +2,7 @@ package io.tern.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,12 @@ class WalksTest {
   @Test
   void extras() throws Exception {
     walk("extras");
+  }
+
+  @Tag("nightly")
+  @Test
+  void discovery() throws Exception {
+    walk("discovery");
   }
 
   private void walk(String name) throws Exception {

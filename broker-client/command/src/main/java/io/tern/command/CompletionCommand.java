@@ -11,7 +11,11 @@ import picocli.CommandLine;
     name = "completion",
     description =
         "Prints a script that teaches bash or zsh to complete tern's commands and options.",
-    footer = {"  source <(tern completion)", "  mkdir -p ~/.local/share/bash-completion/completions", "  tern completion > ~/.local/share/bash-completion/completions/tern"})
+    footer = {
+      "  source <(tern completion)",
+      "  mkdir -p ~/.local/share/bash-completion/completions",
+      "  tern completion > ~/.local/share/bash-completion/completions/tern"
+    })
 final class CompletionCommand implements Callable<Integer> {
   private final Console console;
   private final Supplier<CommandLine> everything;

@@ -43,7 +43,7 @@ final class MasterKeyOptions {
       names = "--master-key-credentials-file",
       paramLabel = "FILE",
       description =
-          "For KMS: lines AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=... (default: these"
+          "For KMS: lines AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=... (default: the environment's"
               + " variables, or AWS_ROLE_ARN with AWS_WEB_IDENTITY_TOKEN_FILE).")
   private @Nullable Path credentials;
 

@@ -43,10 +43,14 @@ final class CommandPages {
     page.append(examples(root.getCommandSpec())).append(COMMON);
     CommandSpec any = Objects.requireNonNull(root.getSubcommands().get("import")).getCommandSpec();
     page.append(table(mixedIn(any, "client"))).append("\n| Exit code | Meaning |\n|---|---|\n");
-    any.usageMessage().exitCodeList().forEach((code, meaning) -> page.append("| %s | %s |\n".formatted(code.strip(), meaning)));
+    any.usageMessage()
+        .exitCodeList()
+        .forEach((code, meaning) -> page.append("| %s | %s |\n".formatted(code.strip(), meaning)));
     for (CommandLine word : root.getSubcommands().values()) {
       page.append("\n## ").append(section(word.getCommandSpec()));
-      word.getSubcommands().values().forEach(each -> page.append("\n### ").append(section(each.getCommandSpec())));
+      word.getSubcommands()
+          .values()
+          .forEach(each -> page.append("\n### ").append(section(each.getCommandSpec())));
     }
     return page.toString();
   }
@@ -57,34 +61,44 @@ final class CommandPages {
   }
 
   private static String link(CommandLine command) {
-    return "[%s](#%s)".formatted(command.getCommandName(), command.getCommandSpec().qualifiedName("-"));
+    return "[%s](#%s)"
+        .formatted(command.getCommandName(), command.getCommandSpec().qualifiedName("-"));
   }
 
   private static String section(CommandSpec command) {
     String[] description = command.usageMessage().description();
     String name = command.qualifiedName();
     if (command.name().equals("serve")) {
-      return "%s\n\n%s Its options are in [configuration.md](configuration.md).\n%s".formatted(name, description[0], examples(command));
+      return "%s\n\n%s Its options are in [configuration.md](configuration.md).\n%s"
+          .formatted(name, description[0], examples(command));
     }
     String head = name + "\n\n" + prose(String.join("\n", description)) + "\n";
     if (!command.subcommands().isEmpty()) {
       return head;
     }
     List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
-    command.options().stream().filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp()).forEach(own::add);
+    command.options().stream()
+        .filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
+        .forEach(own::add);
     boolean asksNode = own.removeAll(mixedIn(command, "client"));
     boolean hasKey = own.removeAll(mixedIn(command, "masterKey"));
     return head
-        + "\n`" + usage(name, own) + (asksNode ? " [COMMON]`" : "`")
+        + "\n`"
+        + usage(name, own)
+        + (asksNode ? " [COMMON]`" : "`")
         + (hasKey ? ", with [the options of the master key](configuration.md#master-key)\n" : "\n")
         + table(own)
         + examples(command);
   }
 
   private static String usage(String name, List<ArgSpec> arguments) {
-    Stream<String> words = arguments.stream().filter(each -> each.isPositional() || each.required()).map(each -> each.required() ? typed(each) : "[" + typed(each) + "]");
+    Stream<String> words =
+        arguments.stream()
+            .filter(each -> each.isPositional() || each.required())
+            .map(each -> each.required() ? typed(each) : "[" + typed(each) + "]");
     boolean hasMore = arguments.stream().anyMatch(each -> each.isOption() && !each.required());
-    return Stream.concat(Stream.of(name), words).collect(Collectors.joining(" ")) + (hasMore ? " [OPTIONS]" : "");
+    return Stream.concat(Stream.of(name), words).collect(Collectors.joining(" "))
+        + (hasMore ? " [OPTIONS]" : "");
   }
 
   private static List<ArgSpec> mixedIn(CommandSpec command, String mixin) {
@@ -92,13 +106,19 @@ final class CommandPages {
   }
 
   private static String table(List<ArgSpec> arguments) {
-    return arguments.isEmpty() ? "" : arguments.stream()
-        .map(each -> "| `%s` | %s |\n".formatted(typed(each), prose(String.join(" ", each.description()))))
-        .collect(Collectors.joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
+    return arguments.isEmpty()
+        ? ""
+        : arguments.stream()
+            .map(each ->
+                "| `%s` | %s |\n"
+                    .formatted(typed(each), prose(String.join(" ", each.description()))))
+            .collect(Collectors.joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
   }
 
   private static String typed(ArgSpec argument) {
-    String value = argument.paramLabel().replaceAll("[<>]", "").toUpperCase(Locale.ROOT) + (argument.isMultiValue() ? "..." : "");
+    String value =
+        argument.paramLabel().replaceAll("[<>]", "").toUpperCase(Locale.ROOT)
+            + (argument.isMultiValue() ? "..." : "");
     return argument instanceof OptionSpec option
         ? String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + value)
         : value;

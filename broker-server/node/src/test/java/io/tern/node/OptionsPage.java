@@ -9,13 +9,33 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the tables of docs/configuration.md from the options of a node. For {@link CommandPagesTest}. */
+/**
+ * Writes the tables of docs/configuration.md from the options of a node. For {@link
+ * CommandPagesTest}.
+ */
 final class OptionsPage {
   private static final String HEADING = "\n## All options\n";
   private static final Pattern DEFAULT = Pattern.compile(" \\(default: ([^)]*)\\)");
   private static final Map<String, String> TITLES =
-      Map.of("ports", "Ports", "cluster", "Cluster", "stop", "Stopping", "tracing", "Tracing", "signing", "Signing notifications",
-          "delivery", "Delivery", "access", "Access", "tls", "TLS", "masterKey", "Master key");
+      Map.of(
+          "ports",
+          "Ports",
+          "cluster",
+          "Cluster",
+          "stop",
+          "Stopping",
+          "tracing",
+          "Tracing",
+          "signing",
+          "Signing notifications",
+          "delivery",
+          "Delivery",
+          "access",
+          "Access",
+          "tls",
+          "TLS",
+          "masterKey",
+          "Master key");
 
   private OptionsPage() {}
 
@@ -27,13 +47,16 @@ final class OptionsPage {
         tables.computeIfAbsent(title(serve, option), OptionsPage::head).append(row(option));
       }
     }
-    return page.substring(0, page.indexOf(HEADING)) + HEADING
+    return page.substring(0, page.indexOf(HEADING))
+        + HEADING
         + "\n`make cli-docs` writes these tables from the options themselves.\n"
         + String.join("", tables.values());
   }
 
   private static StringBuilder head(String title) {
-    return new StringBuilder("\n### " + title).append("\n\n| Option | Environment | In the file | Default | Meaning |\n|---|---|---|---|---|\n");
+    return new StringBuilder("\n### " + title)
+        .append(
+            "\n\n| Option | Environment | In the file | Default | Meaning |\n|---|---|---|---|---|\n");
   }
 
   private static String title(CommandSpec serve, OptionSpec option) {
@@ -48,9 +71,14 @@ final class OptionsPage {
     String key = option.longestName().substring("--".length());
     Matcher told = DEFAULT.matcher(String.join(" ", option.description()));
     String usual = told.find() ? told.group(1) : untoldDefault(option);
-    String list = option.splitRegex().equals(",") ? " Commas part several." : "";
-    return "| `--%s` | `TERN_%s` | `%s` | %s | %s |\n".formatted(key, key.toUpperCase(Locale.ROOT).replace('-', '_'), key,
-        CommandPages.prose(usual), CommandPages.prose(told.replaceFirst("")) + list);
+    String list = option.splitRegex().equals(",") ? " Separate several with commas." : "";
+    return "| `--%s` | `TERN_%s` | `%s` | %s | %s |\n"
+        .formatted(
+            key,
+            key.toUpperCase(Locale.ROOT).replace('-', '_'),
+            key,
+            CommandPages.prose(usual),
+            CommandPages.prose(told.replaceFirst("")) + list);
   }
 
   private static String untoldDefault(OptionSpec option) {

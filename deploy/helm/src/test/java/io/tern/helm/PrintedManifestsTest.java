@@ -1,6 +1,7 @@
 package io.tern.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
@@ -20,7 +21,8 @@ class PrintedManifestsTest {
   private static final Path DOCS = Path.of("..", "..", "docs");
 
   /** Kinds whose schemas the tests do not have: they only have to be YAML. */
-  private static final Set<String> FOREIGN = Set.of("ScaledObject", "TriggerAuthentication", "HorizontalPodAutoscaler");
+  private static final Set<String> FOREIGN =
+      Set.of("ScaledObject", "TriggerAuthentication", "HorizontalPodAutoscaler");
 
   @ParameterizedTest
   @ValueSource(strings = {"kubernetes.md", "upgrades.md"})
@@ -29,8 +31,13 @@ class PrintedManifestsTest {
     List<MatchResult> commands = found("(?m)^helm (?:install|upgrade) (\\S+) (\\S+) (.*)", text);
     assertThat(commands).isNotEmpty();
     for (MatchResult command : commands) {
-      TemplateCommand template = new Helm(DOCS.resolveSibling(command.group(2))).template().withName(command.group(1)).withKubeVersion(Chart.KUBERNETES);
-      found("--set (\\S+)=(\\S+)", command.group(3)).forEach(value -> template.set(value.group(1), value.group(2)));
+      TemplateCommand template =
+          new Helm(DOCS.resolveSibling(command.group(2)))
+              .template()
+              .withName(command.group(1))
+              .withKubeVersion(Chart.KUBERNETES);
+      found("--set (\\S+)=(\\S+)", command.group(3))
+          .forEach(value -> template.set(value.group(1), value.group(2)));
       Chart.objects(template.call()).forEach(PrintedManifestsTest::assertValid);
     }
   }
@@ -43,7 +50,9 @@ class PrintedManifestsTest {
     for (MatchResult block : blocks) {
       for (Map<String, Object> document : Chart.objects(block.group(1))) {
         if (document.containsKey("access")) {
-          Rendered.of(Chart.write(document, folder.resolve("values.yaml"))).objects().forEach(PrintedManifestsTest::assertValid);
+          Rendered.of(Chart.write(document, folder.resolve("values.yaml")))
+              .objects()
+              .forEach(PrintedManifestsTest::assertValid);
         } else if (document.containsKey("containers")) {
           assertValid(Map.of("apiVersion", "v1", "kind", "Pod", "spec", document));
         } else if (document.get("kind") instanceof String kind && !FOREIGN.contains(kind)) {
@@ -56,8 +65,6 @@ class PrintedManifestsTest {
   private static void assertValid(Map<String, Object> object) {
     assertThat(KubernetesSchemas.problem(object)).isEmpty();
   }
-
-  
 
   private static List<MatchResult> found(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().toList();

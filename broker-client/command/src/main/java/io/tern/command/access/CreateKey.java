@@ -19,7 +19,10 @@ import picocli.CommandLine;
       "Makes an access key, and shows its secret once.",
       "One of your own, such as dummy, is declared with --access-key and --secret-file."
     },
-    footer = {"  tern key create --user shop", "  tern key create --user shop --access-key TERNSHOP000000000001"})
+    footer = {
+      "  tern key create --user shop",
+      "  tern key create --user shop --access-key TERNSHOP000000000001"
+    })
 public final class CreateKey implements Callable<Integer> {
   private final Console console;
 
