@@ -23,7 +23,7 @@ final class PageRules {
               + String.join(
                   "|",
                   "(?<!(is|are|be) )used to|formerly|previously|originally|until now|back then|turned out",
-                  "we (found|saw|noticed|measured|tried|had|learned)|findings?|was (seen|fixed|noticed)",
+                  "we (found|saw|noticed|measured|tried|had|learned)|findings|was (seen|fixed|noticed)",
                   "(tests?|reviews?|reviewers?|testers?|simulator|fuzzer) (found|showed|noticed)|(defects?|bugs?) found",
                   "found (by|in) (an? |the )?(review|test|simulator|chance|hand)\\w*|(?<=\\| )found by",
                   "the (plan|design|first sketch) (was|named|asks|keeps|leaves|has)|(are|is) not built yet",
