@@ -43,8 +43,8 @@ final class MasterKeyOptions {
       names = "--master-key-credentials-file",
       paramLabel = "FILE",
       description =
-          "For KMS: lines AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=... (default:"
-              + " the environment's, or AWS_ROLE_ARN with AWS_WEB_IDENTITY_TOKEN_FILE).")
+          "For KMS: lines AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=... (default: these"
+              + " variables, or AWS_ROLE_ARN with AWS_WEB_IDENTITY_TOKEN_FILE).")
   private @Nullable Path credentials;
 
   @CommandLine.Option(
