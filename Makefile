@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := deploy/local/progress.sh ./mvnw -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes image package library warm run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes kubernetes-pages image package library warm run cluster bench
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -66,6 +66,9 @@ zone-return: build ## Measures calls a second while a zone is lost and comes bac
 
 kubernetes: ## Installs and upgrades the chart on the Kubernetes of KUBECONFIG: make kubernetes IMAGE=registry.example.org/tern:0.1.0
 	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(MVN) verify -pl chaos-tests -am -Dtest='KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance
+
+kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/kubernetes.md.
+	@$(MVN) verify -pl chaos-tests -am -Dtest='WalksTest#kubernetes' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.pagesOnKubernetes=true
 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local
 	@deploy/image/build.sh $(or $(TAG),tern:local)

@@ -63,6 +63,13 @@ public final class PrintedCommands {
   /** Runs them in the root of the repository; what they print, errors too. All must succeed. */
   public static String run(String name, String commands, Map<String, String> environment)
       throws IOException, InterruptedException {
+    return run(name, commands, environment, MAX_SECONDS);
+  }
+
+  /** The same for commands that take longer. */
+  public static String run(
+      String name, String commands, Map<String, String> environment, long maxSeconds)
+      throws IOException, InterruptedException {
     Path folder = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
     Path script = folder.resolve(name + ".sh");
     Files.writeString(script, commands);
@@ -77,7 +84,7 @@ public final class PrintedCommands {
     shell.environment().put("AWS_CONFIG_FILE", "/dev/null");
     shell.environment().putAll(environment);
     Process process = shell.start();
-    if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(maxSeconds, TimeUnit.SECONDS)) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * the machine. Its words are in reader.bash.
  */
 record Walk(String name) {
+  /** The one walk that keeps the machine's network, to reach its cluster. */
+  private static final String ON_KUBERNETES = "kubernetes";
+
   static final Path FOLDER = Page.ROOT.resolve("chaos-tests/src/test/pages");
 
   private static final String APART =
@@ -54,15 +57,20 @@ record Walk(String name) {
         Files.writeString(file, block.code());
       }
     }
-    CommandCache.ensure();
+    boolean onKubernetes = name.equals(ON_KUBERNETES);
+    if (!onKubernetes) {
+      CommandCache.ensure();
+    }
     PrintedCommands.run(
         "walk-" + name,
-        "exec %s bash '%s/reader.bash' %s '%s'".formatted(APART, FOLDER, name, folder),
+        "exec %s bash '%s/reader.bash' %s '%s'"
+            .formatted(onKubernetes ? APART.replace(" --net", "") : APART, FOLDER, name, folder),
         Map.of(
             "JAVA_HOME",
             System.getProperty("java.home"),
             "LIBRARIES",
-            System.getProperty("java.class.path")));
+            System.getProperty("java.class.path")),
+        onKubernetes ? 3_600 : 600);
     return Files.readAllLines(folder.resolve("used"));
   }
 }

@@ -40,6 +40,20 @@ class WalksTest {
     walk("discovery");
   }
 
+  @Tag("nightly")
+  @Test
+  void terraform() throws Exception {
+    assumeTrue(System.getenv("TERRAFORM_PLUGINS") != null, "TERRAFORM_PLUGINS is not set");
+    walk("terraform");
+  }
+
+  /** Only when asked for, because it takes the namespace that the pages print. */
+  @Test
+  void kubernetes() throws Exception {
+    assumeTrue(Boolean.getBoolean("tern.pagesOnKubernetes"), "make kubernetes-pages runs it");
+    walk("kubernetes");
+  }
+
   private void walk(String name) throws Exception {
     assumeTrue(Walk.isPossible(), "unshare makes no namespaces here");
     Walk walk = new Walk(name);

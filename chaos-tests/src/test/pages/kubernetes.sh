@@ -1,0 +1,76 @@
+# Installing, and each way to upgrade, on the Kubernetes of KUBECONFIG. Its machines must have an image of Tern under
+# the names that the pages print.
+[ -z "$(kubectl get namespace tern --ignore-not-found)" ] || { echo 'the namespace tern is in use'; exit 2; }
+kubectl config view --raw --flatten >config
+export KUBECONFIG=$PWD/config
+kubectl config set-context --current --namespace tern
+remove() {
+  helm list --short | xargs -r helm uninstall
+  kubectl delete --ignore-not-found -f deploy/kubernetes/install.yaml
+  kubectl delete --ignore-not-found namespace tern
+}
+trap remove EXIT
+small() {
+  echo 'resources: {requests: {cpu: 50m, memory: 512Mi}}'
+  echo 'stop: {noticeSeconds: 1}'
+}
+versions() { [ "$(kubectl get pod -l app.kubernetes.io/component=node -o 'jsonpath={..spec.containers[0].image}')" = "$*" ]; }
+# serves IMAGE...: these nodes run, and have the message that was sent at the beginning.
+serves() {
+  kubectl rollout status statefulset/tern
+  eventually versions "$@"
+  tern queue peek orders | grep kept
+}
+back() {
+  kubectl scale statefulset/tern --replicas=0
+  eventually versions
+  helm upgrade tern deploy/helm/tern -f my-values.yaml
+  serves tern:0.1.0{,,}
+}
+
+page docs/kubernetes.md
+run with-helm with-helm.2
+says /orders
+run probes zones
+says tern-2
+kubectl create secret generic shop --from-literal=secret-key="$(openssl rand -hex 20)"
+small >my-values.yaml
+block users-and-keys >>my-values.yaml
+
+page docs/upgrades.md
+run before-any-of-them
+tern queue send orders kept
+run all-at-once
+serves tern:0.2.0{,,}
+has() { tern access export | grep "$1"; }
+eventually has TERNSHOP000000000001
+small >my-values.yaml
+back
+run traffic-splitting
+serves tern:0.1.0 tern:0.1.0 tern:0.2.0
+run rolling
+serves tern:0.2.0{,,}
+back
+run rolling-with-an-additional-batch
+serves tern:0.2.0{,,}
+back
+run immutable immutable.2
+serves tern:0.2.0{,,}
+helm uninstall tern
+
+echo 'replicas: 1' >>my-values.yaml
+page docs/kubernetes.md
+block pods-sign-in >>my-values.yaml
+helm install blue deploy/helm/tern -f my-values.yaml
+page docs/upgrades.md
+block bluegreen | kubectl apply -f -
+run bluegreen.2 bluegreen.3
+leads_to() { [ "$(kubectl get endpointslice -l kubernetes.io/service-name=queues -o 'jsonpath={..targetRef.name}')" = "$1" ]; }
+eventually leads_to green-tern-0
+tern() { kubectl exec green-tern-0 -- tern "$@"; }
+eventually has shop:worker
+remove
+
+page docs/kubernetes.md
+run without-helm
+kubectl rollout status statefulset/tern
