@@ -40,8 +40,11 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
   }
 
   @Override
-  public void onMessage(Q request) {
-    AppendEntriesRequestProto append = (AppendEntriesRequestProto) request;
+  public void onMessage(Q sent) {
+    AppendEntriesRequestProto append =
+        committingNoMoreThanItShows((AppendEntriesRequestProto) sent);
+    @SuppressWarnings("unchecked") // Of the class that was sent.
+    Q request = (Q) append;
     if (isUsual(append)) {
       steps.quick(() -> ratis.onMessage(request));
     } else {
@@ -51,6 +54,19 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
             replicas.apply(ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()));
       });
     }
+  }
+
+  /**
+   * Ratis reads an append that names no previous entry as if it named entry 0, and so commits one
+   * entry more than it has compared. If that one is a fallen leader's, the follower applies it, and
+   * refuses the right one for ever.
+   */
+  private static AppendEntriesRequestProto committingNoMoreThanItShows(
+      AppendEntriesRequestProto append) {
+    long shown = append.getEntriesCount() - 1L;
+    return append.hasPreviousLog() || append.getLeaderCommit() <= shown
+        ? append
+        : append.toBuilder().setLeaderCommit(shown).build();
   }
 
   private boolean isUsual(AppendEntriesRequestProto append) {

@@ -131,20 +131,7 @@ class InstallationTest {
     CompletableFuture<InstallSnapshotReplyProto> answer = new CompletableFuture<>();
     RaftServerProtocolServiceGrpc.newStub(channel)
         .installSnapshot(
-            new StreamObserver<>() {
-              @Override
-              public void onNext(InstallSnapshotReplyProto reply) {
-                answer.complete(reply);
-              }
-
-              @Override
-              public void onError(Throwable failure) {
-                answer.completeExceptionally(failure);
-              }
-
-              @Override
-              public void onCompleted() {}
-            })
+new FirstAnswer<>(answer))
         .onNext(notification(self, term, first));
     return answer;
   }
