@@ -19,6 +19,10 @@ record AnyCase(List<Letter> letters) {
             .toList());
   }
 
+  String lower() {
+    return String.join("", letters.stream().map(Letter::lower).toList());
+  }
+
   /** Where this text ends in another one that begins with it; -1 when it does not. */
   int endIn(String other) {
     int at = 0;

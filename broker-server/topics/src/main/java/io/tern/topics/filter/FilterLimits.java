@@ -21,5 +21,14 @@ final class FilterLimits {
   /** Changed filter policies of a topic that are kept apart from the large index of the others. */
   static final int CHANGES = 64;
 
+  /** Characters of a policy in words, or of the reason why a message does not match it. */
+  static final int WORDS_CHARACTERS = 240;
+
+  /** Characters of one path or value among those words. */
+  static final int WORD_CHARACTERS = 60;
+
+  /** Values, branches or reasons that are named there; the others are counted. */
+  static final int WORDS_LISTED = 5;
+
   private FilterLimits() {}
 }

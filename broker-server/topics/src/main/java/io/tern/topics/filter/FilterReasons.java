@@ -1,0 +1,143 @@
+package io.tern.topics.filter;
+
+import io.tern.proto.content.ContentAttribute;
+import io.tern.topics.filter.MessageValues.Located;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says why one message does not match filter policies, as "amount 3 is not > 100". It only
+ * explains: {@link TopicFilter} decides. For one thread; all policies share one message's steps.
+ */
+public final class FilterReasons {
+
+  /** Of a policy that was not looked at to its end. */
+  public static final String TOO_COSTLY = "the message takes too many steps to compare";
+
+  private final List<ContentAttribute> given;
+  private final MessageValues attributes;
+  private final @Nullable MessageValues body;
+  private final Steps steps = new Steps();
+
+  /** Reads the message, as far as these policies look into it; no others may be asked about. */
+  public FilterReasons(
+      Collection<FilterPolicy> policies, List<ContentAttribute> attributes, String body) {
+    Map<Long, FilterPolicy> numbered = new HashMap<>();
+    policies.forEach(policy -> numbered.put((long) numbered.size(), policy));
+    ScopeIndex index = ScopeIndex.of(numbered, FilterScope.MESSAGE_BODY);
+    this.given = attributes;
+    this.attributes = MessageValues.ofAttributes(attributes, _ -> true);
+    this.body = index.isEmpty() ? null : MessageValues.ofBody(body, index::wants).orElse(null);
+  }
+
+  /** Empty when the message matches. Of the branches of "$or", each has its reason. */
+  public Optional<String> whyNot(FilterPolicy policy) {
+    if (policy.rules().stream().anyMatch(rule -> rule.tests().isEmpty())) {
+      return Optional.empty();
+    }
+    MessageValues values = policy.scope() == FilterScope.MESSAGE_BODY ? body : attributes;
+    if (values == null) {
+      return Optional.of("the body is not a JSON object");
+    }
+    Set<String> reasons = new LinkedHashSet<>();
+    for (Rule rule : policy.rules()) {
+      Optional<String> reason = whyNot(rule, values, policy.scope());
+      if (steps.areGone()) {
+        return Optional.of(TOO_COSTLY);
+      }
+      if (reason.isEmpty()) {
+        return reason;
+      }
+      reasons.add(reason.get());
+    }
+    String all = FilterWords.some(List.copyOf(reasons), each -> each, "; ");
+    return Optional.of(FilterWords.cut(all, FilterLimits.WORDS_CHARACTERS));
+  }
+
+  private Optional<String> whyNot(Rule rule, MessageValues values, FilterScope scope) {
+    Optional<FieldTest> failed =
+        rule.tests().stream().filter(test -> !holds(test, values)).findFirst();
+    // What one element of an array has may be absent from the element that the other tests choose.
+    if (values.hasElements() ? SameElement.agrees(rule.tests(), values, steps) : failed.isEmpty()) {
+      return Optional.empty();
+    }
+    if (failed.isEmpty()) {
+      return Optional.of(
+          FilterWords.some(rule.tests(), FilterWords::path, " and ")
+              + " match only in different elements of an array");
+    }
+    FieldTest test =
+        rule.tests().stream()
+            .filter(each -> !each.absent() && !holds(each, values))
+            .findFirst()
+            .orElse(failed.get());
+    List<Located> found = values.valuesAt(test.path());
+    return Optional.of(found.isEmpty() ? missing(test, scope) : wrong(test, found));
+  }
+
+  private boolean holds(FieldTest test, MessageValues values) {
+    for (Located located : values.valuesAt(test.path())) {
+      for (Pattern pattern : test.patterns()) {
+        if (!steps.take()) {
+          return false;
+        }
+        if (pattern.matches(located.value())) {
+          return true;
+        }
+      }
+    }
+    return test.absent() && !values.has(test.path());
+  }
+
+  private String missing(FieldTest test, FilterScope scope) {
+    String path = FilterWords.path(test);
+    if (scope == FilterScope.MESSAGE_BODY) {
+      return "the body has no value at " + path;
+    }
+    if (attributes.has(test.path())) {
+      return path + " is not a JSON array, as its type says";
+    }
+    return given.stream()
+        .filter(each -> each.getName().equals(test.path()))
+        .findFirst()
+        .map(
+            each ->
+                each.getDataType().startsWith("Binary")
+                    ? path + " is binary, which filters do not see"
+                    : path + " has no values")
+        .orElse("there is no attribute " + path);
+  }
+
+  private static String wrong(FieldTest test, List<Located> found) {
+    String path = FilterWords.path(test);
+    if (test.patterns().isEmpty()) {
+      return path + " must be absent";
+    }
+    String values = FilterWords.some(found, each -> FilterWords.value(each.value()), ", ");
+    String subject = path + " " + (found.size() == 1 ? values : "[" + values + "]");
+    if (test.patterns().stream().anyMatch(FilterReasons::excludes)) {
+      return subject + " is excluded";
+    }
+    if (found.size() > 1) {
+      return "nothing in " + subject + " is " + FilterWords.wanted(test);
+    }
+    return found.getFirst().value() instanceof Value.Text
+            && test.patterns().stream().allMatch(FilterReasons::wantsNumber)
+        ? subject + " is a text, not a number"
+        : subject + " is not " + FilterWords.wanted(test);
+  }
+
+  private static boolean excludes(Pattern pattern) {
+    return pattern instanceof Pattern.NoneEqual || pattern instanceof Pattern.NoneOf;
+  }
+
+  private static boolean wantsNumber(Pattern pattern) {
+    return pattern instanceof Pattern.Range || pattern instanceof Pattern.Equal(Value.Numeric _);
+  }
+}
