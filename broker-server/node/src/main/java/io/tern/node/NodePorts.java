@@ -180,10 +180,10 @@ final class NodePorts {
     await(admin.stop());
   }
 
-  private static void await(CompletableFuture<Void> future)
-      throws IOException, InterruptedException {
+  /** Waits for a step of the start or the stop. */
+  static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {
     try {
-      var _ = future.get();
+      return future.get();
     } catch (ExecutionException failure) {
       throw new IOException(String.valueOf(failure.getCause()), failure.getCause());
     }

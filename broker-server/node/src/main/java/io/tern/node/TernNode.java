@@ -65,7 +65,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -234,9 +233,11 @@ public final class TernNode {
         "looking after the first key",
         1_000,
         access.first(router, this::leadsCatalogue)::round);
-    Bytes sealingKey = await(mirror.sealingKey());
+    Bytes sealingKey = NodePorts.await(mirror.sealingKey());
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
+    var parts = new NodeConsole.Parts(config, router, queues, topics, members, threads, clock);
+    apis.operations().and(NodeConsole.operations(parts, apis));
     readings.start(mirror, router, raft, tenants);
     ports.openAws(EventLoops.count(), apis.operations(), access.verifier(), topics::certificate);
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
@@ -280,7 +281,7 @@ public final class TernNode {
       peerServer.shutdownNow();
       peers.close();
       ports.closeAdmin();
-      await(vertx.close().toCompletionStage().toCompletableFuture());
+      NodePorts.await(vertx.close().toCompletionStage().toCompletableFuture());
       timer.shutdownNow();
       topics.close();
       threads.diskReads().shutdownNow();
@@ -379,13 +380,5 @@ public final class TernNode {
 
   private CheckpointPreparer preparer() {
     return new CheckpointPreparer(router, raft);
-  }
-
-  private static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException failure) {
-      throw new IOException(String.valueOf(failure.getCause()), failure.getCause());
-    }
   }
 }

@@ -176,6 +176,18 @@ final class JsonReader {
             token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE, member, "a boolean");
         yield token == JsonToken.VALUE_TRUE;
       }
+      case ENUM -> {
+        Object named = field.getEnumType().findValueByName(parser.getText());
+        if (named == null) {
+          throw refused(
+              "The member "
+                  + member.jsonName()
+                  + " must be one of "
+                  + field.getEnumType().getValues()
+                  + ".");
+        }
+        yield named;
+      }
       case BLOB -> readBlob(parser, token, member);
       case SHAPE -> {
         expect(token == JsonToken.START_OBJECT, member, "an object");

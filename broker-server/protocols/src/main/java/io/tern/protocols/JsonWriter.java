@@ -1,6 +1,7 @@
 package io.tern.protocols;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import io.tern.protocols.ShapePlan.Member;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +78,7 @@ final class JsonWriter {
     switch (member.form()) {
       case TEXT -> text((String) value);
       case INTEGER, LONG, BOOLEAN -> raw(value.toString());
+      case ENUM -> text(((EnumValueDescriptor) value).getName());
       case BLOB -> blob((ByteString) value);
       case SHAPE -> shape(member.shape(), (Message) value);
     }

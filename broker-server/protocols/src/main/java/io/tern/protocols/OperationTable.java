@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
 import io.tern.proto.sts.StsGrpc;
@@ -27,6 +28,9 @@ public final class OperationTable {
 
   public static final String SNS = "sns";
   public static final String STS = "sts";
+
+  /** Of the services that only Tern has. */
+  public static final String TERN = "tern";
 
   private final io.grpc.ServiceDescriptor grpc;
   private final ServiceSpelling service;
@@ -57,6 +61,11 @@ public final class OperationTable {
   /** Those of STS that SDKs and tools call by themselves. */
   public static OperationTable sts() {
     return of(StsGrpc.getServiceDescriptor());
+  }
+
+  /** What people ask who look after queues. */
+  public static OperationTable console() {
+    return of(ConsoleGrpc.getServiceDescriptor());
   }
 
   private static OperationTable of(io.grpc.ServiceDescriptor descriptor) {

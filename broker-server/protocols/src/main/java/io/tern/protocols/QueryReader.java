@@ -149,6 +149,7 @@ final class QueryReader {
       case INTEGER -> readInteger(text, member);
       case LONG -> readLong(text, member);
       case BOOLEAN -> readBoolean(text, member);
+      case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
       case BLOB -> readBlob(text, member);
       case SHAPE -> {
         Message.Builder nested = owner.newBuilderForField(field);

@@ -111,6 +111,7 @@ final class QueryXml {
     switch (member.form()) {
       case TEXT -> leaf(name, (String) value);
       case INTEGER, LONG, BOOLEAN -> leaf(name, value.toString());
+      case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
       case BLOB ->
           leaf(name, Base64.getEncoder().encodeToString(((ByteString) value).toByteArray()));
       case SHAPE -> {

@@ -31,6 +31,7 @@ final class ShapePlan {
     LONG,
     BOOLEAN,
     BLOB,
+    ENUM,
     SHAPE
   }
 
@@ -102,7 +103,8 @@ final class ShapePlan {
         case BOOLEAN -> Form.BOOLEAN;
         case BYTE_STRING -> Form.BLOB;
         case MESSAGE -> Form.SHAPE;
-        case FLOAT, DOUBLE, ENUM ->
+        case ENUM -> Form.ENUM;
+        case FLOAT, DOUBLE ->
             throw new IllegalArgumentException(field.getFullName() + " has a type no API uses");
       };
     }

@@ -58,6 +58,7 @@ final class AnyMessage {
       case INTEGER -> random.nextInt();
       case LONG -> random.nextLong();
       case BOOLEAN -> random.nextBoolean();
+      case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
       case BLOB -> blob();
       case SHAPE -> shape(member, owner.newBuilderForField(member.field()));
     };

@@ -85,6 +85,7 @@ class ServicesTest {
             "tern.sns.Sns",
             "tern.messaging.Messaging",
             "tern.cluster.Cluster",
+            "tern.console.Console",
             "grpc.health.v1.Health");
     questions.onCompleted();
   }

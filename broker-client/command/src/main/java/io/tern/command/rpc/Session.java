@@ -8,6 +8,7 @@ import io.grpc.StatusRuntimeException;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
@@ -88,6 +89,11 @@ public final class Session implements AutoCloseable {
 
   public ClusterGrpc.ClusterBlockingStub cluster() {
     return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For figures, and looks at messages and topics. */
+  public ConsoleGrpc.ConsoleBlockingStub console() {
+    return ConsoleGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   /** For calls that last as long as they need. */

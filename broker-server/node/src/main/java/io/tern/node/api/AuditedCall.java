@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.tern.proto.access.AccessProto;
 import io.tern.proto.cluster.ClusterProto;
+import io.tern.proto.console.ConsoleProto;
 import io.tern.proto.messaging.MessagingProto;
 import io.tern.proto.sns.SnsProto;
 import io.tern.proto.sqs.SqsProto;
@@ -46,6 +47,7 @@ record AuditedCall(
             StsProto.getDescriptor(),
             MessagingProto.getDescriptor(),
             ClusterProto.getDescriptor(),
+            ConsoleProto.getDescriptor(),
             AccessProto.getDescriptor())
         .flatMap(file -> file.getServices().stream())
         .flatMap(service -> service.getMethods().stream())
@@ -63,7 +65,8 @@ record AuditedCall(
         action.substring(0, action.indexOf(':')),
         method.getName(),
         needs,
-        DATA.matcher(action).matches(),
+        // It needs the rights of a consumer, but is somebody's act.
+        DATA.matcher(action).matches() && !method.getName().equals("TakeOut"),
         LOOKS.matcher(action).matches());
   }
 

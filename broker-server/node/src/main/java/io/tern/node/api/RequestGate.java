@@ -114,6 +114,16 @@ public final class RequestGate {
     return PASSED;
   }
 
+  /** Whether the caller would be let pass. Nothing is logged or counted: for what a list shows. */
+  public boolean allows(Caller caller, Wish wish) {
+    return access.mode() != AccessMode.CLOSED || gate.wouldAllow(caller.identity(), wish);
+  }
+
+  /** The same about the caller's account as a whole, or about the cluster. */
+  public boolean allows(Caller caller, String action) {
+    return allows(caller, things.everything(caller, action));
+  }
+
   /** Whether a closed cluster would give the caller that role, whatever the mode is. */
   public boolean wouldTrust(Needs needs, Caller caller, Message request, RoleSession role) {
     return needs.rights().stream()

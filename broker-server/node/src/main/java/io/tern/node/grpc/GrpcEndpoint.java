@@ -58,7 +58,7 @@ public final class GrpcEndpoint {
   /**
    * What is served.
    *
-   * @param operations of SQS and SNS
+   * @param operations of SQS, SNS and the console
    * @param sqs what SQS has beside its operations
    * @param verifier says who calls
    * @param gate says what he may do
@@ -183,6 +183,7 @@ public final class GrpcEndpoint {
     return List.of(
         unary.of(OperationTable.sqs(), apis.operations()),
         unary.of(OperationTable.sns(), apis.operations()),
+        unary.of(OperationTable.console(), apis.operations()),
         messaging(unary),
         access(unary),
         cluster(unary));

@@ -1,0 +1,36 @@
+package io.tern.node;
+
+import io.tern.node.api.ApiTable;
+import io.tern.node.config.TernConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.grpc.GrpcEndpoint;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.queues.QueueRouter;
+import io.tern.protocols.OperationTable;
+
+/** Wires the operations of the service Console. {@link TernNode}'s. */
+final class NodeConsole {
+  private NodeConsole() {}
+
+  /** What of the node they are made of. */
+  record Parts(
+      TernConfig config,
+      PartitionRouter router,
+      QueueRouter queues,
+      NodeTopics topics,
+      NodeMembers members,
+      NodeThreads threads,
+      WallClock clock) {}
+
+  /** The handlers; they join those of SQS and SNS behind the same gate. */
+  static ApiTable operations(Parts node, GrpcEndpoint.Apis apis) {
+    ApiTable table = new ApiTable(OperationTable.TERN);
+    // Figures of the queues and of the cluster.
+
+    // Messages as they lie in a queue.
+
+    // Topics, and what feeds what.
+
+    return table;
+  }
+}
