@@ -46,6 +46,8 @@ import io.tern.command.topic.DeleteTopic;
 import io.tern.command.topic.DescribeTopic;
 import io.tern.command.topic.ListTopics;
 import io.tern.command.topic.PublishMessage;
+import io.tern.command.topic.ShowTopology;
+import io.tern.command.topic.TryMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,6 +82,7 @@ public final class TernCommands {
     all.add(queue());
     all.add(topic());
     all.add(subscription());
+    all.add(Branch.Leaf.of("topology", () -> new ShowTopology(console)));
     all.add(access());
     all.add(user());
     all.add(key());
@@ -152,6 +155,7 @@ public final class TernCommands {
             Branch.Leaf.of("list", () -> new ListTopics(console)),
             Branch.Leaf.of("describe", () -> new DescribeTopic(console)),
             Branch.Leaf.of("publish", () -> new PublishMessage(console)),
+            Branch.Leaf.of("test", () -> new TryMessage(console)),
             Branch.Leaf.of("delete", () -> new DeleteTopic(console))));
   }
 

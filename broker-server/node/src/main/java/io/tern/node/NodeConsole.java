@@ -30,6 +30,13 @@ final class NodeConsole {
     // Messages as they lie in a queue.
 
     // Topics, and what feeds what.
+    table.and(
+        node.topics()
+            .looks(
+                node.router(),
+                apis.gate(),
+                (_, _) ->
+                    java.util.concurrent.CompletableFuture.completedFuture(java.util.Map.of())));
 
     return table;
   }

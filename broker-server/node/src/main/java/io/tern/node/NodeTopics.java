@@ -1,6 +1,7 @@
 package io.tern.node;
 
 import io.tern.node.api.ApiTable;
+import io.tern.node.api.RequestGate;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
@@ -11,19 +12,27 @@ import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.Tenant;
 import io.tern.node.sns.QuestionSender;
 import io.tern.node.sns.SnsApi;
+import io.tern.node.sns.TopicLooks;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.QueueRights;
 import io.tern.node.topics.TopicMatcher;
 import io.tern.node.topics.TopicTenant;
+import io.tern.node.topics.TopicTraffic;
+import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SigningKey;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.TopologyLimits;
 import io.tern.topics.envelope.SubscriptionArns;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -37,6 +46,17 @@ final class NodeTopics implements AutoCloseable {
   private final ExecutorService matching =
       Executors.newFixedThreadPool(
           MATCHERS, Thread.ofPlatform().daemon().name("matching-", 0).factory());
+  private final ExecutorService looking =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new LinkedBlockingQueue<>(TopologyLimits.WAITING_STEPS),
+          Thread.ofPlatform().daemon().name("topic-looks").factory(),
+          (_, _) -> {
+            throw new TernException(ErrorCode.THROTTLING);
+          });
   private final Notifications notifications;
   private final TopicMetrics metrics;
   private final TopicMatcher matcher;
@@ -81,6 +101,17 @@ final class NodeTopics implements AutoCloseable {
         new SnsApi.Ports(router, mirror, barrier, questions, matching, clock), sealingKey);
   }
 
+  TopicTraffic traffic() {
+    return matcher.traffic();
+  }
+
+  /** The console's operations about topics; asked for once the cluster has its sealing key. */
+  ApiTable looks(PartitionRouter router, RequestGate gate, TopicLooks.QueueCounting queues) {
+    return TopicLooks.table(
+        new TopicLooks.Ports(router, mirror, barrier, gate, matcher, queues, looking, clock),
+        mirror.sealingKey().resultNow());
+  }
+
   /** The certificate of that id, of any key that was ever used. */
   Optional<String> certificate(String id) {
     return mirror.resources().signingKey(id).map(SigningKey::certificate);
@@ -105,5 +136,6 @@ final class NodeTopics implements AutoCloseable {
   @Override
   public void close() {
     matching.shutdownNow();
+    looking.shutdownNow();
   }
 }

@@ -180,6 +180,7 @@ public final class TernNode {
         mirror,
         routes,
         topics.notifications(),
+        topics.traffic(),
         metrics,
         command -> router.send(PartitionId.CATALOGUE, command));
   }

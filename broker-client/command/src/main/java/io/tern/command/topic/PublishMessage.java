@@ -95,7 +95,7 @@ public final class PublishMessage implements Callable<Integer> {
     return request.build();
   }
 
-  private static MessageAttributeValue value(TypedAttribute attribute) {
+  static MessageAttributeValue value(TypedAttribute attribute) {
     MessageAttributeValue.Builder value =
         MessageAttributeValue.newBuilder().setDataType(attribute.dataType());
     return attribute.isBinary()

@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The catalogue as this node's replica knows it. Written by the catalogue's apply thread, read by
@@ -142,6 +143,11 @@ public final class CatalogueMirror {
   /** Queues that have this one as their dead-letter queue, by name, after the one given. */
   public List<QueueName> deadLetterSources(QueueName queue, String after, int most) {
     return deadLetterSources.of(queue, new QueueName(queue.account(), after), most);
+  }
+
+  /** The queues of the account that others name for their dead letters, in no order. */
+  public Stream<QueueName> deadLetterQueues(String account) {
+    return deadLetterSources.targets(account);
   }
 
   public TopicMirror topics() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,10 @@ final class DeadLetterSources {
           .computeIfAbsent(newTarget, target -> new ConcurrentSkipListSet<>())
           .add(after.name());
     }
+  }
+
+  Stream<QueueName> targets(String account) {
+    return byTarget.keySet().stream().filter(queue -> queue.account().equals(account));
   }
 
   boolean isTarget(QueueName queue) {

@@ -2,6 +2,7 @@ package io.tern.node.catalogue;
 
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
+import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.SubscriptionDefinition;
@@ -74,6 +75,7 @@ public final class SubscriptionMirror {
       new ConcurrentHashMap<>();
 
   private final OrphanedSubscriptions orphans = new OrphanedSubscriptions();
+  private final QueueFeeds feeds = new QueueFeeds();
 
   /** Null until the sealing key is known, which may have to wait for a key service. */
   private @Nullable LongFunction<UUID> ids;
@@ -144,6 +146,14 @@ public final class SubscriptionMirror {
     return found;
   }
 
+  /** Those whose endpoint or dead-letter queue this is, by number; without deleted ones. */
+  public Stream<SubscriptionDefinition> feeding(QueueName queue) {
+    return feeds
+        .candidates(queue)
+        .flatMap(id -> find(id).stream())
+        .filter(each -> QueueFeeds.named(each).anyMatch(queue::equals));
+  }
+
   public Counts counts(TopicId topic) {
     return counts.getOrDefault(topic, Counts.NONE);
   }
@@ -197,6 +207,7 @@ public final class SubscriptionMirror {
       ofOwner.put(after.listed(), subscription);
     }
     deliver(before, after);
+    feeds.replace(before == null ? null : before.definition(), subscription);
     count(before, -1);
     count(after, 1);
   }
@@ -217,6 +228,7 @@ public final class SubscriptionMirror {
           return left.isEmpty() ? null : left;
         });
     deliver(known, null);
+    feeds.replace(known.definition(), null);
     count(known, -1);
   }
 

@@ -5,16 +5,22 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueDuty;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.topics.Notifications;
+import io.tern.node.topics.TopicTraffic;
+import io.tern.proto.peer.HomeAnswer;
+import io.tern.proto.peer.HomeQuestion;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.Reply;
 import io.tern.state.limits.DeliveryLimits;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,6 +35,14 @@ import java.util.function.Function;
  * owners of endpoints. The node makes it once and closes it when the terms are over.
  */
 public final class Deliveries implements Tenant, AutoCloseable {
+  /** How topics and their deliveries stand, from what the leader has in memory. */
+  public static final LeaderCall<HomeQuestion, HomeAnswer> READINGS =
+      LeaderCall.of(
+          "delivery.readings",
+          Codec.of(HomeQuestion.parser()),
+          Codec.of(HomeAnswer.parser()),
+          (term, question, _) -> term.duty(DeliveryDuty.class).read(question));
+
   private static final int THREADS = 2;
 
   private final Senders senders;
@@ -51,6 +65,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
       CatalogueMirror mirror,
       QueueRoutes routes,
       Notifications notifications,
+      TopicTraffic traffic,
       NodeMetrics metrics,
       Function<CatalogueCommand, CompletableFuture<Reply>> catalogue)
       throws IOException {
@@ -74,6 +89,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
             config.streams() == null ? 0 : config.streams().batchMillis(),
             DeliveryLimits.DELIVERIES_WAITING,
             metrics.deliveries(),
+            traffic,
             metrics.tracing(),
             clock,
             timer,
@@ -101,6 +117,11 @@ public final class Deliveries implements Tenant, AutoCloseable {
       QueueDuty.of(term).listen(duty);
       term.add(duty);
     }
+  }
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(READINGS);
   }
 
   public Confirmations confirmations() {

@@ -3,6 +3,9 @@ package io.tern.node.delivery;
 import io.tern.node.catalogue.TopicListener;
 import io.tern.node.partition.TermDuty;
 import io.tern.node.queues.QueueListener;
+import io.tern.proto.peer.DeliveryReading;
+import io.tern.proto.peer.HomeAnswer;
+import io.tern.proto.peer.HomeQuestion;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.ReplicatedMachine;
@@ -12,6 +15,7 @@ import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueGauge;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -92,6 +96,27 @@ public final class DeliveryDuty implements TermDuty, QueueListener, TopicListene
       lane.close();
     }
     lanes.clear();
+  }
+
+  /** Answers {@link Deliveries#READINGS}. A queue without a lane had nothing during this term. */
+  CompletableFuture<HomeAnswer> read(HomeQuestion question) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          HomeAnswer.Builder answer = HomeAnswer.newBuilder();
+          for (long topic : question.getTopicsList()) {
+            ports
+                .traffic()
+                .read(new TopicId(topic))
+                .ifPresent(read -> answer.putTopics(topic, read));
+          }
+          for (long queue : question.getDeliveryQueuesList()) {
+            DeliveryLane lane = lanes.get(new QueueId(queue));
+            answer.putDeliveries(
+                queue, lane == null ? DeliveryReading.getDefaultInstance() : lane.read());
+          }
+          return answer.build();
+        },
+        ports.work());
   }
 
   /** Delivery queues with something in them, or that had. */

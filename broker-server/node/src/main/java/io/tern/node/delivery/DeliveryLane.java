@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.delivery.NotificationWriter.Written;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.queues.ReceivedNotification;
+import io.tern.proto.peer.DeliveryReading;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.limits.DeliveryLimits;
@@ -77,6 +78,19 @@ final class DeliveryLane {
       mustLook = gauge == null;
     }
     wake();
+  }
+
+  /** What waits, what failed last, and when the next attempt is due after that. */
+  synchronized DeliveryReading read() {
+    DeliveryReading.Builder reading = settlement.lastFailure().toBuilder().setWaiting(backlog());
+    QueueGauge known = gauge;
+    if (known != null && reading.getFailing() && reading.getWaiting() > 0) {
+      boolean isDue =
+          underWay > 0 || known.visible() > 0 || known.nextVisibleAtMillis() == Long.MAX_VALUE;
+      long inMillis = isDue ? 0 : Math.max(0, known.nextVisibleAtMillis() - queues.queueMillis());
+      reading.setNextTryMillis(ports.clock().wallMillis() + inMillis);
+    }
+    return reading.build();
   }
 
   void close() {

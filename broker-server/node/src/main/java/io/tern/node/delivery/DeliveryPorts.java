@@ -5,6 +5,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.topics.Notifications;
+import io.tern.node.topics.TopicTraffic;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
@@ -32,6 +33,7 @@ public record DeliveryPorts(
     long streamMillis,
     long mostWaiting,
     DeliveryMetrics metrics,
+    TopicTraffic traffic,
     Tracing tracing,
     WallClock clock,
     ScheduledExecutorService timer,
@@ -50,6 +52,7 @@ public record DeliveryPorts(
       long streamMillis,
       long mostWaiting,
       DeliveryMetrics metrics,
+      TopicTraffic traffic,
       Tracing tracing,
       WallClock clock,
       ScheduledExecutorService timer,
@@ -63,6 +66,7 @@ public record DeliveryPorts(
         streamMillis,
         mostWaiting,
         metrics,
+        traffic,
         tracing,
         clock,
         timer,

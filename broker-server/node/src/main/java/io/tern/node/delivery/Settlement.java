@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.proto.content.TopicMessage;
+import io.tern.proto.peer.DeliveryReading;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.MoveTarget;
@@ -30,12 +31,17 @@ final class Settlement {
   private final LedQueues queues;
   private final DeliveryPorts ports;
   private final OldestDeliveries oldest;
+  private final LastFailure lastFailure = new LastFailure();
 
   Settlement(QueueId queue, LedQueues queues, DeliveryPorts ports, OldestDeliveries oldest) {
     this.queue = queue;
     this.queues = queues;
     this.ports = ports;
     this.oldest = oldest;
+  }
+
+  DeliveryReading lastFailure() {
+    return lastFailure.read();
   }
 
   /** Records it; ends when the queue has it. */
@@ -46,6 +52,7 @@ final class Settlement {
       Outcome outcome,
       DeliveryMetrics.@Nullable OfSubscription meters) {
     Delivery delivery = message.delivery();
+    lastFailure.ended(outcome, ports.clock());
     return switch (outcome) {
       case Outcome.Delivered _ -> {
         if (meters != null) {
@@ -80,6 +87,7 @@ final class Settlement {
       Outcome outcome,
       DeliveryMetrics.@Nullable OfSubscription meters,
       boolean isLast) {
+    ports.traffic().failed(to.topic().topic());
     if (isLast || to.protocol().endpointClass() == EndpointClass.HTTP) {
       if (meters != null) {
         meters.failed();
@@ -94,6 +102,7 @@ final class Settlement {
     QueueName name = to.deadLetter();
     if (name == null) {
       ports.metrics().dropped();
+      ports.traffic().lost(to.topic().topic());
       return giveUp(delivery, null);
     }
     Optional<MoveTarget> known = ports.routes().find(name);
@@ -106,6 +115,9 @@ final class Settlement {
             .thenApply(reply -> {
               if (meters != null && reply instanceof Reply.Done) {
                 meters.redriven(target.isPresent());
+              }
+              if (target.isEmpty() && reply instanceof Reply.Done) {
+                ports.traffic().lost(to.topic().topic());
               }
               return reply;
             }));

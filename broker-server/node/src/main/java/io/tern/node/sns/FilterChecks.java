@@ -8,6 +8,8 @@ import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.FilterScope;
 import io.tern.topics.filter.PolicyRefusal;
 import io.tern.topics.policy.AttributeCall;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** The filter policy among a subscription's attributes: checked against its scope, compact. */
@@ -18,22 +20,28 @@ final class FilterChecks {
 
   /** Puts the policy into the form that is stored; an empty one is none, and so is {}. */
   static void normalise(AttributeCall call, SortedMap<String, String> attributes) {
+    parse(call, attributes)
+        .map(FilterPolicy::text)
+        .ifPresent(text -> attributes.put(FILTER_POLICY, text.equals(NO_RULE) ? "" : text));
+  }
+
+  /** The policy if there is one; what is wrong with it is thrown. */
+  static Optional<FilterPolicy> parse(AttributeCall call, Map<String, String> attributes) {
     String policy = attributes.getOrDefault(FILTER_POLICY, "");
     if (policy.isEmpty()) {
-      return;
+      return Optional.empty();
     }
     FilterScope scope =
         FilterScope.of(attributes.getOrDefault(FILTER_POLICY_SCOPE, SCOPE_ATTRIBUTES))
             .orElse(FilterScope.MESSAGE_ATTRIBUTES);
-    switch (FilterPolicy.parse(policy, scope)) {
-      case FilterPolicy parsed ->
-          attributes.put(FILTER_POLICY, parsed.text().equals(NO_RULE) ? "" : parsed.text());
+    return switch (FilterPolicy.parse(policy, scope)) {
+      case FilterPolicy parsed -> Optional.of(parsed);
       case PolicyRefusal.Nested nested -> throw Refusals.invalid(nested.text());
       case PolicyRefusal.Malformed malformed ->
           throw Refusals.invalid(
               (call == AttributeCall.CREATE ? "Attributes Reason: " : "")
                   + "FilterPolicy: "
                   + malformed.text());
-    }
+    };
   }
 }

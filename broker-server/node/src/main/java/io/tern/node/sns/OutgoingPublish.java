@@ -93,7 +93,7 @@ final class OutgoingPublish {
         List.of());
   }
 
-  private TopicMessage.Builder message(Caller caller, TopicDefinition topic, Parts parts) {
+  TopicMessage.Builder message(Caller caller, TopicDefinition topic, Parts parts) {
     UUID id = RandomIds.next();
     Map<String, String> attributes = topic.attributes();
     String header = caller.traceHeader();

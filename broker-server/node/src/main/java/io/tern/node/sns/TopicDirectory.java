@@ -81,7 +81,14 @@ final class TopicDirectory {
     return upToDate(caller).thenApply(_ -> mirror.topic(name).orElseThrow(Refusals::topicMissing));
   }
 
-  /** The same, empty where there is none. */
+  /** The definition as this node knows it; only a miss passes a barrier. */
+  CompletableFuture<TopicDefinition> find(Caller caller, TopicName name) {
+    return new NameLookup<>(
+            () -> mirror.topic(name), () -> upToDate(caller), Refusals::topicMissing)
+        .find();
+  }
+
+  /** The newest definition, empty where there is none. */
   CompletableFuture<Optional<TopicDefinition>> freshTopicIfAny(Caller caller, TopicName name) {
     return upToDate(caller).thenApply(_ -> mirror.topic(name));
   }

@@ -41,6 +41,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
   private final Notifications notifications;
   private final QueueRights rights;
   private final TopicMetrics metrics;
+  private final TopicTraffic traffic;
   private final Tracing tracing;
   private final WallClock clock;
   private final Deduplications deduplications;
@@ -63,6 +64,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     this.notifications = notifications;
     this.rights = rights;
     this.metrics = metrics;
+    this.traffic = new TopicTraffic(clock);
     this.tracing = tracing;
     this.clock = clock;
     this.nextDoubtNanos = new AtomicLong(clock.monotonicNanos());
@@ -98,7 +100,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     }
     MatchedTopic topic = known.get();
     Matching matching =
-        new Matching(publish, mirror.keyring().messages().ofTopic(publish.content()));
+        new Matching(publish.group(), mirror.keyring().messages().ofTopic(publish.content()));
     TargetRoutes routes = topic.routes(mirror, rights);
     String direct = matching.message.getDirectProtocol();
     MatchedTopic.Chosen chosen =
@@ -123,8 +125,37 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
             topic.version(),
             targets),
         missing && mayDoubt(),
-        () ->
-            trace.end("", () -> metrics.published(topic.name(), matching.fates(chosen.others()))));
+        () -> trace.end("", () -> count(publish.topic(), topic, matching.fates(chosen.others()))));
+  }
+
+  private void count(TopicId id, MatchedTopic topic, TopicMetrics.Fates fates) {
+    metrics.published(topic.name(), fates);
+    int filteredOut = 0;
+    for (int count : fates.filteredOut().values()) {
+      filteredOut += count;
+    }
+    traffic.published(id, filteredOut, fates.dropped() + fates.notDeadLettered());
+  }
+
+  /** What was counted of the messages that were matched here. */
+  public TopicTraffic traffic() {
+    return traffic;
+  }
+
+  /** A dry run: the subscriptions whose filters a message passes, and what would become of it. */
+  public Map<SubscriptionId, Prospect> prospects(TopicId id, TopicMessage message) {
+    MatchedTopic topic = topic(id).orElse(null);
+    if (topic == null) {
+      return Map.of();
+    }
+    TargetRoutes routes = topic.routes(mirror, rights);
+    Matching matching = new Matching(message.getGroup(), message);
+    Map<SubscriptionId, Prospect> prospects = new LinkedHashMap<>();
+    for (TopicSubscriber each : topic.matching(message).subscribers()) {
+      prospects.put(
+          each.subscription(), matching.prospect(each, routes.byIndex().get(each.index())));
+    }
+    return prospects;
   }
 
   @Override
@@ -203,7 +234,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
   private final class Matching {
     private record Shape(boolean raw, int maximumBytes) {}
 
-    private final Publish publish;
+    private final String group;
     private final TopicMessage message;
     private final String spreadBy;
     private final Map<Shape, Boolean> fitting = new LinkedHashMap<>();
@@ -211,10 +242,17 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     private int notDeadLettered;
     private int dropped;
 
-    Matching(Publish publish, TopicMessage message) {
-      this.publish = publish;
+    Matching(String group, TopicMessage message) {
+      this.group = group;
       this.message = message;
-      this.spreadBy = spreadBy(publish.group(), message);
+      this.spreadBy = spreadBy(group, message);
+    }
+
+    Prospect prospect(TopicSubscriber subscriber, TargetRoute route) {
+      if (route.usual() == null) {
+        return route.isMissing() ? Prospect.QUEUE_GONE : Prospect.FORBIDDEN;
+      }
+      return fits(subscriber, route) ? Prospect.TAKEN : Prospect.TOO_LARGE;
     }
 
     void addTarget(TopicSubscriber subscriber, TargetRoute route, List<FanOutTarget> targets) {
@@ -248,7 +286,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     }
 
     private Deduplication deduplication(TargetRoute.Way way) {
-      return TopicMatcher.this.deduplication(message, publish.group(), way);
+      return TopicMatcher.this.deduplication(message, group, way);
     }
   }
 }

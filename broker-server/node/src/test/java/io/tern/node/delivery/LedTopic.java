@@ -11,6 +11,7 @@ import io.tern.node.queues.StoredNotifications;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.SampleSigningKey;
+import io.tern.node.topics.TopicTraffic;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.AppliedEntry;
@@ -199,6 +200,7 @@ final class LedTopic implements LedQueues, AutoCloseable {
                 0,
                 mostWaiting,
                 new DeliveryMetrics(meters),
+                new TopicTraffic(WallClock.system()),
                 Tracing.OFF,
                 WallClock.system(),
                 timer,

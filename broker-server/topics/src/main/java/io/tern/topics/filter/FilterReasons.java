@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class FilterReasons {
 
   /** Of a policy that was not looked at to its end. */
-  public static final String TOO_COSTLY = "the message takes too many steps to compare";
+  private static final String TOO_COSTLY = "the message takes too many steps to compare";
 
   private final List<ContentAttribute> given;
   private final MessageValues attributes;
@@ -106,11 +106,10 @@ public final class FilterReasons {
     return given.stream()
         .filter(each -> each.getName().equals(test.path()))
         .findFirst()
-        .map(
-            each ->
-                each.getDataType().startsWith("Binary")
-                    ? path + " is binary, which filters do not see"
-                    : path + " has no values")
+        .map(each ->
+            each.getDataType().startsWith("Binary")
+                ? path + " is binary, which filters do not see"
+                : path + " has no values")
         .orElse("there is no attribute " + path);
   }
 

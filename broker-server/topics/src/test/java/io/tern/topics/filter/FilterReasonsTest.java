@@ -94,11 +94,10 @@ class FilterReasonsTest {
         Set<Long> matched = new HashSet<>(filter.matchBody(body).subscriptions());
         matched.addAll(filter.matchAttributes(attributes).subscriptions());
         FilterReasons reasons = new FilterReasons(policies.values(), attributes, body);
-        policies.forEach(
-            (number, policy) ->
-                assertThat(reasons.whyNot(policy).isEmpty())
-                    .as("%s against %s and %s", policy.text(), body, attributes)
-                    .isEqualTo(matched.contains(number)));
+        policies.forEach((number, policy) ->
+            assertThat(reasons.whyNot(policy).isEmpty())
+                .as("%s against %s and %s", policy.text(), body, attributes)
+                .isEqualTo(matched.contains(number)));
         matches += matched.size();
       }
     }

@@ -1,0 +1,130 @@
+package io.tern.command.topic;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Console;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.QueueNames;
+import io.tern.command.rpc.Session;
+import io.tern.command.rpc.TopicNames;
+import io.tern.proto.console.GetTopologyRequest;
+import io.tern.proto.console.GetTopologyResult;
+import io.tern.proto.console.Link;
+import io.tern.proto.console.Place;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** {@code tern topology}. */
+@CommandLine.Command(
+    name = "topology",
+    description = "Shows what topics feed, and where dead letters go.",
+    footer = {"  tern topology", "  tern topology --queue billing --hops 1"})
+public final class ShowTopology implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Option(
+      names = "--topic",
+      paramLabel = "NAME",
+      description = "Only what this topic feeds; its name or ARN.")
+  private @Nullable String topic;
+
+  @CommandLine.Option(
+      names = "--queue",
+      paramLabel = "NAME",
+      description = "Only what leads to this queue, and away from it.")
+  private @Nullable String queue;
+
+  @CommandLine.Option(
+      names = "--hops",
+      paramLabel = "N",
+      description = "How many links to follow from there, 1 to 10. Default: 2.")
+  private int hops = 2;
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public ShowTopology(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (topic != null && queue != null) {
+      throw CommandFailure.usage("give --topic or --queue, not both");
+    }
+    if (hops < 1) {
+      throw CommandFailure.usage("--hops must be at least 1");
+    }
+    return client.ask(console, session -> answer(session.console().getTopology(request(session))));
+  }
+
+  private GetTopologyRequest request(Session session) {
+    GetTopologyRequest.Builder request = GetTopologyRequest.newBuilder().setHops(hops);
+    if (topic != null) {
+      request.setAround(TopicNames.arn(session, topic));
+    } else if (queue != null) {
+      request.setAround(QueueNames.arn(session, queue));
+    }
+    return request.build();
+  }
+
+  private static Answer answer(GetTopologyResult result) {
+    List<List<String>> rows = new ArrayList<>();
+    List<Value> links = new ArrayList<>();
+    for (Link link : result.getLinksList()) {
+      Place from = result.getPlaces(link.getFrom());
+      Place to = result.getPlaces(link.getTo());
+      String what =
+          link.getDenied() ? "?" : link.getLabel().isEmpty() ? "everything" : link.getLabel();
+      String waiting = to.hasCount() ? Long.toString(to.getCount()) : to.getGone() ? "-" : "?";
+      rows.add(
+          List.of(
+              word(from.getKind()) + " " + from.getName(),
+              what,
+              to.getName(),
+              waiting,
+              to.getNote()));
+      links.add(
+          Value.fields()
+              .with("from", link.getFrom())
+              .with("to", link.getTo())
+              .with("kind", word(link.getKind()))
+              .withIf(!link.getDenied(), "label", link.getLabel())
+              .withIf(
+                  !link.getSubscriptionArn().isEmpty(), "subscription", link.getSubscriptionArn()));
+    }
+    Answer answer =
+        Answer.of(
+            new Table(List.of("FROM", "WHAT", "TO", "WAITING", "NOTE"), rows),
+            "no subscriptions and no dead-letter queues",
+            Value.fields()
+                .with("places", result.getPlacesList().stream().map(ShowTopology::value).toList())
+                .with("links", links)
+                .with("more", result.getCut()));
+    return result.getCut()
+        ? answer.andLine("there is more: narrow it with --topic, --queue or --hops")
+        : answer;
+  }
+
+  private static Value value(Place place) {
+    Value.Fields fields =
+        Value.fields()
+            .with("kind", word(place.getKind()))
+            .with("name", place.getName())
+            .with("arn", place.getArn())
+            .with("gone", place.getGone())
+            .with("severity", word(place.getSeverity()))
+            .withIf(!place.getNote().isEmpty(), "note", place.getNote());
+    return place.hasCount() ? fields.with("count", place.getCount()) : fields;
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

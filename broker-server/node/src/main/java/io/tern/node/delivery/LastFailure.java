@@ -1,0 +1,42 @@
+package io.tern.node.delivery;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.peer.DeliveryReading;
+import io.tern.state.limits.TopologyLimits;
+
+/** The last attempt of a subscription that failed in this term; {@link Settlement} tells it. */
+final class LastFailure {
+  private DeliveryReading last = DeliveryReading.getDefaultInstance();
+
+  synchronized void ended(Outcome outcome, WallClock clock) {
+    last =
+        switch (outcome) {
+          case Outcome.Delivered _ ->
+              last.getFailing() ? last.toBuilder().setFailing(false).build() : last;
+          case Outcome.Retry(int status, String reason) ->
+              failure(kind(status, "the endpoint did not answer"), reason, clock);
+          case Outcome.Refused(int status, String reason) ->
+              failure(kind(status, "nothing could be sent"), reason, clock);
+          case Outcome.Forbidden(String reason) ->
+              failure("its address is not among those of --delivery-allow", reason, clock);
+        };
+  }
+
+  synchronized DeliveryReading read() {
+    return last;
+  }
+
+  private static String kind(int status, String without) {
+    return status == 0 ? without : "the endpoint answered " + status;
+  }
+
+  private static DeliveryReading failure(String kind, String reason, WallClock clock) {
+    int[] kept = reason.codePoints().limit(TopologyLimits.FAILURE_CHARACTERS).toArray();
+    return DeliveryReading.newBuilder()
+        .setFailure(kind)
+        .setDetail(new String(kept, 0, kept.length))
+        .setFailureMillis(clock.wallMillis())
+        .setFailing(true)
+        .build();
+  }
+}

@@ -1,0 +1,37 @@
+package io.tern.node.sns;
+
+import io.tern.state.SubscriptionId;
+import io.tern.state.catalogue.SubscriptionDefinition;
+import io.tern.state.limits.SubscriptionAttributes;
+import io.tern.state.limits.TopologyLimits;
+import io.tern.topics.filter.FilterPolicy;
+import io.tern.topics.filter.FilterWords;
+import io.tern.topics.policy.AttributeCall;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/** The filters of subscriptions in words, kept because a viewer asks for the same ones again. */
+final class StoredFilters {
+  private record Revision(SubscriptionId subscription, long revision) {}
+
+  private final LinkedHashMap<Revision, String> known = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Empty for a subscription that gets everything. */
+  synchronized String words(SubscriptionDefinition subscription) {
+    if (!SubscriptionAttributes.hasFilterPolicy(subscription.attributes())) {
+      return "";
+    }
+    String words =
+        known.computeIfAbsent(
+            new Revision(subscription.subscription(), subscription.revision()),
+            _ -> policy(subscription).map(FilterWords::of).orElse(""));
+    if (known.size() > TopologyLimits.WORDED_FILTERS) {
+      var _ = known.pollFirstEntry();
+    }
+    return words;
+  }
+
+  static Optional<FilterPolicy> policy(SubscriptionDefinition subscription) {
+    return FilterChecks.parse(AttributeCall.SET, subscription.attributes());
+  }
+}

@@ -1,0 +1,99 @@
+package io.tern.node.topics;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.peer.TopicReading;
+import io.tern.state.TopicId;
+import io.tern.state.limits.TopologyLimits;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What became of the messages of each topic lately, while this node led its home. Matching and
+ * deliveries count, on any thread; a publish costs one look into a map and one short lock.
+ */
+public final class TopicTraffic {
+  private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  private record Counts(
+      RecentCount published, RecentCount filteredOut, RecentCount failed, RecentCount lost) {
+    Counts(long nowNanos) {
+      this(
+          new RecentCount(MINUTE_NANOS, nowNanos),
+          new RecentCount(MINUTE_NANOS, nowNanos),
+          new RecentCount(MINUTE_NANOS, nowNanos),
+          new RecentCount(HOUR_NANOS, nowNanos));
+    }
+
+    TopicReading read(long nowNanos) {
+      return TopicReading.newBuilder()
+          .setPublished(published.sum(nowNanos))
+          .setFilteredOut(filteredOut.sum(nowNanos))
+          .setFailed(failed.sum(nowNanos))
+          .setLost(lost.sum(nowNanos))
+          .build();
+    }
+  }
+
+  private final Map<TopicId, Counts> topics = new HashMap<>();
+  private final WallClock clock;
+  private long sweptNanos;
+
+  public TopicTraffic(WallClock clock) {
+    this.clock = clock;
+    this.sweptNanos = clock.monotonicNanos();
+  }
+
+  /** A message was stored; so many subscriptions did not want it, and so many lost it. */
+  void published(TopicId topic, int filteredOut, int lost) {
+    count(topic, 1, filteredOut, 0, lost);
+  }
+
+  /** An attempt to deliver has failed. */
+  public void failed(TopicId topic) {
+    count(topic, 0, 0, 1, 0);
+  }
+
+  /** A delivery was given up, and no dead-letter queue takes it. */
+  public void lost(TopicId topic) {
+    count(topic, 0, 0, 0, 1);
+  }
+
+  /** Empty where there was no room to count it. */
+  public synchronized Optional<TopicReading> read(TopicId topic) {
+    long now = clock.monotonicNanos();
+    Counts counts = topics.get(topic);
+    if (counts != null) {
+      return Optional.of(counts.read(now));
+    }
+    return hasRoom(now) ? Optional.of(TopicReading.getDefaultInstance()) : Optional.empty();
+  }
+
+  private synchronized void count(
+      TopicId topic, int published, int filteredOut, int failed, int lost) {
+    long now = clock.monotonicNanos();
+    Counts counts = topics.get(topic);
+    if (counts == null) {
+      if (!hasRoom(now)) {
+        return;
+      }
+      counts = new Counts(now);
+      topics.put(topic, counts);
+    }
+    counts.published().add(published, now);
+    counts.filteredOut().add(filteredOut, now);
+    counts.failed().add(failed, now);
+    counts.lost().add(lost, now);
+  }
+
+  /** Quiet topics are forgotten only when their room is needed, and once a minute at most. */
+  private boolean hasRoom(long now) {
+    if (topics.size() >= TopologyLimits.COUNTED_TOPICS && now - sweptNanos >= MINUTE_NANOS) {
+      sweptNanos = now;
+      topics.values().removeIf(each -> each.read(now).equals(TopicReading.getDefaultInstance()));
+    }
+    return topics.size() < TopologyLimits.COUNTED_TOPICS;
+  }
+}
