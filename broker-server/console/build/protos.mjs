@@ -1,0 +1,71 @@
+// Makes target/protos.ts of the API's Protobuf files, so that a renamed field stops the compiler here too.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import protobuf from "protobufjs";
+
+const PROTOS = "../../proto/src/main/proto/api";
+const SERVICES = ["console.Console", "cluster.Cluster", "sqs.Sqs", "sns.Sns"];
+const ZEROS = { string: "", bytes: "", bool: false };
+
+const isMessage = (type) => type instanceof protobuf.Type;
+const isEnum = (type) => type instanceof protobuf.Enum;
+const memberOf = (field) => field.options?.json_name ?? field.name;
+const mayLack = (field) => !field.repeated && !field.map && (field.partOf || isMessage(field.resolvedType));
+const zeroOf = (field) => (field.resolvedType ? Object.keys(field.resolvedType.values)[0] : (ZEROS[field.type] ?? 0));
+
+/** tern.console.Place.Kind is PlaceKind; other packages lend their name, as in SqsMessage. */
+function nameOf(type) {
+  const [, , home, ...names] = type.fullName.split(".");
+  return (home === "sqs" || home === "sns" ? `S${home.slice(1)}` : "") + names.join("");
+}
+
+function declaration(type) {
+  if (isEnum(type)) return `export type ${nameOf(type)} = "${Object.keys(type.values).join('" | "')}";`;
+  const members = type.fieldsArray.map((field) => {
+    const one = field.resolvedType ? nameOf(field.resolvedType) : typeof zeroOf(field);
+    const whole = field.map ? `Record<string, ${one}>` : field.repeated ? `${one}[]` : one;
+    return `  ${memberOf(field)}${mayLack(field) ? "?" : ""}: ${whole};\n`;
+  });
+  return `export type ${nameOf(type)} = {\n${members.join("")}};`;
+}
+
+/** See Shape in src/zeros.ts. */
+function shape(type) {
+  const members = type.fieldsArray.flatMap((field) => {
+    const zero = field.map ? {} : field.repeated ? [] : mayLack(field) ? null : zeroOf(field);
+    if (isMessage(field.resolvedType)) return [[memberOf(field), [zero, nameOf(field.resolvedType)]]];
+    return zero === null ? [] : [[memberOf(field), [zero]]];
+  });
+  return members.length ? [`  ${nameOf(type)}: ${JSON.stringify(Object.fromEntries(members))},`] : [];
+}
+
+function reachedFrom(types) {
+  const reached = new Set(types);
+  for (const type of reached) {
+    for (const field of type.fieldsArray ?? []) if (field.resolve().resolvedType) reached.add(field.resolvedType);
+  }
+  return [...reached];
+}
+
+export function writeTypes() {
+  const root = new protobuf.Root();
+  for (const file of readdirSync(PROTOS).sort()) {
+    if (file !== "wire.proto") protobuf.parse(readFileSync(`${PROTOS}/${file}`, "utf8"), root);
+  }
+  const methods = SERVICES.flatMap((name) => root.lookupService(`tern.${name}`).methodsArray)
+    .filter((method) => !method.requestStream && !method.responseStream)
+    .map((method) => method.resolve());
+  const operations = methods.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
+    if (resolvedResponseType.name !== `${name}Result`) throw new Error(`${name} must answer with ${name}Result`);
+    const shared = methods.filter((other) => other.name === name).length > 1;
+    const key = shared ? `"${parent.parent.name}.${name}"` : name;
+    return `  ${key}: [${nameOf(resolvedRequestType)}, ${nameOf(resolvedResponseType)}];`;
+  });
+  const results = reachedFrom(methods.map((method) => method.resolvedResponseType));
+  const lines = [
+    ...reachedFrom([...methods.map((method) => method.resolvedRequestType), ...results]).map(declaration),
+    ...["export interface ProtoOperations {", ...operations, "}"],
+    ...["export const SHAPES = {", ...results.filter(isMessage).flatMap(shape), "} as const;"],
+  ];
+  mkdirSync("target", { recursive: true });
+  writeFileSync("target/protos.ts", `${lines.join("\n")}\n`);
+}

@@ -1,0 +1,40 @@
+// Something that a person sets off: one at a time, with its error, and with the screen fresh afterwards.
+import { useRef, useState } from "preact/hooks";
+import { type ApiError, asApiError } from "./api";
+import { cell } from "./cell";
+import { refreshAll } from "./poll";
+
+export const announcement = cell<{ text: string } | undefined>(undefined);
+
+/** Tells a result, to the eye and to screen readers. */
+export const announce = (text: string) => announcement.set({ text });
+
+export interface Act {
+  busy: boolean;
+  error?: ApiError;
+  /** Tells whether the work succeeded. A text that it returns is announced. */
+  run(work: () => Promise<unknown>): Promise<boolean>;
+}
+
+export function useAct(): Act {
+  const [state, setState] = useState<{ busy: boolean; error?: ApiError }>({ busy: false });
+  const running = useRef(false);
+  async function run(work: () => Promise<unknown>) {
+    if (running.current) return false;
+    running.current = true;
+    setState({ busy: true });
+    try {
+      const result = await work();
+      if (typeof result === "string") announce(result);
+      setState({ busy: false });
+      refreshAll();
+      return true;
+    } catch (thrown) {
+      setState({ busy: false, error: asApiError(thrown) });
+      return false;
+    } finally {
+      running.current = false;
+    }
+  }
+  return { ...state, run };
+}

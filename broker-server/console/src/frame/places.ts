@@ -1,0 +1,16 @@
+// The five screens of the frame, and the key that leads to each after "g".
+export const PLACES = [
+  { path: "", label: "Overview", icon: "overview", key: "o", needs: [] },
+  { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
+  { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
+  {
+    path: "topology",
+    label: "Topology",
+    icon: "topology",
+    key: "p",
+    needs: ["sqs:ListQueues", "sns:ListSubscriptions"],
+  },
+  { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
+] as const;
+
+export type Place = (typeof PLACES)[number];

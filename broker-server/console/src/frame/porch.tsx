@@ -1,0 +1,93 @@
+// What stands before the screens: the sign-in, and a node that is not ready.
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { useAct } from "../act";
+import { call, type Session } from "../api";
+import { Button, Code, ErrorNotice, Notice, TextField } from "../parts";
+import { type Poll, useLoad } from "../poll";
+import { clusterName, session } from "../session";
+
+export function Brand() {
+  return (
+    <div class="brand">
+      <img src="icon.svg" alt="" width={24} height={24} />
+      Tern
+    </div>
+  );
+}
+
+function Porch({ title, hint, children }: { title: string; hint: string; children: ComponentChildren }) {
+  useEffect(() => {
+    document.title = `${title} · Tern`;
+    document.querySelector("input")?.focus();
+  }, [title]);
+  return (
+    <main class="porch stack">
+      <Brand />
+      <div class="card stack">
+        <div>
+          <h1>{title}</h1>
+          <p class="muted">Cluster {clusterName()}</p>
+        </div>
+        {children}
+      </div>
+      <p class="hint">{hint}</p>
+    </main>
+  );
+}
+
+export function SignIn() {
+  const [accessKey, setAccessKey] = useState("");
+  const [secret, setSecret] = useState("");
+  const { run, busy, error } = useAct();
+  function submit(event: Event) {
+    event.preventDefault();
+    run(() => call("SignIn", { accessKey: accessKey.trim(), secret }));
+  }
+  return (
+    <Porch
+      title="Sign in"
+      hint="Use an access key of this cluster, as your programs do. The console does not keep the secret."
+    >
+      <form class="stack" onSubmit={submit}>
+        {!isSecureContext && (
+          <Notice tone="warn">This connection is not encrypted: others on the network can read the secret.</Notice>
+        )}
+        <TextField label="Access key" required autocomplete="username" value={accessKey} onChange={setAccessKey} />
+        <TextField
+          label="Secret"
+          type="password"
+          required
+          autocomplete="current-password"
+          value={secret}
+          onChange={setSecret}
+        />
+        {error && (
+          <Notice tone="bad" alert>
+            {error.message}
+          </Notice>
+        )}
+        <Button kind="primary" submit busy={busy}>
+          Sign in
+        </Button>
+      </form>
+    </Porch>
+  );
+}
+
+export function Waiting({ poll, onEnter }: { poll: Poll<Session>; onEnter(): void }) {
+  // A node that is not ready, but has a cluster to tell of, is when the screens are needed most.
+  useLoad("overview", (signal) => {
+    poll.refresh();
+    return poll.data ? call("GetOverview", {}, signal).then(onEnter) : Promise.resolve();
+  });
+  return (
+    <Porch
+      title={session.node ? `Node ${session.node} is not ready` : "No console yet"}
+      hint="This page goes on by itself when the node is ready."
+    >
+      <ErrorNotice error={poll.error} />
+      {session.reason && <Code text={session.reason} />}
+    </Porch>
+  );
+}

@@ -1,0 +1,47 @@
+// Which screen a path shows.
+import { useErrorBoundary } from "preact/hooks";
+import { asApiError, type GetOverviewResult } from "../api";
+import { Button, Card, Empty, ErrorNotice, lazy, Page } from "../parts";
+import type { Poll } from "../poll";
+import { Overview } from "../screens/overview/overview";
+import { Queue } from "../screens/queue/queue";
+import { Queues } from "../screens/queues/queues";
+
+const Topics = lazy(async () => (await import("../screens/topics/topics.lazy")).Topics);
+const Topic = lazy(async () => (await import("../screens/topics/topics.lazy")).Topic);
+const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
+const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
+
+export function Screen({ path: [place, name, tab], overview }: { path: string[]; overview: Poll<GetOverviewResult> }) {
+  const [thrown, retry] = useErrorBoundary((error) => reportError(error));
+  if (thrown)
+    return (
+      <Page title="This screen failed">
+        <ErrorNotice error={asApiError(thrown)} retry={retry} />
+      </Page>
+    );
+  switch (place) {
+    case undefined:
+      return <Overview poll={overview} />;
+    case "queues":
+      return name ? <Queue name={name} tab={tab} /> : <Queues />;
+    case "topics":
+      return name ? <Topic name={name} /> : <Topics />;
+    case "topology":
+      return <Topology />;
+    case "cluster":
+      return <Cluster />;
+    default:
+      return (
+        <Page title="Not found">
+          <Card>
+            <Empty
+              icon="search"
+              title="This link leads to no screen"
+              actions={<Button href="#/">Go to the overview</Button>}
+            />
+          </Card>
+        </Page>
+      );
+  }
+}

@@ -1,0 +1,29 @@
+// The state of a view is in the URL after "#", so links, reloads and the back button work below any path.
+
+/** What is empty, 0 or false is left out. */
+export type Params = Record<string, string | number | boolean | undefined>;
+
+export interface Route {
+  path: string[];
+  params: Record<string, string | undefined>;
+}
+
+export function href(path: string[], params: Params = {}): string {
+  const given = Object.entries(params).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
+  return `#/${path.map(encodeURIComponent).join("/")}${given.length ? `?${new URLSearchParams(given)}` : ""}`;
+}
+
+export function parseRoute(hash: string): Route {
+  const [path = "", ...query] = hash.replace(/^#/, "").split("?");
+  const params = Object.fromEntries(new URLSearchParams(query.join("?")));
+  try {
+    return { path: path.split("/").filter(Boolean).map(decodeURIComponent), params };
+  } catch {
+    return { path: [path], params };
+  }
+}
+
+export const queueHref = (name: string, tab?: "messages" | "settings" | "access", params?: Params) =>
+  href(tab ? ["queues", name, tab] : ["queues", name], params);
+export const topicHref = (name: string, params?: Params) => href(["topics", name], params);
+export const topologyHref = (aroundArn?: string) => href(["topology"], { around: aroundArn });

@@ -1,0 +1,5 @@
+import { Page } from "../../parts";
+
+export function Cluster() {
+  return <Page title="Cluster" />;
+}

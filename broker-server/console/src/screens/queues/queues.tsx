@@ -1,0 +1,5 @@
+import { Page } from "../../parts";
+
+export function Queues() {
+  return <Page title="Queues" />;
+}

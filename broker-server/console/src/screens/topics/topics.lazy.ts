@@ -1,0 +1,3 @@
+// The screens of topics are fetched together.
+export { Topic } from "./topic";
+export { Topics } from "./topics";

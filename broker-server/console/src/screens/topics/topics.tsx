@@ -1,0 +1,5 @@
+import { Page } from "../../parts";
+
+export function Topics() {
+  return <Page title="Topics" />;
+}

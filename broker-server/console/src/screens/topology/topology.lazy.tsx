@@ -1,0 +1,5 @@
+import { Page } from "../../parts";
+
+export function Topology() {
+  return <Page title="Topology" />;
+}

@@ -1,0 +1,39 @@
+// Who looks at which cluster, and what he may. The node refuses; the page only leaves out what it would refuse.
+import type { Session } from "./api";
+import { usePoll } from "./poll";
+
+export const NO_SESSION: Readonly<Session> = {
+  mode: "figures",
+  closed: false,
+  signedIn: false,
+  name: "",
+  account: "",
+  region: "",
+  clusterName: "",
+  node: "",
+  version: "",
+  awsUrl: "",
+  ready: false,
+  reason: "",
+};
+
+/** Filled before any screen is shown. */
+export const session: Session = { ...NO_SESSION };
+
+export const clusterName = () => session.clusterName || location.host;
+export const queueUrl = (name: string) => `${session.awsUrl}/${session.account}/${name}`;
+export const queueArn = (name: string) => `arn:aws:sqs:${session.region}:${session.account}:${name}`;
+export const topicArn = (name: string) => `arn:aws:sns:${session.region}:${session.account}:${name}`;
+/** The name at the end of an ARN or of a queue's URL. */
+export const nameOf = (arnOrUrl: string) => arnOrUrl.replace(/.*[:/]/, "");
+
+export type May<A extends string> = ((...actions: A[]) => boolean) & { known: boolean };
+
+/** Whether all of some actions are allowed on an ARN, or with "" on the account. Until that is known, none is. */
+export function useMay<const A extends string>(resource: string, actions: readonly A[]): May<A> {
+  const everything = !session.closed && session.mode === "change";
+  const request = { resource, actions: actions as readonly string[] };
+  const { data } = usePoll("May", everything ? undefined : request, { everyMillis: 0 });
+  const may = (...asked: A[]) => everything || asked.every((action) => data?.allowed?.includes(action));
+  return Object.assign(may, { known: everything || data !== undefined });
+}
