@@ -2,7 +2,8 @@
 # Installs the clients that the tests start: boto3, the AWS command line and Celery with its SQS
 # transport as Debian packages them (they speak the older protocol), and from the lock file the
 # JavaScript SDK, sns-validator, sqs-consumer and the S3 that the Extended Client's payloads go to.
-# The judges say whether we sign and permit as AWS does. Chromium opens a page that has the SDK in it.
+# The judges say whether we sign and permit as AWS does. Chromium opens a page that has the SDK in it,
+# and the console, which Playwright drives and whose build has packages of its own.
 # `make test` calls it before Maven; running it again costs nothing.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
@@ -33,7 +34,7 @@ if [ -n "$missing" ]; then
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing
 fi
 
-for folder in javascript judges; do
+for folder in javascript judges console ../../../../broker-server/console; do
   cd "$here/$folder"
   # The stamp is npm's own record of what it installed.
   if [ ! -f node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then

@@ -46,6 +46,10 @@ public record NodeAddress(
     return new NodeAddress(nodeId, zone, newHost, port, adminPort, peerPort, raftPort, grpcPort);
   }
 
+  NodeAddress in(String newZone) {
+    return new NodeAddress(nodeId, newZone, host, port, adminPort, peerPort, raftPort, grpcPort);
+  }
+
   /** This node's part of the {@code --cluster} flag. */
   String member() {
     return "%s/%s=%s:%d:%d:%d".formatted(nodeId, zone, host, peerPort, raftPort, grpcPort);

@@ -55,8 +55,6 @@ public final class TernCluster implements AutoCloseable {
   public static TernCluster startAfter(ClusterSpec spec, Consumer<TernCluster> preparation) {
     TernCluster cluster = prepare(spec);
     preparation.accept(cluster);
-    // A test run that is interrupted must not leave servers behind.
-    Runtime.getRuntime().addShutdownHook(new Thread(cluster::endAll));
     try {
       cluster.startAll();
     } catch (RuntimeException e) {
@@ -98,7 +96,15 @@ public final class TernCluster implements AutoCloseable {
 
   /** Starts one more node, which knows the first ones; returns before it is ready. */
   public NodeProcess join() {
-    NodeAddress newcomer = members(nodes.size() + 1, 1).getFirst();
+    return join(members(nodes.size() + 1, 1).getFirst());
+  }
+
+  /** The same in that zone. */
+  public NodeProcess join(String zone) {
+    return join(members(nodes.size() + 1, 1).getFirst().in(zone));
+  }
+
+  private NodeProcess join(NodeAddress newcomer) {
     List<NodeAddress> known = new ArrayList<>();
     for (NodeProcess node : nodes.subList(0, spec.nodeCount())) {
       known.add(node.address());
@@ -123,13 +129,18 @@ public final class TernCluster implements AutoCloseable {
     }
   }
 
-  private static TernCluster prepare(ClusterSpec spec) {
+  /** Nodes that have not run yet. */
+  public static TernCluster prepare(ClusterSpec spec) {
     List<NodeAddress> members = members(1, spec.nodeCount());
     Path folder = newFolder(spec.name());
-    return new TernCluster(
-        members.stream().map(member -> process(member, members, folder, spec)).toList(),
-        folder,
-        spec);
+    TernCluster cluster =
+        new TernCluster(
+            members.stream().map(member -> process(member, members, folder, spec)).toList(),
+            folder,
+            spec);
+    // A test run that is interrupted must not leave servers behind.
+    Runtime.getRuntime().addShutdownHook(new Thread(cluster::endAll));
+    return cluster;
   }
 
   private static NodeProcess process(

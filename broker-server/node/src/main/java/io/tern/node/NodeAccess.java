@@ -9,6 +9,7 @@ import io.tern.node.access.Gate;
 import io.tern.node.access.KeyUses;
 import io.tern.node.access.RootKeys;
 import io.tern.node.access.SessionTokens;
+import io.tern.node.access.SignIns;
 import io.tern.node.access.Verifier;
 import io.tern.node.access.WebIdentities;
 import io.tern.node.api.ApiTable;
@@ -130,6 +131,10 @@ final class NodeAccess {
 
   PageGate pages() {
     return new PageGate(verifier, gate, account);
+  }
+
+  SignIns signIns(Bytes sealingKey) {
+    return new SignIns(verifier, directory, sealingKey, clock);
   }
 
   RootKeys roots() {

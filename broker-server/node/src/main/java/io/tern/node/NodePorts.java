@@ -1,7 +1,9 @@
 package io.tern.node;
 
+import io.tern.node.access.SignIns;
 import io.tern.node.access.Verifier;
 import io.tern.node.api.ApiTable;
+import io.tern.node.cluster.ClusterOperations;
 import io.tern.node.config.HeapShares;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
@@ -13,6 +15,7 @@ import io.tern.node.edge.AdminEndpoint;
 import io.tern.node.edge.AwsEndpoint;
 import io.tern.node.edge.BodyBudget;
 import io.tern.node.edge.CertificatePages;
+import io.tern.node.edge.ConsolePages;
 import io.tern.node.edge.DoorTransport;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.edge.HealthPages.Health;
@@ -24,6 +27,12 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.raft.ReplicaStatus;
+import io.tern.proto.cluster.AddNodeRequest;
+import io.tern.proto.cluster.AddPartitionsRequest;
+import io.tern.proto.cluster.ChangeSettingsRequest;
+import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.cluster.DrainNodeRequest;
+import io.tern.proto.cluster.RemoveNodeRequest;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.WireCodec;
 import io.vertx.core.Vertx;
@@ -50,6 +59,7 @@ final class NodePorts {
   private final Supplier<Health> node;
   private final HealthPages health;
   private final AdminEndpoint admin;
+  private final ConsolePages console;
   private final BodyBudget budget;
   private volatile @Nullable AwsEndpoint aws;
   private volatile @Nullable GrpcEndpoint grpc;
@@ -75,9 +85,12 @@ final class NodePorts {
     this.clock = clock;
     this.node = node;
     this.health = new HealthPages(node);
+    this.console =
+        new ConsolePages(
+            vertx, new ConsolePages.Parts(config, pages::isClosed, node, budget, requests, clock));
     this.admin =
         new AdminEndpoint(
-            vertx, config, health, new ReplicasPage(replicas), pages, metrics::scrape);
+            vertx, config, health, new ReplicasPage(replicas), pages, console, metrics::scrape);
   }
 
   /** What serves HTTP, and asks web servers; with as many connections as there is room for. */
@@ -138,6 +151,23 @@ final class NodePorts {
     PeriodicTask.start(timer, "telling the health", 1_000, this::tellHealth);
   }
 
+  /** Lets the console's page call what clients can, and what operators do with the cluster. */
+  void openConsole(GrpcEndpoint.Apis apis, SignIns signIns) {
+    ApiTable table =
+        new ApiTable(OperationTable.TERN).and(apis.operations()).guarded(apis.gate()::admit);
+    ClusterOperations changes = apis.changes();
+    table.add(
+        "DescribeCluster",
+        DescribeClusterRequest.class,
+        (_, _) -> apis.cluster().describe(config.self().host()));
+    table.add("DrainNode", DrainNodeRequest.class, (_, r) -> apis.departures().drain(r));
+    table.add("RemoveNode", RemoveNodeRequest.class, (_, r) -> changes.removeNode(r));
+    table.add("AddNode", AddNodeRequest.class, (_, r) -> changes.addNode(r));
+    table.add("AddPartitions", AddPartitionsRequest.class, (_, r) -> changes.addPartitions(r));
+    table.add("ChangeSettings", ChangeSettingsRequest.class, (_, r) -> changes.changeSettings(r));
+    console.serve(new ConsolePages.Services(table, apis.gate(), signIns));
+  }
+
   /** Tells those who watch the health over gRPC how the node is. */
   void tellHealth() {
     GrpcEndpoint endpoint = grpc;
@@ -173,6 +203,7 @@ final class NodePorts {
       endpoint.stop(patienceMillis);
     }
     await(closing);
+    console.serve(null);
   }
 
   /** Closes the port of operators, the last one. */

@@ -31,7 +31,7 @@ final class PortOptions {
 
   @CommandLine.Option(
       names = "--admin-port",
-      description = "HTTP port of health and metrics (default: " + ADMIN_PORT + ").")
+      description = "HTTP port of health, metrics and the console (default: " + ADMIN_PORT + ").")
   private @Nullable Integer adminPort;
 
   @CommandLine.Option(

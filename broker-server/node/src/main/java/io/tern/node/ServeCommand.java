@@ -161,6 +161,8 @@ final class ServeCommand implements Callable<Integer> {
 
   @CommandLine.Mixin private AccessOptions access = new AccessOptions();
 
+  @CommandLine.Mixin private ConsoleOptions console = new ConsoleOptions();
+
   @CommandLine.Mixin private TlsOptions tls = new TlsOptions();
 
   @CommandLine.Mixin private MasterKeyOptions masterKey = new MasterKeyOptions();
@@ -275,7 +277,8 @@ final class ServeCommand implements Callable<Integer> {
               given.api(),
               given.admin(),
               ports.grpcPort(members, nodeId),
-              PageOrigins.parse(corsOrigins)),
+              PageOrigins.parse(corsOrigins),
+              console.config(!behindProxy && AccessOptions.isLoopback(host))),
           data,
           chosen,
           identity(),

@@ -241,6 +241,7 @@ public final class TernNode {
     readings.start(mirror, router, raft, tenants);
     ports.openAws(EventLoops.count(), apis.operations(), access.verifier(), topics::certificate);
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
+    ports.openConsole(apis, access.signIns(sealingKey));
     catchUp.begin();
     nodeHealth.serving();
     signingKeys.serving();

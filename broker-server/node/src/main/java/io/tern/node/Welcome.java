@@ -33,6 +33,7 @@ final class Welcome {
         "Tern serves until Ctrl-C, with its data in " + config.dataDirectory(),
         "  SQS and SNS  " + url,
         "  gRPC         " + host + ":" + listen.grpcPort(),
+        "  console      " + (listen.console().isOn() ? admin + "/console/" : "off"),
         "  health       " + admin + "/health/ready",
         "  metrics      " + admin + "/metrics",
         "Try in another terminal" + (isClosed ? ", with a key (docs/security.md):" : ":"),

@@ -68,7 +68,8 @@ public final class OperationTable {
     return of(ConsoleGrpc.getServiceDescriptor());
   }
 
-  private static OperationTable of(io.grpc.ServiceDescriptor descriptor) {
+  /** Those of any service that a .proto describes. */
+  public static OperationTable of(io.grpc.ServiceDescriptor descriptor) {
     Map<String, Operation> byAction = new LinkedHashMap<>();
     Map<String, Operation> byTarget = new LinkedHashMap<>();
     ServiceSpelling service = ServiceSpelling.getDefaultInstance();

@@ -92,6 +92,16 @@ public final class AccessNotes {
     }
   }
 
+  /** Somebody has signed in to the console. */
+  void signedIn(Identity who) {
+    LOG.info(
+        "access={} caller={} key={} address={}",
+        "signed-in",
+        word(who.principal().arn()),
+        word(who.accessKey()),
+        word(who.origin().address()));
+  }
+
   private static String outcome(boolean refused) {
     return refused ? "refused" : "would-refuse";
   }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -110,24 +111,29 @@ public final class Verifier {
   }
 
   private Identity withSecret(String id, String secret, Origin origin) {
+    return withProof(id, secret.getBytes(UTF_8), key -> key.secret().getBytes(UTF_8), origin);
+  }
+
+  /** Who shows something that follows from the secret of a key. */
+  Identity withProof(String id, byte[] shown, Function<KnownKey, byte[]> expected, Origin origin) {
     long changes = directory.changes();
     KnownKey key =
         fitting(
             directory.keys(id),
             origin,
             each -> {
-              if (!MessageDigest.isEqual(each.secret().getBytes(UTF_8), secret.getBytes(UTF_8))) {
+              if (!MessageDigest.isEqual(expected.apply(each), shown)) {
                 throw new TernException(ErrorCode.INVALID_CLIENT_TOKEN_ID);
               }
             });
     return new Identity(
-        id,
+        isOpen() ? id : key.holder().principal().userId(),
         key.holder().account(),
         node.region(),
         id,
         origin,
         new Proof(key, null, "", null, Map.of(), changes),
-        () -> withSecret(id, secret, origin));
+        () -> withProof(id, shown, expected, origin));
   }
 
   /** Whether everybody is let in, also who proves nothing. */

@@ -220,6 +220,16 @@ final class AskedThings {
         });
   }
 
+  /** The queue or topic of that ARN, or the topic of that subscription; else everything. */
+  Wish named(String action, Caller caller, String arn) {
+    return Arn.queue(arn)
+        .map(queue -> known(action, caller, queue))
+        .or(() -> Arn.topic(arn).map(topic -> known(action, topic)))
+        .or(() -> SubscriptionArn.parse(arn).map(found -> known(action, found.topic())))
+        .filter(_ -> !action.startsWith("tern:"))
+        .orElseGet(() -> everything(caller, action));
+  }
+
   private Wish known(String action, Caller caller, QueueName name) {
     return mirror
         .find(name)

@@ -50,6 +50,14 @@ public final class AuditLog {
     }
   }
 
+  /** The same for the console, which asks for figures and settings every few seconds. */
+  public static void answeredUnlessPolled(
+      Caller caller, Message request, @Nullable TernException error) {
+    if (!AuditedCall.of(request).isReadOnly()) {
+      answered(caller, request, "", error);
+    }
+  }
+
   /** One user, key, role or policy is another now; the call that did it may change many. */
   public static void accessChanged(Caller caller, String change, ResourceKey key) {
     LOG.info(

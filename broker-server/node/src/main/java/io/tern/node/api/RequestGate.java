@@ -124,6 +124,11 @@ public final class RequestGate {
     return allows(caller, things.everything(caller, action));
   }
 
+  /** The same about what an ARN names, as far as this node knows it. */
+  public boolean allows(Caller caller, String action, String arn) {
+    return allows(caller, things.named(action, caller, arn));
+  }
+
   /** Whether a closed cluster would give the caller that role, whatever the mode is. */
   public boolean wouldTrust(Needs needs, Caller caller, Message request, RoleSession role) {
     return needs.rights().stream()

@@ -36,11 +36,17 @@ public record TernConfig(
    *
    * @param pages whose pages may call it from a browser
    */
-  public record Listen(String host, int port, int adminPort, int grpcPort, PageOrigins pages) {
+  public record Listen(
+      String host,
+      int port,
+      int adminPort,
+      int grpcPort,
+      PageOrigins pages,
+      ConsoleConfig console) {
 
-    /** For no pages but its own. */
+    /** For programs only. */
     public Listen(String host, int port, int adminPort, int grpcPort) {
-      this(host, port, adminPort, grpcPort, PageOrigins.NONE);
+      this(host, port, adminPort, grpcPort, PageOrigins.NONE, ConsoleConfig.OFF);
     }
   }
 

@@ -9,11 +9,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The admin port: health, replicas and metrics, for operators and their tools. */
+/** The admin port: health, replicas, metrics and the console, for operators and their tools. */
 public final class AdminEndpoint {
   private final Vertx vertx;
   private final PageGuard pages;
   private final PageGate gate;
+  private final ConsolePages console;
   private final TernConfig.Identity identity;
   private final HttpServer server;
 
@@ -26,12 +27,14 @@ public final class AdminEndpoint {
       HealthPages health,
       ReplicasPage replicas,
       PageGate gate,
+      ConsolePages console,
       UnaryOperator<String> metrics) {
     TernConfig.Listen listen = config.listen();
     this.vertx = vertx;
     this.identity = config.identity();
     this.pages = new PageGuard(listen, config.identity());
     this.gate = gate;
+    this.console = console;
     this.server =
         vertx
             .createHttpServer(AwsEndpoint.options(listen.host(), listen.adminPort()))
@@ -53,6 +56,9 @@ public final class AdminEndpoint {
       ReplicasPage replicas,
       UnaryOperator<String> metrics) {
     HttpDoor.visited(request);
+    if (console.answer(request)) {
+      return;
+    }
     String refusal = pages.refusalToShow(request);
     if (refusal != null) {
       var _ = request.response().setStatusCode(403).end(refusal + "\n");

@@ -126,7 +126,7 @@ public final class AwsEndpoint {
 
   /** One event loop: its server and the exchanges under way on it. */
   private final class Loop extends VerticleBase {
-    private final Map<AwsExchange, Long> underWay = new LinkedHashMap<>();
+    private final Map<Exchange, Long> underWay = new LinkedHashMap<>();
 
     @Override
     public Future<?> start() {
@@ -157,9 +157,9 @@ public final class AwsEndpoint {
         return;
       }
       Optional<Place> place = HttpDoor.placeOf(request);
-      AwsExchange[] self = new AwsExchange[1];
-      AwsExchange exchange =
-          new AwsExchange(
+      Exchange[] self = new Exchange[1];
+      Exchange exchange =
+          new Exchange(
               request,
               handler,
               budget,
@@ -173,7 +173,7 @@ public final class AwsEndpoint {
       exchange.begin(hasRoom);
     }
 
-    private void ended(AwsExchange exchange, Optional<Place> place) {
+    private void ended(Exchange exchange, Optional<Place> place) {
       if (underWay.remove(exchange) != null) {
         place.ifPresent(Place::ends);
       }
@@ -182,14 +182,14 @@ public final class AwsEndpoint {
     private void endOverdue() {
       budget.endStalled();
       long now = clock.monotonicNanos();
-      List<AwsExchange> overdue = new ArrayList<>();
-      for (Map.Entry<AwsExchange, Long> entry : underWay.entrySet()) {
+      List<Exchange> overdue = new ArrayList<>();
+      for (Map.Entry<Exchange, Long> entry : underWay.entrySet()) {
         if (now - entry.getValue() < TimeUnit.MILLISECONDS.toNanos(Limits.EXCHANGE_MILLIS)) {
           break;
         }
         overdue.add(entry.getKey());
       }
-      overdue.forEach(AwsExchange::overdue);
+      overdue.forEach(Exchange::overdue);
     }
   }
 }

@@ -29,6 +29,11 @@ public final class PageGate {
     this.gate = gate;
   }
 
+  /** Whether only those are let in who prove who they are. */
+  public boolean isClosed() {
+    return !verifier.isOpen();
+  }
+
   /** Answers who may not see the page that he asks for; false for everybody else. */
   boolean refuses(HttpServerRequest request, Origin origin) {
     // Whatever else a page shows, it is about the cluster.

@@ -74,16 +74,18 @@ final class PageGuard {
     return true;
   }
 
+  /** Who follows a link to a page sees it, and the page with the link does not. */
+  static boolean isFollowed(HttpServerRequest request) {
+    return header(request, "sec-fetch-mode").equals("navigate")
+        && header(request, "sec-fetch-dest").equals("document");
+  }
+
   /** Why the request may not see a page that changes nothing; null when it may. */
   @Nullable String refusalToShow(HttpServerRequest request) {
     if (isOtherName(request)) {
       return otherName(request);
     }
-    // Who follows a link to it sees it, and the page with the link does not.
-    boolean isFollowed =
-        header(request, "sec-fetch-mode").equals("navigate")
-            && header(request, "sec-fetch-dest").equals("document");
-    return isFollowed || !isForeign(request) ? null : foreign(request);
+    return isFollowed(request) || !isForeign(request) ? null : foreign(request);
   }
 
   private @Nullable String refusal(HttpServerRequest request) {
@@ -159,7 +161,8 @@ final class PageGuard {
         + ", or behind a proxy with --behind-proxy";
   }
 
-  private boolean isOwnName(String name) {
+  /** Whether nobody else can let this name lead here. */
+  boolean isOwnName(String name) {
     boolean isAddress = name.startsWith("[") || name.matches("[0-9.]+");
     return isAddress
         || name.indexOf('.') < 0
@@ -198,24 +201,24 @@ final class PageGuard {
             .end();
   }
 
-  private static String header(HttpServerRequest request, String name) {
+  static String header(HttpServerRequest request, String name) {
     String value = request.getHeader(RequestHeaders.key(name));
     return value == null ? "" : value;
   }
 
-  private static String authority(String url) {
+  static String authority(String url) {
     int start = url.indexOf("://");
     int end = start < 0 ? -1 : url.indexOf('/', start + 3);
     return start < 0 ? "" : url.substring(start + 3, end < 0 ? url.length() : end);
   }
 
-  private static String nameOf(String authority) {
+  static String nameOf(String authority) {
     int port = authority.lastIndexOf(':');
     boolean isPort = port > authority.lastIndexOf(']');
     return (isPort ? authority.substring(0, port) : authority).toLowerCase(Locale.ROOT);
   }
 
-  private static String shown(String text) {
+  static String shown(String text) {
     return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...";
   }
 

@@ -20,6 +20,7 @@ import io.tern.protocols.WireProtocol;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * One request from bytes to bytes: decode, authenticate, run the operation, render. Whatever goes
  * wrong is answered in the protocol of the request. Runs on the event loop and never blocks.
  */
-final class RequestHandler {
+final class RequestHandler implements Exchange.Handler {
   /** In a second, as older SDKs and newer ones read it. */
   private static final List<WireResponse.Header> COME_BACK =
       List.of(
@@ -56,8 +57,13 @@ final class RequestHandler {
     this.clock = clock;
   }
 
-  /** Handles the request; the answer is given on the home executor. */
-  void handle(
+  @Override
+  public int mostBytes() {
+    return Limits.REQUEST_BYTES;
+  }
+
+  @Override
+  public void handle(
       WireRequest request,
       Origin origin,
       String baseUrl,
@@ -166,8 +172,8 @@ final class RequestHandler {
     return accept.contains("text/html") && !accept.contains("image/gif, image/jpeg");
   }
 
-  /** The answer to a request that the server cannot read, or has no room for. */
-  WireResponse renderError(WireRequest request, TernException error, String requestId) {
+  @Override
+  public WireResponse renderError(WireRequest request, TernException error, String requestId) {
     WireProtocol protocol = codec.protocolOf(request);
     return codec.renderError(protocol, error, requestId);
   }

@@ -19,12 +19,14 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
     if (!identity.baseUrl().isEmpty()) {
       return identity.baseUrl();
     }
-    // The first proxy is the one that the caller knows.
     String scheme = first(forwarded("x-forwarded-proto"));
+    return (scheme.isEmpty() ? request.scheme() : scheme) + "://" + knownHost();
+  }
+
+  /** The host as the caller knows it: that of the first proxy, if there is one. */
+  String knownHost() {
     String host = first(forwarded("x-forwarded-host"));
-    return (scheme.isEmpty() ? request.scheme() : scheme)
-        + "://"
-        + (host.isEmpty() ? host() : host);
+    return host.isEmpty() ? host() : host;
   }
 
   /** The name, and the port if it is not the usual one, that the request was sent to. */

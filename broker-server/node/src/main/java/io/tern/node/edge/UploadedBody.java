@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The body of a request while it comes in. It is kept in blocks: an array that doubled would hold
- * much more than a slow sender has sent. Used by {@link AwsExchange}.
+ * much more than a slow sender has sent. Used by {@link Exchange}.
  */
 final class UploadedBody {
   private static final byte[] NOTHING = {};

@@ -3,6 +3,7 @@ package io.tern.node.edge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tern.node.access.TestAccess;
 import io.tern.node.api.ApiTable;
+import io.tern.node.config.ConsoleConfig;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.PageOrigins;
 import io.tern.node.config.Security;
@@ -103,7 +104,8 @@ final class RawEndpoint implements AutoCloseable {
         "n1",
         List.of(),
         null,
-        new TernConfig.Listen("127.0.0.1", port, 0, 0, PageOrigins.parse(List.of(origins))),
+        new TernConfig.Listen(
+            "127.0.0.1", port, 0, 0, PageOrigins.parse(List.of(origins)), ConsoleConfig.OFF),
         Path.of("unused"),
         1,
         new TernConfig.Identity("000000000000", "us-east-1", baseUrl, behindProxy),

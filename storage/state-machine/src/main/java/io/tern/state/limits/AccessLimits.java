@@ -122,5 +122,11 @@ public final class AccessLimits {
   /** Characters of a name in a refusal that is told and remembered. */
   public static final int TOLD_CHARACTERS = 400;
 
+  /** Failed sign-ins to the console with one key, after which a node looks at no more. */
+  public static final int WRONG_SIGN_INS = 5;
+
+  /** How long they count, from the first. */
+  public static final long WRONG_SIGN_IN_MILLIS = 60_000;
+
   private AccessLimits() {}
 }

@@ -69,5 +69,11 @@ public final class ConnectionLimits {
   /** A longer one is read each time. */
   public static final int REPEATED_CHARACTERS = 512;
 
+  /** Calls of the console that a node has under way, of all viewers. */
+  public static final int CONSOLE_CALLS = 64;
+
+  /** Bytes of such a call that brings neither a message nor a policy. */
+  public static final int CONSOLE_QUESTION_BYTES = 16_384;
+
   private ConnectionLimits() {}
 }

@@ -1,9 +1,10 @@
 package io.tern.node.edge;
 
+import io.tern.node.access.Origin;
 import io.tern.protocols.TernException;
+import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
-import io.tern.state.limits.Limits;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -12,11 +13,30 @@ import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** One request and its answer on one event loop, with the limits on body and time. */
-final class AwsExchange {
+final class Exchange {
+  /** Makes the answer: for the protocols of AWS, or for the console. */
+  interface Handler {
+    /** How long the body may be. */
+    int mostBytes();
+
+    /** Handles the request; the answer is given on the home executor. */
+    void handle(
+        WireRequest request,
+        Origin origin,
+        String baseUrl,
+        Executor home,
+        CompletableFuture<Void> gone,
+        Consumer<WireResponse> answer);
+
+    /** The answer to a request that the server cannot read, or has no room for. */
+    WireResponse renderError(WireRequest request, TernException error, String requestId);
+  }
+
   private final HttpServerRequest request;
-  private final RequestHandler handler;
+  private final Handler handler;
   private final Executor home;
   private final RequestOrigin origin;
   private final BooleanSupplier leaving;
@@ -27,9 +47,9 @@ final class AwsExchange {
   private boolean running;
   private boolean answered;
 
-  AwsExchange(
+  Exchange(
       HttpServerRequest request,
-      RequestHandler handler,
+      Handler handler,
       BodyBudget budget,
       Executor home,
       RequestOrigin origin,
@@ -88,9 +108,9 @@ final class AwsExchange {
     }
   }
 
-  private static boolean tooLong(String contentLength) {
+  private boolean tooLong(String contentLength) {
     try {
-      return Long.parseLong(contentLength) > Limits.REQUEST_BYTES;
+      return Long.parseLong(contentLength) > handler.mostBytes();
     } catch (NumberFormatException malformed) {
       return true;
     }
@@ -102,7 +122,7 @@ final class AwsExchange {
     }
     int length = chunk.length();
     int bodyBytes = body.length() + length;
-    if (bodyBytes > Limits.REQUEST_BYTES) {
+    if (bodyBytes > handler.mostBytes()) {
       refuse(ErrorCode.REQUEST_ENTITY_TOO_LARGE);
       return;
     }

@@ -1,0 +1,87 @@
+package io.tern.node.edge;
+
+import io.tern.node.config.ConsoleMode;
+import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.console.ConsoleSessionGrpc;
+import io.tern.protocols.Needs;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The operations that the console's page may call, each with the least mode that has it. What is
+ * not listed does not exist there: above all ReceiveMessage, for the console takes nothing.
+ */
+final class ConsoleOperations {
+  private static final Map<ConsoleMode, String> NAMES =
+      Map.of(
+          ConsoleMode.FIGURES,
+              """
+              GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
+              GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
+              GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
+              """,
+          ConsoleMode.LOOK,
+              """
+              BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
+              ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
+              """,
+          ConsoleMode.CHANGE,
+              """
+              CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
+              SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
+              SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
+              SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
+              ChangeSettings
+              """);
+
+  private static final List<Offered> ALL = all();
+
+  /** An operation, and the least mode that has it. */
+  record Offered(Operation operation, ConsoleMode mode) {}
+
+  private ConsoleOperations() {}
+
+  /** By its name, or by its key as {@code sns.Publish}. */
+  static Optional<Offered> named(String name) {
+    return ALL.stream()
+        .filter(each -> each.operation().name().equals(name) || each.operation().key().equals(name))
+        .findFirst();
+  }
+
+  /** The actions of policies that the operations of a mode need. */
+  static Set<String> actions(ConsoleMode mode) {
+    return ALL.stream()
+        .filter(each -> mode.includes(each.mode()))
+        .flatMap(each -> each.operation().needs().rights().stream())
+        .map(Needs.Right::action)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Offered> all() {
+    List<Operation> known =
+        Stream.of(
+                OperationTable.of(ConsoleSessionGrpc.getServiceDescriptor()),
+                OperationTable.console(),
+                OperationTable.of(ClusterGrpc.getServiceDescriptor()),
+                OperationTable.sqs(),
+                OperationTable.sns())
+            .flatMap(table -> table.operations().stream())
+            .toList();
+    List<Offered> all = new ArrayList<>();
+    NAMES.forEach((mode, names) -> {
+      for (String name : names.strip().split("\\s+", -1)) {
+        Operation operation =
+            known.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        all.add(new Offered(operation, mode));
+      }
+    });
+    return List.copyOf(all);
+  }
+}

@@ -1,0 +1,137 @@
+package io.tern.node.edge;
+
+import io.tern.node.access.SignIns;
+import io.tern.node.api.ApiTable;
+import io.tern.node.api.RequestGate;
+import io.tern.node.config.TernConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.connections.ConnectionRoom.Place;
+import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.metrics.RequestMetrics;
+import io.tern.protocols.ConsoleJson;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireResponse;
+import io.tern.state.limits.ConnectionLimits;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** All that the admin port has below /console/: the files, and the calls of their page. */
+public final class ConsolePages {
+  private static final String FILES = "/console/";
+  private static final String CALLS = FILES + "api/";
+
+  /** What a node has from its start. */
+  public record Parts(
+      TernConfig config,
+      BooleanSupplier isClosed,
+      Supplier<Health> health,
+      BodyBudget budget,
+      RequestMetrics metrics,
+      WallClock clock) {}
+
+  /** What it has while it serves. */
+  public record Services(ApiTable operations, RequestGate gate, SignIns signIns) {}
+
+  private final Vertx vertx;
+  private final Parts node;
+  private final ConsoleGuard guard;
+  private final ConsoleFiles files;
+  private volatile @Nullable Services services;
+
+  /** Only the one event loop of the admin port counts. */
+  private int underWay;
+
+  public ConsolePages(Vertx vertx, Parts node) {
+    this.vertx = vertx;
+    this.node = node;
+    this.guard = new ConsoleGuard(node.config());
+    this.files = new ConsoleFiles(vertx);
+  }
+
+  /** Has these answer from now on; without any the page is only told how the node is. */
+  public void serve(@Nullable Services now) {
+    services = now;
+  }
+
+  /** Answers a request for the console; false when it is for something else. */
+  boolean answer(HttpServerRequest request) {
+    String path = Objects.requireNonNullElse(request.path(), "");
+    boolean isEntrance = path.equals("/") || path.equals("/console");
+    if (!node.config().listen().console().isOn() || !(isEntrance || path.startsWith(FILES))) {
+      return false;
+    }
+    ConsoleGuard.protect(request);
+    boolean isCall = path.startsWith(CALLS);
+    boolean isClosed = node.isClosed().getAsBoolean();
+    Optional<WireResponse> refusal =
+        (isCall ? guard.refusalOfCall(request) : guard.refusalOfFile(request))
+            .or(() -> isClosed ? Optional.empty() : guard.refusalOfName(request));
+    if (refusal.isPresent()) {
+      send(request, refusal.get());
+    } else if (isEntrance) {
+      // Relative, so that the path of a proxy stays.
+      var _ = request.response().setStatusCode(302).putHeader("Location", "console/").end();
+    } else if (isCall) {
+      call(request, path.substring(CALLS.length()), isClosed);
+    } else {
+      var _ =
+          files.answer(request, path.equals(FILES) ? "index.html" : path.substring(FILES.length()));
+    }
+    return true;
+  }
+
+  private void call(HttpServerRequest request, String name, boolean isClosed) {
+    try {
+      if (underWay >= ConnectionLimits.CONSOLE_CALLS) {
+        throw new TernException(
+            ErrorCode.THROTTLING, "The console has too many calls at once. Please try again.");
+      }
+      exchange(request, new ConsoleCall(name, new Viewer(request, node, services, isClosed), node));
+    } catch (TernException refusal) {
+      send(request, ConsoleJson.renderError(refusal));
+    }
+  }
+
+  private void exchange(HttpServerRequest request, ConsoleCall call) {
+    Context home = vertx.getOrCreateContext();
+    Optional<Place> place = HttpDoor.placeOf(request);
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    Exchange exchange =
+        new Exchange(
+            request,
+            call,
+            node.budget(),
+            task -> home.runOnContext(_ -> task.run()),
+            new RequestOrigin(request, node.config().identity()),
+            () -> false,
+            () -> ended.complete(null));
+    long timer = vertx.setPeriodic(Limits.EXCHANGE_MILLIS, _ -> exchange.overdue());
+    underWay++;
+    var _ =
+        ended.thenRun(() -> {
+          underWay--;
+          vertx.cancelTimer(timer);
+          place.ifPresent(Place::ends);
+        });
+    exchange.begin(place.map(Place::begins).orElse(true));
+  }
+
+  private static void send(HttpServerRequest request, WireResponse wire) {
+    var _ =
+        request
+            .response()
+            .setStatusCode(wire.status())
+            .putHeader("Content-Type", wire.contentType())
+            .end(Buffer.buffer(wire.body()));
+  }
+}

@@ -1,0 +1,105 @@
+package io.tern.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Runs the files NAME.test.mjs of src/test/clients/console, one after the other on shared nodes. By
+ * hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN -Dconsole.slow=true}.
+ */
+class ConsoleTest {
+  private static final Path CASES = Path.of("src", "test", "clients", "console");
+  private static final String ENDING = ".test.mjs";
+  private static final long MOST_MINUTES = 10;
+
+  /** It finds the nodes without a queue. */
+  private static final String FIRST = "overview";
+
+  /** With each landing these have three nodes, and the others one. */
+  private static final Set<String> ON_THREE = Set.of("cluster");
+
+  @TestFactory
+  Stream<DynamicTest> eachOnOneDeployment() throws IOException {
+    return tests(
+        file -> Integer.getInteger("console.nodes", ON_THREE.contains(file) ? 3 : 1),
+        Boolean.getBoolean("console.slow"));
+  }
+
+  @Tag("nightly")
+  @TestFactory
+  Stream<DynamicTest> allOnOneNode() throws IOException {
+    return tests(_ -> 1, true);
+  }
+
+  @Tag("nightly")
+  @TestFactory
+  Stream<DynamicTest> allOnThreeNodes() throws IOException {
+    return tests(_ -> 3, true);
+  }
+
+  private static Stream<DynamicTest> tests(ToIntFunction<String> nodes, boolean slow)
+      throws IOException {
+    assertThat(CASES.resolve("node_modules"))
+        .as("what src/test/clients/install.sh installs")
+        .exists();
+    RemoteControl control = new RemoteControl();
+    return files().stream()
+        .sorted(Comparator.comparingInt(nodes).thenComparing(file -> !file.equals(FIRST)))
+        .map(file ->
+            DynamicTest.dynamicTest(file, () -> run(file, nodes.applyAsInt(file), slow, control)))
+        .onClose(control::close);
+  }
+
+  private static List<String> files() throws IOException {
+    String chosen = System.getProperty("console.files");
+    if (chosen != null) {
+      return List.of(chosen.split(",", -1));
+    }
+    try (Stream<Path> all = Files.list(CASES)) {
+      return all.map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(ENDING))
+          .map(name -> name.replace(ENDING, ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static void run(String file, int nodes, boolean slow, RemoteControl control)
+      throws IOException, InterruptedException {
+    Path log =
+        Files.createDirectories(Path.of("target", "console")).resolve(file + "-" + nodes + ".log");
+    ProcessBuilder command =
+        new ProcessBuilder(
+                "node",
+                "--test",
+                "--test-reporter=spec",
+                "--test-name-pattern=" + System.getProperty("console.cases", "."),
+                file + ENDING)
+            .directory(CASES.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    command.environment().put("CONSOLE_CONTROL", control.url());
+    command.environment().put("CONSOLE_NODES", Integer.toString(nodes));
+    command.environment().put("CONSOLE_SLOW", slow ? "1" : "");
+    Process process = command.start();
+    try {
+      boolean passed = process.waitFor(MOST_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+      assertThat(passed).withFailMessage("%s", Files.readString(log)).isTrue();
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.tern.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeAddress;
+import io.tern.chaos.NodeProcess;
+import io.tern.chaos.TernCluster;
+import io.tern.command.TernCommands;
+import io.tern.command.output.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Starts and ends nodes for nodes.mjs, which posts a verb, a cluster's name and more, a word a
+ * line.
+ */
+final class RemoteControl implements AutoCloseable {
+  private final Map<String, TernCluster> clusters = new ConcurrentHashMap<>();
+  private final HttpServer server;
+
+  RemoteControl() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    clusters.values().forEach(TernCluster::close);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      List<String> words =
+          new String(exchange.getRequestBody().readAllBytes(), UTF_8).lines().toList();
+      String answer;
+      int status = 200;
+      try {
+        answer = obey(words.get(0), words.get(1), words.subList(2, words.size()));
+      } catch (RuntimeException failure) {
+        answer = failure.toString();
+        status = 500;
+      }
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(answer.getBytes(UTF_8));
+    }
+  }
+
+  private String obey(String verb, String name, List<String> words) {
+    if (verb.equals("tern")) {
+      return tern(words);
+    }
+    TernCluster cluster =
+        clusters.computeIfAbsent(
+            name,
+            _ ->
+                verb.equals("prepare")
+                    ? TernCluster.prepare(spec(words))
+                    : TernCluster.start(spec(words)));
+    switch (verb) {
+      case "found", "prepare" -> {}
+      case "join" -> cluster.join(words.getFirst());
+      case "close" -> {
+        clusters.remove(name);
+        cluster.close();
+      }
+      default ->
+          tell(
+              cluster.node(Integer.parseInt(words.getFirst())),
+              verb,
+              words.subList(1, words.size()));
+    }
+    return cluster.nodes().stream().map(RemoteControl::described).toList().toString();
+  }
+
+  private static void tell(NodeProcess node, String verb, List<String> flags) {
+    switch (verb) {
+      case "kill" -> node.kill();
+      case "stop" -> node.stop();
+      case "ended" -> node.awaitEnd();
+      case "ready" -> node.awaitReady();
+      case "launch" -> {
+        if (!node.isAlive()) {
+          node.reconfigure(line -> Stream.concat(line.stream(), flags.stream()).toList());
+          node.start();
+          node.reconfigure(line -> line.subList(0, line.size() - flags.size()));
+        }
+      }
+      default -> throw new IllegalArgumentException(verb);
+    }
+  }
+
+  private static ClusterSpec spec(List<String> words) {
+    return ClusterSpec.ofNodes("console", Integer.parseInt(words.getFirst()))
+        .deliversToLoopback()
+        .leavesAtOnce()
+        .withFlags(words.stream().skip(1).toArray(String[]::new));
+  }
+
+  private static String tern(List<String> words) {
+    StringWriter printed = new StringWriter();
+    PrintWriter out = new PrintWriter(printed, true);
+    Console console = new Console(out, out, InputStream.nullInputStream(), () -> false);
+    if (new TernCommands(console, List.of(), List.of()).execute(words.toArray(String[]::new))
+        != 0) {
+      throw new IllegalStateException(printed.toString());
+    }
+    return printed.toString();
+  }
+
+  private static String described(NodeProcess node) {
+    NodeAddress at = node.address();
+    return """
+    {"id": "%s", "zone": "%s", "aws": "%s", "admin": "%s", "grpc": "%s", "peerPort": %d,
+     "raftPort": %d, "logFile": "%s", "pid": %d}\
+    """
+        .formatted(
+            at.nodeId(),
+            at.zone(),
+            at.endpoint(),
+            at.admin(""),
+            at.grpc(),
+            at.peerPort(),
+            at.raftPort(),
+            node.log(),
+            node.isAlive() ? node.pid() : 0);
+  }
+}
