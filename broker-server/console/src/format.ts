@@ -72,3 +72,6 @@ export function visible(text: string, lines = false): string {
     return code < 32 ? String.fromCharCode(0x2400 + code) : `‹U+${code.toString(16).toUpperCase().padStart(4, "0")}›`;
   });
 }
+
+/** Some words of the node, with a capital and a full stop. */
+export const sentence = (words: string) => visible(words.charAt(0).toUpperCase() + words.slice(1)).replace(/\.?$/, ".");

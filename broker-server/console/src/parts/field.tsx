@@ -65,6 +65,8 @@ export interface TextFieldProps extends Labelled, Valued<string> {
   autofocus?: boolean;
   autocomplete?: string;
   suggestions?: string[];
+  /** Stands in the field, at its end. */
+  unit?: string;
 }
 
 export function TextField(props: TextFieldProps) {
@@ -86,9 +88,8 @@ export function TextField(props: TextFieldProps) {
         rows ? (
           <textarea {...control} {...shared} rows={rows} />
         ) : (
-          <>
-            <input
-              {...control}
+          <div class="field-box">
+            <input {...control} aria-describedby={classes(props.unit && `${control.id}-unit`, control["aria-describedby"])}
               {...shared}
               type={props.type as "text"}
               min={min}
@@ -102,7 +103,7 @@ export function TextField(props: TextFieldProps) {
                 ))}
               </datalist>
             )}
-          </>
+{props.unit && <span id={`${control.id}-unit`} class="hint">{props.unit}</span>}</div>
         )
       }
     </Field>

@@ -1,30 +1,78 @@
-import { useState } from "preact/hooks";
-import { Button, lazy, Page, Tabs } from "../../parts";
-import { queueHref } from "../../route";
-import { SendDialog } from "../messages/send";
+// One queue: its head with the acts, and four tabs.
+import type { GetSeriesResult } from "../../api";
+import { Badge, Button, Card, Empty, Loaded, lazy, Menu, Page, Tabs } from "../../parts";
+import { usePoll } from "../../poll";
+import { queueHref, setParams, useRoute } from "../../route";
+import { queueUrl } from "../../session";
+import { isAct, type QueueAct, QueueActDialog, QueueActItems } from "./acts";
+import { isFifo } from "./attributes";
+import { Now } from "./now";
+import { LastRedrive } from "./redrive";
+import { type QueueRights, useQueueRights } from "./rights";
 
 const Messages = lazy(async () => (await import("../messages/messages.lazy")).Messages);
+const Settings = lazy(async () => (await import("./setup.lazy")).Settings);
+const Access = lazy(async () => (await import("./setup.lazy")).Access);
+
+const PARENT = { label: "Queues", href: "#/queues" };
+const TABS = [[undefined, "Now"], ["messages", "Messages"], ["settings", "Settings"], ["access", "Access"]] as const;
+
+const ask = (act?: QueueAct) => setParams({ act }, "replace");
+
 export function Queue({ name, tab }: { name: string; tab?: string }) {
-  const [send, setSend] = useState(false);
+  const { act = "" } = useRoute().params;
+  const poll = usePoll("GetSeries", { queueUrl: queueUrl(name) });
+  const may = useQueueRights(name);
+  if (poll.error?.code === "QueueDoesNotExist") return <Gone name={name} seen={!!poll.data} />;
+  const figures = poll.data?.queue;
+  const shown = TABS.find(([each]) => each === tab)?.[0];
+  const tabs = TABS.filter(([each]) => each !== "messages" || may("look") || each === shown);
   return (
-    <Page
-      title={name}
-      parent={{ label: "Queues", href: "#/queues" }}
-      actions={
-        <Button kind="primary" icon="send" onClick={() => setSend(true)}>
-          Send
-        </Button>
-      }
-    >
-      <Tabs
-        label="Queue"
-        tabs={[
-          { label: "Now", href: queueHref(name), current: !tab },
-          { label: "Messages", href: queueHref(name, "messages"), current: !!tab },
-        ]}
-      />
-      {tab && <Messages name={name} />}
-      {send && <SendDialog name={name} onClose={() => setSend(false)} />}
+    <Page title={name} parent={PARENT} about={<About name={name} answer={poll.data} />} actions={<Acts name={name} may={may} deadLetters={!!figures?.takesDeadLetters} />}>
+      <Tabs label="Queue" tabs={tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))} />
+      {figures?.takesDeadLetters && may("watch") && <LastRedrive name={name} />}
+      {!shown && <Loaded poll={poll}>{({ queue, series }) => queue && <Now queue={queue} series={series} may={may} />}</Loaded>}
+      {shown === "messages" && <Messages name={name} figures={figures} />}
+      {shown === "settings" && <Settings name={name} />}
+      {shown === "access" && <Access name={name} />}
+      {isAct(act) && may(act) && <QueueActDialog name={name} act={act} onClose={() => ask()} />}
+    </Page>
+  );
+}
+
+function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
+  const partitions = answer?.queue?.partitions ?? [];
+  const leader = answer?.leaders[0];
+  return (
+    <>
+      <Badge>{isFifo(name) ? "FIFO" : "Standard"}</Badge>
+      {answer?.queue?.takesDeadLetters && <Badge>Dead letters</Badge>}
+      <span class="hint hide-narrow">
+        {partitions.length === 1 && `partition ${partitions[0]}${leader ? `, led by ${leader}` : ""}`}
+        {partitions.length > 1 && `spread over ${partitions.length} partitions`}
+      </span>
+    </>
+  );
+}
+
+function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; deadLetters: boolean }) {
+  return (
+    <>
+      {deadLetters && may("redrive") && (<Button kind="primary" icon="redrive" onClick={() => ask("redrive")}>Redrive</Button>)}
+      {may("send") && (<Button kind={deadLetters ? undefined : "primary"} icon="send" onClick={() => ask("send")}>Send</Button>)}
+      {(may("purge") || may("delete")) && (<Menu label="More"><QueueActItems name={name} acts={["purge", "delete"]} onAsk={({ act }) => ask(act)} /></Menu>)}
+    </>
+  );
+}
+
+function Gone({ name, seen }: { name: string; seen: boolean }) {
+  return (
+    <Page title={name} parent={PARENT}>
+      <Card>
+        <Empty icon="queue" title={seen ? `${name} was deleted` : "There is no such queue"} actions={<Button href="#/queues">Show all queues</Button>}>
+          {!seen && "It was deleted, or this link is of another cluster or account."}
+        </Empty>
+      </Card>
     </Page>
   );
 }

@@ -1,0 +1,73 @@
+// One chart, drawn by uPlot. Its legend tells the newest reading, or the one below the pointer.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import uPlot from "uplot";
+import type { Series } from "../../api";
+import { clock } from "../../format";
+import { theme, utc } from "../../preferences";
+import { type Chart, millisAt } from "./charts";
+
+const HEIGHT_PIXELS = 168;
+const TIME_STEPS_MILLIS = [5, 10, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000);
+/** Lines differ in more than colour, and one that covers another lets it show. */
+const DASHES = [[], [6, 3], [2, 3]];
+
+function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefined) => void): uPlot.Options {
+  // A canvas knows no custom properties: colours are read from the elements around it.
+  const looks = getComputedStyle(box);
+  const colour = (line: number) => getComputedStyle(box.parentElement?.querySelectorAll("i")[line] ?? box).color;
+  const axis = { stroke: () => looks.color, font: `11px ${looks.fontFamily}`, ticks: { show: false } };
+  const stepFor = (highest: number) => chart.steps.find((step) => step * 4 >= highest) ?? highest;
+  return {
+    width: box.clientWidth, height: HEIGHT_PIXELS, padding: [12, 16, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false }, points: { show: false }, sync: { key: "time" } },
+    hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
+    scales: { x: { time: false }, y: { range: (_, __, highest) => [0, stepFor(highest) * Math.max(2, Math.ceil(highest / stepFor(highest)))] } },
+    axes: [
+      { ...axis, size: 24, space: 72, grid: { show: false }, incrs: TIME_STEPS_MILLIS, values: (_, ticks, __, ___, step) => ticks.map((millis) => clock(millis, step < 60_000 ? "seconds" : "minutes")) },
+      { ...axis, size: (_, labels) => 10 + 7 * Math.max(3, ...(labels ?? []).map((label) => label.length)), grid: { stroke: () => looks.borderTopColor, width: 1 }, space: 30, incrs: chart.steps, values: (_, ticks) => ticks.map(chart.format) },
+    ],
+    series: [{}, ...chart.lines.map((_, line) => ({
+      stroke: () => colour(line),
+      fill: line === 0 ? () => colour(line).replace(")", ", 0.08)") : undefined,
+      dash: DASHES[line]?.map((pixels) => pixels * devicePixelRatio), width: 1.5, points: { show: false },
+    }))],
+  };
+}
+
+export function Plot({ series, chart }: { series: Series; chart: Chart }) {
+  const box = useRef<HTMLDivElement>(null);
+  const plot = useRef<uPlot>(null);
+  const [pointed, setPointed] = useState<number>();
+  useLayoutEffect(() => {
+    const element = box.current as HTMLElement;
+    const made = new uPlot(options(element, chart, setPointed), undefined, element);
+    plot.current = made;
+    const sizes = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height: HEIGHT_PIXELS }));
+    sizes.observe(element);
+    const redraw = () => made.redraw(true, true);
+    const system = matchMedia("(prefers-color-scheme: dark)");
+    system.addEventListener("change", redraw);
+    const endings = [theme.listen(redraw), utc.listen(redraw)];
+    return () => {
+      for (const end of endings) end();
+      system.removeEventListener("change", redraw);
+      sizes.disconnect();
+      made.destroy();
+    };
+  }, []);
+  useLayoutEffect(() => {
+    plot.current?.setData([series.visible.map((_, at) => millisAt(series, at)), ...chart.lines.map(([figure]) => series[figure])]);
+  }, [series]);
+  return (
+    <>
+      <figcaption>
+        <div class="row"><span class="label">{chart.title}</span>{pointed !== undefined && <span class="hint">at {clock(millisAt(series, pointed))}</span>}</div>
+        <div class="charts-legend hint">
+          {chart.lines.map(([figure, label]) => (<span key={figure}><i /> {label} <b>{chart.format(series[figure].at(pointed ?? -1) ?? 0)}</b></span>))}
+        </div>
+      </figcaption>
+      <div ref={box} class="charts-plot" role="img" aria-label={`Chart: ${chart.title}`} />
+    </>
+  );
+}

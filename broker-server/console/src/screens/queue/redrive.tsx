@@ -1,0 +1,87 @@
+// Moving all dead letters back: the dialog that starts it, and its progress with "Stop".
+import { useEffect, useState } from "preact/hooks";
+import { useAct } from "../../act";
+import { call, type RunningMove } from "../../api";
+import { count, percent, plural } from "../../format";
+import { ActDialog, Button, Choice, ErrorNotice, Icon, Notice, Progress, QueueField, Text, TextField, Time } from "../../parts";
+import { refreshAll, useLoad } from "../../poll";
+import { queueHref } from "../../route";
+import { nameOf, queueArn } from "../../session";
+import { isFifo } from "./attributes";
+import { namesOf, useAmount, useFeeders } from "./facts";
+import { useQueueRights } from "./rights";
+
+const TARGETS = [["source", "Where they came from"], ["other", "Another queue"]] as const;
+/** How long a redrive that has ended is still told of. */
+const TOLD_MILLIS = 3_600_000;
+
+export function RedriveDialog({ name, onClose }: { name: string; onClose(): void }) {
+  const [to, setTo] = useState<"source" | "other">("source");
+  const [other, setOther] = useState("");
+  const [perSecond, setPerSecond] = useState("");
+  const amount = useAmount(name, "ready");
+  const sources = namesOf(useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"), "DEAD_LETTERS");
+  // Each message names its own source, which need not be a queue that sends its dead letters here today.
+  const target = to === "other" ? other.trim() || "…" : "their source";
+  async function act() {
+    await call("StartMessageMoveTask", { SourceArn: queueArn(name), DestinationArn: to === "other" ? queueArn(target) : undefined, MaxNumberOfMessagesPerSecond: Number(perSecond) || undefined });
+    return `Redriving ${amount} to ${target}.`;
+  }
+  return (
+    <ActDialog title={`Redrive ${name}`} button={`Redrive ${amount} to ${target}`} act={act} onClose={onClose}>
+      <div class="field">
+        <span class="label">Move them to</span>
+        <Choice label="Move them to" options={TARGETS} value={to} onChange={setTo} />
+        {to === "source" && sources && <p class="hint">This queue takes the dead letters of {sources}.</p>}
+      </div>
+      {to === "other" && <QueueField label="Queue" required fits={(each) => each !== name && isFifo(each) === isFifo(name)} value={other} onChange={setOther} />}
+      <TextField label="Messages a second" type="number" autofocus min={1} max={500} placeholder="As fast as possible" hint="1 to 500. A low rate spares a consumer that has just recovered." value={perSecond} onChange={setPerSecond} />
+      <p>They get new ids, and their receives count from 0. This moves <strong>{amount}</strong> to <strong>{target}</strong>.</p>
+    </ActDialog>
+  );
+}
+
+const lastTask = async (name: string, signal?: AbortSignal) => (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
+
+export function RunningRedrive({ move: { queue, moved, toMove } }: { move: RunningMove }) {
+  const may = useQueueRights(queue);
+  const { run, busy, error } = useAct();
+  async function stop() {
+    const task = await lastTask(queue);
+    if (task?.Status !== "RUNNING") return "The redrive has ended already.";
+    await call("CancelMessageMoveTask", { TaskHandle: task.TaskHandle });
+    return `Stopped the redrive of ${queue}. What was moved stays moved.`;
+  }
+  return (
+    <>
+      <div class="card row queue-redrive">
+        <p><Icon name="redrive" /> Redrive of <a href={queueHref(queue)}>{queue}</a></p>
+        <Progress label={`Redrive of ${queue}`} value={moved} max={toMove} />
+        <span class="muted">{count(moved)} of {count(toMove)} · {percent(moved, toMove)}</span>
+        {may("stop") && (<Button small busy={busy} onClick={() => run(stop)}>Stop</Button>)}
+      </div>
+      <ErrorNotice error={error} />
+    </>
+  );
+}
+
+/** The queue's newest redrive: each second while it runs, then how it ended. */
+export function LastRedrive({ name }: { name: string }) {
+  const [running, setRunning] = useState(false);
+  const { data: task } = useLoad(name, (signal) => lastTask(name, signal), running ? { everyMillis: 1000 } : {});
+  const runs = task?.Status === "RUNNING" || task?.Status === "CANCELLING";
+  useEffect(() => {
+    if (running && !runs) refreshAll();
+    setRunning(runs);
+  }, [runs]);
+  if (!task) return null;
+  const { ApproximateNumberOfMessagesMoved: moved = 0, ApproximateNumberOfMessagesToMove: toMove = 0, StartedTimestamp = 0 } = task;
+  if (runs) return <RunningRedrive move={{ queue: name, moved, toMove }} />;
+  if (Date.now() - StartedTimestamp > TOLD_MILLIS) return null;
+  const ending = { FAILED: "failed after moving", CANCELLED: "was stopped after moving" }[task.Status ?? ""] ?? "moved";
+  return (
+    <Notice tone={task.Status === "FAILED" ? "bad" : "info"}>
+      The redrive begun <Time millis={StartedTimestamp} /> {ending} {plural(moved, "message")} to {task.DestinationArn ? nameOf(task.DestinationArn) : "their source"}. <Text>{task.FailureReason ?? ""}</Text>
+    </Notice>
+  );
+}
