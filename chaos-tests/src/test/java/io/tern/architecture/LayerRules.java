@@ -27,6 +27,7 @@ final class LayerRules {
           "sts",
           "sns",
           "sqs",
+          "figures",
           "api",
           "access",
           "cluster",

@@ -96,7 +96,7 @@ final class AccessOptions {
         start.text(), rootKey, rootSecret, rootSecretFile, organization, strictDeliveries);
   }
 
-  private static boolean isLoopback(String host) {
+  static boolean isLoopback(String host) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException unknown) {

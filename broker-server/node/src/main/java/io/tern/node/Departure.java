@@ -1,6 +1,8 @@
 package io.tern.node;
 
 import io.tern.node.cluster.DepartingNode;
+import io.tern.node.cluster.DepartingNode.HandedOver;
+import io.tern.node.cluster.Departures;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.PeerDepartures;
 import io.tern.node.config.WallClock;
@@ -8,6 +10,7 @@ import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
+import io.tern.node.raft.Standing;
 import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ErrorCode;
@@ -113,9 +116,7 @@ final class Departure implements DepartingNode {
   }
 
   private static TernException refusal(String missing) {
-    return new TernException(
-        ErrorCode.SERVICE_UNAVAILABLE,
-        "Node " + missing + " is away or not ready; with two missing, queues may stop.");
+    return new TernException(ErrorCode.SERVICE_UNAVAILABLE, Departures.refusal(missing));
   }
 
   private CompletableFuture<HandedOver> begin() {

@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.node.api.ApiTable;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.figures.FiguresApi;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.queues.QueueRouter;
@@ -19,6 +20,7 @@ final class NodeConsole {
       QueueRouter queues,
       NodeTopics topics,
       NodeMembers members,
+      NodeReadings readings,
       NodeThreads threads,
       WallClock clock) {}
 
@@ -26,6 +28,8 @@ final class NodeConsole {
   static ApiTable operations(Parts node, GrpcEndpoint.Apis apis) {
     ApiTable table = new ApiTable(OperationTable.TERN);
     // Figures of the queues and of the cluster.
+    FiguresApi figures = node.readings().figures(node.members().reach(), node.queues(), apis);
+    figures.addTo(table);
 
     // Messages as they lie in a queue.
 

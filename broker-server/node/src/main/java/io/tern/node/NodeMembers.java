@@ -155,6 +155,10 @@ final class NodeMembers {
         raft.changes().listeners(PartitionId.CATALOGUE));
   }
 
+  NodeReach reach() {
+    return reach;
+  }
+
   GreetingService admission() {
     return admission;
   }

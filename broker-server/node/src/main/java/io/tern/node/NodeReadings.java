@@ -1,21 +1,43 @@
 package io.tern.node;
 
+import io.tern.command.Version;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.cluster.NodeReach;
 import io.tern.node.cluster.ReplicaReadings;
+import io.tern.node.config.HeapShares;
 import io.tern.node.config.PeriodicTask;
+import io.tern.node.config.TernConfig;
+import io.tern.node.config.WallClock;
+import io.tern.node.edge.HealthPages;
+import io.tern.node.figures.FigurePorts;
+import io.tern.node.figures.FigureRoom;
+import io.tern.node.figures.FiguresApi;
+import io.tern.node.figures.LedFigures;
+import io.tern.node.figures.NodeSigns;
+import io.tern.node.figures.QueueEnds;
+import io.tern.node.figures.ReadingService;
+import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.Tenants;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.queues.QueueObserver;
+import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftNode;
+import io.tern.proto.console.NodeFigures;
 import io.tern.state.limits.Limits;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the metrics of tenants and replicas every few seconds, on a thread of its own; a page of
- * metrics then only prints them. The node starts and closes it.
+ * metrics then only prints them, and the console shows figures made of them. The node starts and
+ * closes it.
  */
 public final class NodeReadings implements AutoCloseable {
   private final Path data;
@@ -24,14 +46,79 @@ public final class NodeReadings implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("readings").factory());
 
-  public NodeReadings(Path data, NodeMetrics metrics) {
-    this.data = data;
+  private final FigureRoom room = FigureRoom.of(HeapShares.ofThisNode().figureBytes());
+  private final CatalogueMirror mirror;
+  private final PartitionRouter router;
+  private final PeerClient peers;
+  private final WallClock clock;
+  private final LedFigures led;
+  private final NodeSigns signs;
+  private final ReadingService service;
+  private volatile @Nullable FiguresApi figures;
+
+  NodeReadings(
+      TernConfig config,
+      NodeMetrics metrics,
+      CatalogueMirror mirror,
+      PartitionRouter router,
+      PeerClient peers,
+      Supplier<HealthPages.Health> health,
+      WallClock clock) {
+    this.data = config.dataDirectory();
     this.metrics = metrics;
+    this.mirror = mirror;
+    this.router = router;
+    this.peers = peers;
+    this.clock = clock;
+    this.led =
+        new LedFigures(new QueueEnds(router::term, mirror::isDeadLetterQueue, clock), room, clock);
+    this.signs = new NodeSigns(config.nodeId(), AccessOptions.isLoopback(config.listen().host()));
+    this.service = new ReadingService(led, signs, () -> node(health.get()), router::leading);
+  }
+
+  private NodeFigures node(HealthPages.Health health) {
+    return NodeFigures.newBuilder()
+        .setReady(health.ready())
+        .setReason(health.ready() ? "" : health.reason())
+        .setVersion(Version.NUMBER)
+        .setDiskFreeBytes(data.toFile().getUsableSpace())
+        .setDiskSizeBytes(data.toFile().getTotalSpace())
+        .build();
+  }
+
+  /** Who makes figures of what is read of queues. */
+  QueueObserver queues() {
+    return led;
+  }
+
+  /** Answers the other nodes. */
+  ReadingService service() {
+    return service;
+  }
+
+  /** Makes the operations that show the readings of all nodes; called once. */
+  FiguresApi figures(NodeReach reach, QueueRouter queues, GrpcEndpoint.Apis apis) {
+    FiguresApi made =
+        new FiguresApi(
+            new FigurePorts(
+                apis.cluster().self(),
+                service,
+                room,
+                peers,
+                reach,
+                apis.cluster(),
+                apis.directory(),
+                router,
+                queues,
+                apis.gate(),
+                clock));
+    metrics.gauge(MeterName.FIGURE_BYTES, () -> led.heldBytes() + made.heldBytes());
+    figures = made;
+    return made;
   }
 
   /** Begins to read what these parts of the node know. */
-  public void start(
-      CatalogueMirror mirror, PartitionRouter router, RaftNode raft, Tenants tenants) {
+  public void start(RaftNode raft, Tenants tenants) {
 
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
@@ -47,6 +134,8 @@ public final class NodeReadings implements AutoCloseable {
         () -> {
           tenants.read();
           ofPartitions.read();
+          signs.read(metrics.samples(NodeSigns.METERS), clock.wallMillis());
+          Optional.ofNullable(figures).ifPresent(FiguresApi::tidy);
         });
   }
 

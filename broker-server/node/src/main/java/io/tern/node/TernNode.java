@@ -155,11 +155,11 @@ public final class TernNode {
             RaftSettings.of(config), self, Peer.members(config, self), List.of(), raftPorts());
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
+    this.readings = new NodeReadings(config, metrics, mirror, router, peers, this::health, clock);
     this.tenants = tenants(keys);
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.readings = new NodeReadings(config.dataDirectory(), metrics);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
@@ -194,6 +194,7 @@ public final class TernNode {
             preparer(),
             members.orders()),
         members.admission(),
+        readings.service(),
         new DepartureService(departure));
   }
 
@@ -236,9 +237,10 @@ public final class TernNode {
     Bytes sealingKey = NodePorts.await(mirror.sealingKey());
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
-    var parts = new NodeConsole.Parts(config, router, queues, topics, members, threads, clock);
+    var parts =
+        new NodeConsole.Parts(config, router, queues, topics, members, readings, threads, clock);
     apis.operations().and(NodeConsole.operations(parts, apis));
-    readings.start(mirror, router, raft, tenants);
+    readings.start(raft, tenants);
     ports.openAws(EventLoops.count(), apis.operations(), access.verifier(), topics::certificate);
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
     catchUp.begin();
@@ -316,7 +318,8 @@ public final class TernNode {
             new CatalogueTenant(() -> keys.founding(enrolment.dataPartitions())),
             signingKeys,
             members::join,
-            new QueueTenant(queues, mirror, routes, topics.notifications(), oldest, metrics),
+            new QueueTenant(
+                queues, mirror, routes, topics.notifications(), oldest, readings.queues(), metrics),
             topics.tenant(),
             deliveries));
   }

@@ -114,6 +114,11 @@ public final class RequestGate {
     return PASSED;
   }
 
+  /** Whether anybody is refused anything. */
+  public boolean isClosed() {
+    return access.mode() == AccessMode.CLOSED;
+  }
+
   /** Whether the caller would be let pass. Nothing is logged or counted: for what a list shows. */
   public boolean allows(Caller caller, Wish wish) {
     return access.mode() != AccessMode.CLOSED || gate.wouldAllow(caller.identity(), wish);

@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -49,7 +50,7 @@ public final class CatalogueMirror {
 
   private final ConcurrentSkipListMap<QueueName, QueueDefinition> byName =
       new ConcurrentSkipListMap<>();
-  private final DeadLetterSources deadLetterSources = new DeadLetterSources();
+  private final DeadLetterSources deadLetterSources = new DeadLetterSources(byName::containsKey);
   private final QueueSpread spread = new QueueSpread();
   private final Map<PartitionId, Long> settled = new HashMap<>();
   private final List<Waiter> waiters = new ArrayList<>();
@@ -142,6 +143,21 @@ public final class CatalogueMirror {
   /** Queues that have this one as their dead-letter queue, by name, after the one given. */
   public List<QueueName> deadLetterSources(QueueName queue, String after, int most) {
     return deadLetterSources.of(queue, new QueueName(queue.account(), after), most);
+  }
+
+  /** Queues that name a dead-letter queue which is not there. */
+  public List<QueueName> withoutDeadLetterQueue(int most) {
+    return deadLetterSources.orphans(most);
+  }
+
+  /** The queues of an account as they come and go; {@link #queuesOf} counts them faster. */
+  public NavigableMap<QueueName, QueueDefinition> ofAccount(String account) {
+    return Collections.unmodifiableNavigableMap(
+        byName.subMap(new QueueName(account, ""), new QueueName(account + '\0', "")));
+  }
+
+  public long queuesOf(String account) {
+    return spread.of(account);
   }
 
   public TopicMirror topics() {

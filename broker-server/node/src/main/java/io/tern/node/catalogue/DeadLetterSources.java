@@ -5,8 +5,10 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.RedrivePolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterSources {
   private final ConcurrentHashMap<QueueName, ConcurrentSkipListSet<QueueName>> byTarget =
       new ConcurrentHashMap<>();
+
+  private final Set<QueueName> gone = new ConcurrentSkipListSet<>();
+  private final Predicate<QueueName> exists;
+
+  DeadLetterSources(Predicate<QueueName> exists) {
+    this.exists = exists;
+  }
 
   /** Notes that a queue's definition was followed by another; null for none. */
   void replace(@Nullable QueueDefinition before, @Nullable QueueDefinition after) {
@@ -34,6 +43,26 @@ final class DeadLetterSources {
           .computeIfAbsent(newTarget, target -> new ConcurrentSkipListSet<>())
           .add(after.name());
     }
+    QueueDefinition changed = after == null ? before : after;
+    check(changed == null ? null : changed.name());
+    check(oldTarget);
+    check(newTarget);
+  }
+
+  private void check(@Nullable QueueName queue) {
+    if (queue != null && isTarget(queue) && !exists.test(queue)) {
+      gone.add(queue);
+    } else if (queue != null) {
+      gone.remove(queue);
+    }
+  }
+
+  /** Queues whose dead-letter queue is not there. */
+  List<QueueName> orphans(int most) {
+    return gone.stream()
+        .flatMap(target -> of(target, new QueueName("", ""), most).stream())
+        .limit(most)
+        .toList();
   }
 
   boolean isTarget(QueueName queue) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The catalogue's topics as this node's replica knows them; a part of {@link CatalogueMirror}. One
@@ -29,7 +30,14 @@ public final class TopicMirror {
   /** Of the entry that is being applied; only its thread knows them. */
   private final Set<TopicId> changed = new LinkedHashSet<>();
 
+  private final AtomicLong changes = new AtomicLong();
+
   TopicMirror() {}
+
+  /** Counts the entries that changed topics or subscriptions. */
+  public long changes() {
+    return changes.get();
+  }
 
   /** The listener is told of changes after this call. */
   public void listen(TopicListener listener) {
@@ -107,5 +115,6 @@ public final class TopicMirror {
       changed.forEach(listener::onSubscriptionsChanged);
     }
     changed.clear();
+    changes.incrementAndGet();
   }
 }

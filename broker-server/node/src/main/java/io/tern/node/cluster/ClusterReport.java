@@ -15,6 +15,7 @@ import io.tern.state.limits.ClusterLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,6 +75,31 @@ public final class ClusterReport {
                     .exceptionally(_ -> null))
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(asked).thenApply(_ -> described(cluster, answers, host));
+  }
+
+  /** The peer that this node is. */
+  public PeerId self() {
+    return self;
+  }
+
+  /** The nodes that a description names. */
+  public Set<PeerId> peers() {
+    return shown(sources.cluster().get()).keySet();
+  }
+
+  /** Asks one of them where its replicas stand. */
+  public CompletableFuture<List<ReplicaStatus>> standing(PeerId peer) {
+    return sources.standing().apply(peer);
+  }
+
+  /** The whole cluster by answers that are there already. */
+  public DescribeClusterResult asHeard(Map<PeerId, List<ReplicaStatus>> answers) {
+    return described(sources.cluster().get(), answers, config.self().host());
+  }
+
+  /** What a description calls the peer. */
+  public String name(PeerId peer) {
+    return new PartitionReport(sources.cluster().get(), Map.of(), sources.queues()).name(peer);
   }
 
   /** Nodes that belong to the cluster or still have something of it, and those never heard of. */

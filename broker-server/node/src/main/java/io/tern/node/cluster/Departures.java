@@ -20,6 +20,11 @@ public final class Departures {
     this.others = others;
   }
 
+  /** Why a node stays while that other one is missing. */
+  public static String refusal(String missing) {
+    return "Node " + missing + " is away or not ready; with two missing, queues may stop.";
+  }
+
   public CompletableFuture<DrainNodeResult> drain(DrainNodeRequest request) {
     CompletableFuture<HandedOver> leaving =
         request.getNodeId().equals(self)

@@ -10,6 +10,9 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -26,6 +29,8 @@ public final class NodeReach {
   private final Supplier<KnownCluster> cluster;
   private final NodeWatch watch;
   private final ReplicaGuard guard;
+  private final WallClock clock;
+  private volatile Map<PeerId, NodeWatch.Heard> heard = Map.of();
   private volatile Counts counts = new Counts(0, 0);
 
   /** Of one look, so that they fit together. */
@@ -46,6 +51,7 @@ public final class NodeReach {
       BiConsumer<PartitionId, Intake.State> intake) {
     this.self = new PeerId(self);
     this.cluster = cluster;
+    this.clock = clock;
     this.watch = new NodeWatch(work, clock);
     this.guard = new ReplicaGuard(this.self, replicas, intake);
   }
@@ -66,9 +72,25 @@ public final class NodeReach {
             .toList();
     List<PeerId> others = nodes.stream().filter(peer -> !peer.equals(self)).toList();
     watch.look(others);
+    heard = watch.heard();
     guard.look(watch::replicas);
     int here = nodes.size() - others.size();
     counts = new Counts(nodes.size(), here + watch.here().size());
+  }
+
+  /** What another node said at the last look; empty when it was silent. */
+  public Optional<List<ReplicaStatus>> replicas(PeerId peer) {
+    return Optional.ofNullable(heard.get(peer))
+        .filter(NodeWatch.Heard::answers)
+        .map(NodeWatch.Heard::replicas);
+  }
+
+  /** For how long no look has found an answer of that node. */
+  public long unheardMillis(PeerId peer) {
+    NodeWatch.Heard last = heard.get(peer);
+    return last == null
+        ? 0
+        : TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - last.sinceNanos());
   }
 
   public int known() {

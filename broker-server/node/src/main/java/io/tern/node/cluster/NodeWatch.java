@@ -170,6 +170,26 @@ final class NodeWatch {
     return replica == null ? List.of() : replica.voters().stream().map(PeerId::new).toList();
   }
 
+  /**
+   * What is known of a node.
+   *
+   * @param sinceNanos of its last answer, or of the first question before there was one
+   */
+  record Heard(boolean answers, long sinceNanos, List<ReplicaStatus> replicas) {}
+
+  /** A copy, for other threads. */
+  Map<PeerId, Heard> heard() {
+    Map<PeerId, Heard> all = new TreeMap<>();
+    nodes.forEach((peer, node) ->
+        all.put(
+            peer,
+            new Heard(
+                node.heard && silentMillis(node) == 0,
+                node.sinceNanos,
+                List.copyOf(node.replicas.values()))));
+    return all;
+  }
+
   /** Nodes that answer. */
   List<PeerId> here() {
     return nodes.entrySet().stream()

@@ -37,6 +37,11 @@ public record HeapShares(long heapBytes) {
     return Math.clamp(heapBytes / 64, MEBIBYTE, Limits.RECENT_MESSAGE_BYTES);
   }
 
+  /** Figures of queues, for people who look. */
+  public long figureBytes() {
+    return heapBytes / 16;
+  }
+
   /** Bodies of requests under way. */
   public long requestBytes() {
     return Math.clamp(heapBytes / 8, 2L * Limits.REQUEST_BYTES, Limits.REQUEST_BYTES_HELD);

@@ -29,6 +29,7 @@ public enum MeterName {
       "tern_replicas_differing", "Replicas here that differ from another after the same entry"),
   INDEX_BYTES("tern_index_bytes", "Bytes of the heap that the indexes of all replicas here take"),
   INDEX_LIMIT("tern_index_limit_bytes", "What they may take before nothing new is taken in"),
+  FIGURE_BYTES("tern_figures_bytes", "Bytes of the heap that the figures for the console take"),
   PARKED_POLLS("tern_parked_polls", "Long polls waiting at this node"),
   DISK_FREE("tern_disk_free_bytes", "Free bytes where the data folder is"),
   DISK_SIZE("tern_disk_size_bytes", "Bytes of the disk where the data folder is"),

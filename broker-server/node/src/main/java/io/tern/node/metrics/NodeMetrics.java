@@ -13,6 +13,11 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.tern.node.tracing.Tracing;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -91,6 +96,22 @@ public final class NodeMetrics implements AutoCloseable {
     FunctionCounter.builder(name.text(), source, value)
         .description(name.description())
         .register(registry);
+  }
+
+  /** What all series of these meters say now. */
+  public List<Sample> samples(Set<MeterName> names) {
+    Map<String, MeterName> wanted = new HashMap<>();
+    names.forEach(name -> wanted.put(name.text(), name));
+    List<Sample> samples = new ArrayList<>();
+    registry.forEachMeter(meter -> {
+      MeterName name = wanted.get(meter.getId().getName());
+      if (name != null) {
+        Map<String, String> labels = new HashMap<>();
+        meter.getId().getTagsAsIterable().forEach(tag -> labels.put(tag.getKey(), tag.getValue()));
+        samples.add(new Sample(name, labels, meter.measure().iterator().next().getValue()));
+      }
+    });
+    return samples;
   }
 
   /**

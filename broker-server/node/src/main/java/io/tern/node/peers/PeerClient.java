@@ -159,7 +159,8 @@ public final class PeerClient implements AutoCloseable {
                 .describeReplicas(ReplicasRequest.newBuilder().setPeer(node).build(), answer));
   }
 
-  private <T> CompletableFuture<T> unary(
+  /** A call with one answer, on the channel to that node. */
+  public <T> CompletableFuture<T> unary(
       String node, BiConsumer<ManagedChannel, StreamObserver<T>> call) {
     PeerConnection connection = connections.get(node);
     if (connection == null) {

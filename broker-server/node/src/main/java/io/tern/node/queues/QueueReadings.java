@@ -2,6 +2,7 @@ package io.tern.node.queues;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.metrics.GroupsReading;
+import io.tern.node.metrics.QueueFlow;
 import io.tern.node.metrics.QueueMeters;
 import io.tern.node.metrics.QueueReading;
 import io.tern.state.PartitionId;
@@ -29,13 +30,16 @@ final class QueueReadings {
   private final OldestMessages oldest;
   private final GroupReadings groups = new GroupReadings();
   private final QueueMeters meters;
+  private final QueueObserver observer;
 
   QueueReadings(
       CatalogueMirror mirror,
       Function<PartitionId, Optional<QueueDuty>> duties,
       QueueTraffic traffic,
       OldestMessages oldest,
-      QueueMeters meters) {
+      QueueMeters meters,
+      QueueObserver observer) {
+    this.observer = observer;
     this.mirror = mirror;
     this.duties = duties;
     this.traffic = traffic;
@@ -55,6 +59,7 @@ final class QueueReadings {
 
   void read() {
     Round round = new Round();
+    observer.begin();
     for (QueueDefinition queue : mirror.allQueues()) {
       read(queue, round);
     }
@@ -65,6 +70,7 @@ final class QueueReadings {
                 .mapToDouble(part -> ageSeconds(part, name.isFifo()))
                 .max()
                 .orElse(0));
+    observer.sawAll();
     traffic.retain(round.parts::contains);
     oldest.retain(round.parts);
     groups.retain(round.parts);
@@ -92,9 +98,12 @@ final class QueueReadings {
       Optional<QueueDuty> duty = duties.apply(part.partition());
       if (duty.isPresent()) {
         QueueReading reading = read(name, part, duty.get(), round);
+        observer.saw(queue, part, duty.get().gauge(part.queue()).orElse(null), reading.flow());
         sum = sum == null ? reading : sum.plus(reading);
         round.parts.add(part.queue());
         round.led.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
+      } else {
+        observer.saw(queue, part, null, QueueFlow.NONE);
       }
     }
     if (sum != null) {

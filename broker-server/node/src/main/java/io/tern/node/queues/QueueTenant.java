@@ -23,6 +23,7 @@ public final class QueueTenant implements Tenant {
       QueueRoutes routes,
       NotificationRendering rendering,
       OldestMessages oldest,
+      QueueObserver observer,
       NodeMetrics metrics) {
     this.router = queues.partitions();
     this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic());
@@ -32,7 +33,8 @@ public final class QueueTenant implements Tenant {
             partition -> router.term(partition).map(QueueDuty::of),
             ports.traffic(),
             oldest,
-            metrics.queues());
+            metrics.queues(),
+            observer);
     metrics.gauge(MeterName.PARKED_POLLS, () -> queues.parkedPolls() + parkedAtLeaders());
   }
 

@@ -1,0 +1,216 @@
+package io.tern.node.figures;
+
+import io.tern.node.api.ApiTable;
+import io.tern.node.api.Caller;
+import io.tern.node.queues.QueueCounts;
+import io.tern.proto.console.GetClusterMapRequest;
+import io.tern.proto.console.GetClusterMapResult;
+import io.tern.proto.console.GetOverviewRequest;
+import io.tern.proto.console.GetOverviewResult;
+import io.tern.proto.console.GetSeriesRequest;
+import io.tern.proto.console.GetSeriesResult;
+import io.tern.proto.console.ListQueueFiguresRequest;
+import io.tern.proto.console.ListQueueFiguresResult;
+import io.tern.proto.console.QueueFigures;
+import io.tern.proto.readings.RecallQuestion;
+import io.tern.protocols.TernException;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueName;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.FigureLimits;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations that show figures. They are answered by one thread, from one survey of the nodes;
+ * the thread and all that it gathered go when nobody looks any more.
+ */
+public final class FiguresApi {
+  private final FigurePorts ports;
+  private final Semaphore looks = new Semaphore(FigureLimits.LOOKS_AT_ONCE);
+  private final Executor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          FigureLimits.FORGET_MILLIS,
+          TimeUnit.MILLISECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().daemon().name("figures").factory());
+  private volatile @Nullable Shared shared;
+  private volatile long lookedNanos;
+
+  public FiguresApi(FigurePorts ports) {
+    this.ports = ports;
+  }
+
+  /** What all who look have in common. */
+  private final class Shared {
+    private final Surveys surveys = new Surveys(ports, thread);
+    private final CatalogueFacts definitions = new CatalogueFacts(ports.directory().mirror());
+    private volatile @Nullable QueueTable table;
+
+    Viewer viewer(Caller caller, Survey survey) {
+      QueueTable.Origin origin =
+          QueueTable.Origin.of(definitions.refresh(), survey.reports().values());
+      QueueTable known = table;
+      if (known == null || !known.origin().equals(origin)) {
+        known = new QueueTable(origin, survey, definitions, known);
+        table = known;
+      }
+      return new Viewer(caller, ports.gate(), survey, known, definitions);
+    }
+  }
+
+  public void addTo(ApiTable table) {
+    table.add("GetOverview", GetOverviewRequest.class, (caller, _) -> view(caller, this::overview));
+    table.add("GetClusterMap", GetClusterMapRequest.class, (caller, _) -> clusterMap(caller));
+    table.add("ListQueueFigures", ListQueueFiguresRequest.class, this::list);
+    table.add("GetSeries", GetSeriesRequest.class, this::series);
+  }
+
+  /** The figures of some queues, as far as the caller may see them. */
+  public CompletableFuture<Map<QueueName, QueueFigures>> of(
+      Caller caller, Collection<QueueDefinition> queues) {
+    return view(
+        caller,
+        viewer -> {
+          Map<QueueName, QueueFigures> found = new HashMap<>();
+          queues.forEach(queue -> found.put(queue.name(), viewer.figures(queue)));
+          return CompletableFuture.completedFuture(found);
+        });
+  }
+
+  private CompletableFuture<GetOverviewResult> overview(Viewer viewer) {
+    boolean knowsCluster = ports.gate().allows(viewer.caller(), "tern:DescribeCluster");
+    Overview overview = new Overview(viewer, knowsCluster ? map(viewer.survey()) : null);
+    return shared()
+        .surveys
+        .recall(viewer.survey(), overview.question())
+        .thenApplyAsync(overview::with, thread);
+  }
+
+  private CompletableFuture<GetClusterMapResult> clusterMap(Caller caller) {
+    return aside(caller, () -> shared().surveys.recent().thenApply(survey -> map(survey).whole()));
+  }
+
+  private ClusterMap map(Survey survey) {
+    return new ClusterMap(
+        survey, ports.cluster().asHeard(survey.replicas()), ports.cluster()::name);
+  }
+
+  private CompletableFuture<ListQueueFiguresResult> list(
+      Caller caller, ListQueueFiguresRequest request) {
+    return view(caller, viewer -> CompletableFuture.completedFuture(QueuePage.of(viewer, request)));
+  }
+
+  private CompletableFuture<GetSeriesResult> series(Caller caller, GetSeriesRequest request) {
+    QueueName name = ports.directory().named(caller, request.getQueueUrl());
+    return view(
+        caller,
+        viewer ->
+            ports
+                .directory()
+                .find(caller, name)
+                .thenComposeAsync(queue -> seriesOf(viewer, queue), thread));
+  }
+
+  /** Counts are asked of the queue's leaders; where one is late, the last reading stands in. */
+  private CompletableFuture<GetSeriesResult> seriesOf(Viewer viewer, QueueDefinition queue) {
+    CompletableFuture<Optional<QueueCounts>> counts = ports.queues().inspect(queue);
+    RecallQuestion question = RecallQuestion.newBuilder().addQueues(queue.queue().number()).build();
+    return shared()
+        .surveys
+        .recall(viewer.survey(), question)
+        .thenCombineAsync(
+            Surveys.briefly(counts),
+            (past, _) -> {
+              counts.cancel(false);
+              QueueRow read = viewer.table().row(queue);
+              Optional<QueueCounts> now =
+                  counts.state() == Future.State.SUCCESS ? counts.resultNow() : Optional.empty();
+              QueueFigures.Builder figures =
+                  viewer.figures(
+                      now.map(told -> read.with(PartReadings.with(read.reading(), told)))
+                          .orElse(read));
+              return GetSeriesResult.newBuilder()
+                  .setQueue(figures)
+                  .setSeries(
+                      Pasts.ofQueue(
+                          past,
+                          queue.queue(),
+                          FigureLimits.HISTORY_READINGS,
+                          viewer.table().readMillis()))
+                  .addAllLeaders(
+                      figures.getPartitionsList().stream()
+                          .map(map(viewer.survey())::leader)
+                          .toList())
+                  .build();
+            },
+            thread);
+  }
+
+  private <T> CompletableFuture<T> view(
+      Caller caller, Function<Viewer, CompletableFuture<T>> answer) {
+    return aside(
+        caller,
+        () ->
+            caughtUp(caller)
+                .thenCombine(shared().surveys.recent(), (_, survey) -> survey)
+                .thenComposeAsync(survey -> answer.apply(shared().viewer(caller, survey)), thread));
+  }
+
+  /** A queue that was made on another node a moment ago is to be there; but not at any price. */
+  private CompletableFuture<Void> caughtUp(Caller caller) {
+    return ports.router().term(PartitionId.CATALOGUE).isPresent()
+        ? CompletableFuture.completedFuture(null)
+        : Surveys.briefly(ports.directory().upToDate(caller));
+  }
+
+  private <T> CompletableFuture<T> aside(Caller caller, Supplier<CompletableFuture<T>> work) {
+    if (!looks.tryAcquire()) {
+      return CompletableFuture.failedFuture(new TernException(ErrorCode.REQUEST_THROTTLED));
+    }
+    lookedNanos = ports.clock().monotonicNanos();
+    CompletableFuture<T> answer =
+        CompletableFuture.supplyAsync(work, thread).thenCompose(made -> made);
+    var _ = answer.whenComplete((_, _) -> looks.release());
+    return caller.bringHome(answer);
+  }
+
+  private Shared shared() {
+    Shared known = shared;
+    if (known == null) {
+      known = new Shared();
+      shared = known;
+    }
+    return known;
+  }
+
+  /** Lets go of what was gathered, if nobody has looked for a while. On any thread. */
+  public void tidy() {
+    if (TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos() - lookedNanos)
+        > FigureLimits.FORGET_MILLIS) {
+      shared = null;
+    }
+  }
+
+  /** What was gathered takes of the heap. On any thread. */
+  public long heldBytes() {
+    Shared known = shared;
+    QueueTable table = known == null ? null : known.table;
+    return table == null ? 0 : (long) table.size() * FigureLimits.PART_BYTES;
+  }
+}

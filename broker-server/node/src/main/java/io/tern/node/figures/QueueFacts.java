@@ -1,0 +1,16 @@
+package io.tern.node.figures;
+
+/**
+ * What the catalogue says about a queue, as far as it bears on care.
+ *
+ * @param takesDeadLetters whether queues or subscriptions send theirs here
+ * @param topic one whose subscription does; empty for none
+ * @param goneDeadLetterQueue the name of its own, if that is not there; else empty
+ */
+record QueueFacts(
+    long retentionSeconds, boolean takesDeadLetters, String topic, String goneDeadLetterQueue) {
+
+  QueueFacts withoutTopic() {
+    return new QueueFacts(retentionSeconds, takesDeadLetters, "", goneDeadLetterQueue);
+  }
+}

@@ -1,0 +1,151 @@
+package io.tern.node.figures;
+
+import io.tern.node.metrics.QueueFlow;
+import io.tern.proto.readings.PartReading;
+import io.tern.state.limits.Limits;
+import io.tern.state.queue.QueueGauge;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the readings remember of one part of a queue: its last minute, and since when things are as
+ * they are. Kept by {@link LedFigures}; all moments are of the monotonic clock.
+ */
+final class Trend {
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final int WINDOW = (int) (MINUTE_MILLIS / Limits.METERS_MILLIS);
+  private static final int FLOWS = 3;
+  private static final long NEVER = Long.MIN_VALUE;
+
+  /** Sent, received and deleted of each reading, the newest first. */
+  private final int[] flows = new int[FLOWS * WINDOW];
+
+  private long readings;
+  private long messages;
+  private long stirredMillis;
+  private long askedMillis;
+  private long keptUpMillis;
+  private long keptUpAgeMillis;
+  private long grownMillis = NEVER;
+  private long firstSentMillis = NEVER;
+  private long firstNumber = 1;
+  private long ageMillis;
+  private boolean needsLook;
+  private String deadLetterSource = "";
+  private int deadLetterReceives;
+
+  Trend(long nowMillis) {
+    stirredMillis = nowMillis;
+    askedMillis = nowMillis;
+    keptUpMillis = nowMillis;
+  }
+
+  /** Whether there is anything to tell of such a part. */
+  static boolean stirs(QueueGauge gauge, QueueFlow flow) {
+    return messages(gauge) + flow.sent() + flow.received() + flow.deleted() > 0;
+  }
+
+  private static long messages(QueueGauge gauge) {
+    return gauge.visible() + gauge.inFlight() + gauge.delayed();
+  }
+
+  /** Takes a reading; without a gauge the part counts as empty. */
+  void note(@Nullable QueueGauge gauge, QueueFlow flow, long nowMillis) {
+    System.arraycopy(flows, 0, flows, FLOWS, flows.length - FLOWS);
+    flows[0] = (int) flow.sent();
+    flows[1] = (int) flow.received();
+    flows[2] = (int) flow.deleted();
+    readings++;
+    long before = messages;
+    messages = gauge == null ? 0 : messages(gauge);
+    needsLook |= messages != before || flow.sent() + flow.received() + flow.deleted() > 0;
+    if (messages == 0) {
+      needsLook = false;
+      firstSentMillis = NEVER;
+      grownMillis = NEVER;
+      ageMillis = 0;
+    } else if (before > 0 && messages > before) {
+      grownMillis = nowMillis;
+    }
+    if (gauge != null && stirs(gauge, flow)) {
+      stirredMillis = nowMillis;
+    }
+    if (gauge == null || gauge.visible() == 0 || flow.received() + flow.emptyReceives() > 0) {
+      askedMillis = nowMillis;
+    }
+    if (gauge == null || gauge.visible() == 0 || lastMinute(0) <= lastMinute(2)) {
+      keptUpMillis = nowMillis;
+      keptUpAgeMillis = ageMillis;
+    }
+  }
+
+  /** Whether its first or its last message may be another than at the last look. */
+  boolean needsLook() {
+    return needsLook;
+  }
+
+  /** Whether it has had one reading only. */
+  boolean isNew() {
+    return readings == 1;
+  }
+
+  /** No message has a lower number. */
+  long firstNumber() {
+    return firstNumber;
+  }
+
+  void foundFirst(long number, long sentMillis) {
+    needsLook = false;
+    firstNumber = number;
+    firstSentMillis = sentMillis;
+    grownMillis = Math.max(grownMillis, sentMillis);
+  }
+
+  /** Its newest message came then; from that queue if it is a dead letter. */
+  void foundLast(long cameMillis, String source, int receives) {
+    grownMillis = cameMillis;
+    deadLetterSource = source;
+    deadLetterReceives = receives;
+  }
+
+  /** For how long it has had neither messages nor traffic. */
+  long quietMillis(long nowMillis) {
+    return nowMillis - stirredMillis;
+  }
+
+  /** Adds what it knows to a reading. While a look is owed the age stands still. */
+  void tell(PartReading.Builder reading, QueueGauge gauge, long nowMillis) {
+    if (!needsLook && firstSentMillis != NEVER) {
+      ageMillis = nowMillis - firstSentMillis;
+    }
+    reading
+        .setVisible(gauge.visible())
+        .setInFlight(gauge.inFlight())
+        .setDelayed(gauge.delayed())
+        .setCrowded(CareRule.isCrowded(gauge.inFlight()))
+        .setSent(lastMinute(0))
+        .setReceived(lastMinute(1))
+        .setDeleted(lastMinute(2))
+        .setOldestSeconds(seconds(ageMillis))
+        .setUnaskedSeconds(seconds(nowMillis - askedMillis))
+        .setBehindSeconds(ageMillis > keptUpAgeMillis ? seconds(nowMillis - keptUpMillis) : 0);
+    if (grownMillis != NEVER) {
+      reading
+          .setGrownSeconds(seconds(nowMillis - grownMillis))
+          .setDeadLetterSource(deadLetterSource)
+          .setDeadLetterReceives(deadLetterReceives);
+    }
+    PartReadings.setMove(reading, gauge.tasks());
+  }
+
+  private int lastMinute(int flow) {
+    int sum = 0;
+    for (int at = flow; at < flows.length; at += FLOWS) {
+      sum += flows[at];
+    }
+    return sum;
+  }
+
+  private static int seconds(long millis) {
+    return Math.clamp(millis / 1_000, 0, Integer.MAX_VALUE);
+  }
+}
