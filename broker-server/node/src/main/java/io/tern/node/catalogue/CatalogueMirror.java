@@ -40,6 +40,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The catalogue as this node's replica knows it. Written by the catalogue's apply thread, read by
@@ -158,6 +159,11 @@ public final class CatalogueMirror {
 
   public long queuesOf(String account) {
     return spread.of(account);
+  }
+
+  /** The queues of the account that others name for their dead letters, in no order. */
+  public Stream<QueueName> deadLetterQueues(String account) {
+    return deadLetterSources.targets(account);
   }
 
   public TopicMirror topics() {

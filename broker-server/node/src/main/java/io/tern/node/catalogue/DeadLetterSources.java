@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,10 @@ final class DeadLetterSources {
         .flatMap(target -> of(target, new QueueName("", ""), most).stream())
         .limit(most)
         .toList();
+  }
+
+  Stream<QueueName> targets(String account) {
+    return byTarget.keySet().stream().filter(queue -> queue.account().equals(account));
   }
 
   boolean isTarget(QueueName queue) {
