@@ -60,6 +60,7 @@ final class CommandWords {
       case ADVANCE_MOVE_TASK ->
           PartitionCommandWords.advance(Known.all(words.getAdvanceMoveTask()));
       case CANCEL_MOVE_TASK -> PartitionCommandWords.cancel(Known.all(words.getCancelMoveTask()));
+      case TAKE_OUT -> TakeOutWords.command(Known.all(words.getTakeOut()));
       case PUBLISH -> TopicCommandWords.publish(Known.all(words.getPublish()));
       case GIVE_UP_MESSAGE -> TopicCommandWords.giveUp(Known.all(words.getGiveUpMessage()));
       case ADVANCE_REPLAY -> TopicCommandWords.advance(Known.all(words.getAdvanceReplay()));

@@ -71,6 +71,12 @@ public final class MessageReader {
             open -> PeekedRows.read(open, database, settings.readOptions(), look)));
   }
 
+  /** One message as it lies there; empty when it is gone. Throws {@link StoreClosed}. */
+  public Optional<PeekedRow> peek(QueueId queue, long number) {
+    byte[] key = Keys.message(queue, number);
+    return watched(() -> Optional.ofNullable(database.get(Table.MESSAGES, key)).map(row -> PeekedRow.of(queue, number, row, database.get(Table.DELIVERIES, key))));
+  }
+
   /**
    * The message that waits in the outbox under that number; empty when it is settled meanwhile or
    * when something else waits there. Throws {@link StoreClosed}.

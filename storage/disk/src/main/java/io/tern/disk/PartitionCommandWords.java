@@ -52,6 +52,7 @@ final class PartitionCommandWords {
                   .setQueue(purge.queue().number())
                   .setMinimumIntervalMillis(purge.minimumIntervalMillis())
                   .build());
+      case Command.TakeOut takeOut -> words.setTakeOut(TakeOutWords.words(takeOut));
       case Command.StartMoveTask start -> words.setStartMoveTask(words(start));
       case Command.AdvanceMoveTask advance -> words.setAdvanceMoveTask(words(advance));
       case Command.CancelMoveTask cancel ->

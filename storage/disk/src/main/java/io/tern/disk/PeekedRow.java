@@ -1,5 +1,8 @@
 package io.tern.disk;
 
+import io.tern.state.Arrival;
+import java.nio.ByteBuffer;
+import io.tern.state.QueueId;
 import io.tern.state.Change.MessageHidden;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,13 @@ public record PeekedRow(
     long visibleAtMillis,
     int earlierReceives,
     @Nullable MessageHidden delivery) {
+
+  static PeekedRow of(QueueId queue, long number, byte[] row, byte @Nullable [] delivery) {
+    MessageRowCodec.Trace trace = MessageRowCodec.trace(ByteBuffer.wrap(row));
+    Arrival arrival = trace.arrival();
+    return new PeekedRow(MessageRowCodec.message(number, row), trace.visibleAtMillis(), arrival == null ? 0 : arrival.receiveCount(),
+       delivery == null ? null : RowCodec.delivery(queue, number, ByteBuffer.wrap(delivery)));
+  }
 
   /** How often it was received in the queue it is in. */
   public int receivesHere() {

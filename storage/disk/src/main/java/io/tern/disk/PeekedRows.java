@@ -60,16 +60,7 @@ public record PeekedRows(List<PeekedRow> rows, boolean complete) {
         byte[] delivery =
             open.get(
                 database.family(Table.DELIVERIES), rowOptions, Keys.message(look.queue(), number));
-        MessageRowCodec.Trace trace = MessageRowCodec.trace(ByteBuffer.wrap(row));
-        Arrival arrival = trace.arrival();
-        found.add(
-            new PeekedRow(
-                MessageRowCodec.message(number, row),
-                trace.visibleAtMillis(),
-                arrival == null ? 0 : arrival.receiveCount(),
-                delivery == null
-                    ? null
-                    : RowCodec.delivery(look.queue(), number, ByteBuffer.wrap(delivery))));
+        found.add(PeekedRow.of(look.queue(), number, row, delivery));
       }
       return new PeekedRows(found, isComplete(rows));
     }

@@ -49,6 +49,7 @@ public final class ReplyCodec {
                   .addAllOthers(taken.others().stream().map(ReplyCodec::words).toList()));
       case Reply.DeliveriesTaken taken ->
           words.setDeliveriesTaken(DeliveriesTaken.newBuilder().setUpTo(taken.upTo()));
+      case Reply.TakenOut taken -> words.setTakenOut(TakeOutWords.words(taken));
       case Reply.Outdated() -> words.setOutdated(Outdated.getDefaultInstance());
       case Reply.Rejected rejected ->
           words.setRejected(
@@ -84,6 +85,7 @@ public final class ReplyCodec {
             taken.getOthersList().stream().map(ReplyCodec::handedOver).toList());
       }
       case DELIVERIES_TAKEN -> new Reply.DeliveriesTaken(words.getDeliveriesTaken().getUpTo());
+      case TAKEN_OUT -> TakeOutWords.reply(words.getTakenOut());
       case OUTDATED -> new Reply.Outdated();
       case TOPIC_TAKEN -> TopicReplyWords.taken(words.getTopicTaken());
       case SUBSCRIPTION_TAKEN -> TopicReplyWords.taken(words.getSubscriptionTaken());

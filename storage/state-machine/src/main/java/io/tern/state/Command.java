@@ -22,7 +22,8 @@ public sealed interface Command {
           PurgeQueue,
           StartMoveTask,
           AdvanceMoveTask,
-          CancelMoveTask {
+          CancelMoveTask,
+ TakeOut {
     QueueId queue();
   }
 
@@ -99,6 +100,11 @@ public sealed interface Command {
 
   /** Ends a running task; what was moved stays moved. */
   record CancelMoveTask(QueueId queue, String taskId) implements QueueCommand {}
+
+  /**
+   * Moves or deletes messages without receiving them, in this order. To be proposed only when the catalogue has reached {@link Logic#TAKE_OUT}.
+   */
+  record TakeOut(QueueId queue, List<ChosenMessage> messages) implements QueueCommand {}
 
   /** Defines a queue, or confirms that one with the same attributes exists. */
   record CreateQueue(

@@ -22,7 +22,8 @@ public enum Logic {
   ACCESS(
       4,
       "2026-12-23",
-      "The catalogue defines users, keys, roles and policies, and keys that hide data.");
+      "The catalogue defines users, keys, roles and policies, and keys that hide data."),
+  TAKE_OUT(5, "2026-12-25", "The log may hold the command that moves or deletes chosen messages.");
 
   private final int level;
   private final String since;

@@ -11,6 +11,7 @@ public sealed interface Reply
         Reply.MessageRepeated,
         Reply.MessagesReceived,
         Reply.MoveTaskStands,
+ Reply.TakenOut,
         Reply.DefinitionTaken,
         Reply.DeliveriesTaken,
         Reply.Outdated,
@@ -35,6 +36,9 @@ public sealed interface Reply
    * @param unresolved names that the next step needs a route for
    */
   record MoveTaskStands(MoveTask task, List<QueueName> unresolved) implements Reply {}
+
+  /** What became of each chosen message, in their order. */
+  record TakenOut(List<ChosenMessage.Fate> fates) implements Reply {}
 
   /**
    * The catalogue took a definition. It is in force once the outbox entries are settled.

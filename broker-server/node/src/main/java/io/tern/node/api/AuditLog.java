@@ -1,5 +1,6 @@
 package io.tern.node.api;
 
+import io.tern.proto.console.TakeOutRequest;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.proto.cluster.BackupStep;
@@ -59,6 +60,12 @@ public final class AuditLog {
         key.account(),
         key.name(),
         inLine(caller.senderId()));
+  }
+
+  /** Which messages a call has moved or deleted; its own line says only that it was answered. */
+  public static void takenOut(Caller caller, TakeOutRequest request, List<Long> numbers) {
+    LOG.info("messages taken out queue={} part={} numbers={} to={} caller={}", inLine(request.getQueueUrl()), request.getPart(),
+        numbers.stream().map(String::valueOf).collect(Collectors.joining(",")), inLine(request.getTo()), inLine(caller.senderId()));
   }
 
   /**

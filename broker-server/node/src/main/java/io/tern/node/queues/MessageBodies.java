@@ -113,7 +113,8 @@ final class MessageBodies {
         diskReads);
   }
 
-  private Optional<StoredMessage> plain(QueueId queue, StoredMessage stored) {
+  /** The message as a receiver would get it; may read the disk. */
+  Optional<StoredMessage> plain(QueueId queue, StoredMessage stored) {
     return stored.content() instanceof StoredContent.Plain
         ? Optional.of(stored)
         : whole(queue, stored).map(content -> with(stored, ports.rendering().plain(content)));
@@ -174,7 +175,7 @@ final class MessageBodies {
             term.rows().body(notification.topic(), notification.body()).map(StoredBody::content));
   }
 
-  private static StoredMessage with(StoredMessage stored, Bytes content) {
+  static StoredMessage with(StoredMessage stored, Bytes content) {
     return new StoredMessage(
         stored.number(),
         stored.sentMillis(),

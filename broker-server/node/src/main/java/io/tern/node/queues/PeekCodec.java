@@ -9,7 +9,7 @@ import io.tern.state.limits.GrpcLimits;
 import java.util.List;
 
 /** A look at a queue of another node and what was seen, to and from the messages between nodes. */
-final class PeekCodec {
+public final class PeekCodec {
   private PeekCodec() {}
 
   static PeekCall call(PeekedRows.Look look) {
@@ -31,26 +31,19 @@ final class PeekCodec {
   }
 
   static PeekAnswer answer(PeekedMessages peeked) {
-    PeekAnswer.Builder answer = PeekAnswer.newBuilder().setIncomplete(!peeked.complete());
-    for (PeekedMessages.Message message : peeked.messages()) {
-      answer.addMessages(
-          PeekedMessage.newBuilder()
-              .setMessage(QueueCodec.message(message.received()))
-              .setHiddenMillis(message.hiddenMillis())
-              .setDelayed(message.delayed()));
-    }
-    return answer.build();
+    return PeekAnswer.newBuilder().setIncomplete(!peeked.complete()).addAllMessages(peeked.messages().stream().map(PeekCodec::message).toList()).build();
   }
 
   static PeekedMessages peeked(PeekAnswer answer) {
-    List<PeekedMessages.Message> messages =
-        answer.getMessagesList().stream()
-            .map(message ->
-                new PeekedMessages.Message(
-                    QueueCodec.message(message.getMessage()),
-                    message.getHiddenMillis(),
-                    message.getDelayed()))
-            .toList();
-    return new PeekedMessages(messages, !answer.getIncomplete());
+    return new PeekedMessages(answer.getMessagesList().stream().map(PeekCodec::message).toList(), !answer.getIncomplete());
+  }
+
+  static PeekedMessage message(PeekedMessages.Message message) {
+    return PeekedMessage.newBuilder().setMessage(QueueCodec.message(message.received())).setHiddenMillis(message.hiddenMillis()).setDelayed(message.delayed()).build();
+  }
+
+  /** One message of what a leader has answered. */
+  public static PeekedMessages.Message message(PeekedMessage message) {
+    return new PeekedMessages.Message(QueueCodec.message(message.getMessage()), message.getHiddenMillis(), message.getDelayed());
   }
 }

@@ -1,5 +1,8 @@
 package io.tern.node.queues;
 
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
+import io.tern.node.partition.Codec;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.CallForm;
 import io.tern.node.partition.LeaderCall;
@@ -59,7 +62,10 @@ final class QueueCalls {
               (_, told) -> PeekCodec.peeked(told.getPeeked())),
           (term, look, _) -> QueueDuty.of(term).peek(look));
 
-  static final List<LeaderCall<?, ?>> ALL = List.of(RECEIVE, LOOK, INSPECT, PEEK);
+  static final LeaderCall<BrowseCall, BrowseAnswer> BROWSE =
+      LeaderCall.of("queues.browse", Codec.of(BrowseCall.parser()), Codec.of(BrowseAnswer.parser()), (term, call, _) -> QueueDuty.of(term).browse(call));
+
+  static final List<LeaderCall<?, ?>> ALL = List.of(RECEIVE, LOOK, INSPECT, PEEK, BROWSE);
 
   private QueueCalls() {}
 }

@@ -1,5 +1,7 @@
 package io.tern.node.queues;
 
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.FormingEntry;
@@ -36,6 +38,7 @@ public final class QueueDuty implements TermDuty {
   private final QueueGauges gauges = new QueueGauges();
   private final DeadLetterWaits deadLetters = new DeadLetterWaits();
   private final List<QueueListener> listeners = new CopyOnWriteArrayList<>();
+  private final QueuePorts ports;
   private final MessageBodies bodies;
   private final WideReceives receives;
   private final LongPolls polls;
@@ -45,6 +48,7 @@ public final class QueueDuty implements TermDuty {
     this.term = term;
     this.batcher = term.batcher();
     this.traffic = ports.traffic();
+    this.ports = ports;
     this.bodies = new MessageBodies(term, ports);
     this.receives = new WideReceives(batcher);
     this.polls =
@@ -138,6 +142,26 @@ public final class QueueDuty implements TermDuty {
   /** Shows messages of a queue and changes nothing. */
   CompletableFuture<PeekedMessages> peek(PeekedRows.Look look) {
     return bodies.peek(look, queueMillis());
+  }
+
+  /** Searches messages of a queue and changes nothing; cancelling ends the search. */
+  CompletableFuture<BrowseAnswer> browse(BrowseCall call) {
+    CompletableFuture<BrowseAnswer> answer = new CompletableFuture<>();
+    var _ = inspect(new QueueId(call.getQueue()))
+        .thenAccept(gauge -> {
+          long total = gauge.map(it -> it.visible() + it.inFlight() + it.delayed()).orElse(0L);
+          if (total == 0) {
+            // A busy queue that is empty has many deleted rows, which nobody need go through.
+            answer.complete(BrowseAnswer.getDefaultInstance());
+          } else {
+            ports.browses().run(new Browse(term, bodies, ports.keyring().messages(), call, total), answer);
+          }
+        })
+        .exceptionally(failure -> {
+          answer.completeExceptionally(failure);
+          return null;
+        });
+    return answer;
   }
 
   /** The queue's summary, if it was touched since the term began. */

@@ -1,5 +1,7 @@
 package io.tern.node.queues;
 
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.state.Command;
@@ -120,6 +122,11 @@ public final class QueueRouter {
               (one, other) -> one.with(other, look.newestFirst(), look.messages()));
     }
     return all;
+  }
+
+  /** Searches one part at its leader; cancelling ends the search. */
+  public CompletableFuture<BrowseAnswer> browse(QueuePart part, BrowseCall.Builder call) {
+    return router.ask(part.partition(), QueueCalls.BROWSE, call.setQueue(part.queue().number()).build());
   }
 
   /**

@@ -25,7 +25,7 @@ public final class QueueTenant implements Tenant {
       OldestMessages oldest,
       NodeMetrics metrics) {
     this.router = queues.partitions();
-    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic());
+    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
     this.readings =
         new QueueReadings(
             mirror,

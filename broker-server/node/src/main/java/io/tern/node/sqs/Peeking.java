@@ -63,6 +63,12 @@ public final class Peeking {
     PeekResult.Builder result =
         PeekResult.newBuilder().setIncomplete(!peeked.complete()).setLastPage(queue.parts() > 1);
     for (PeekedMessages.Message message : peeked.messages()) {
+result.addMessages(shown(queue, message));
+    }
+    return result.build();
+  }
+
+  PeekedMessage shown(QueueDefinition queue, PeekedMessages.Message message) {
       Message.Builder shown =
           contents
               .received(queue, queue.queue(), message.received(), everything, RequestTrace.NONE)
@@ -72,14 +78,11 @@ public final class Peeking {
       if (message.received().delivery().firstReceivedMillis() == 0) {
         shown.removeAttributes("ApproximateFirstReceiveTimestamp");
       }
-      result.addMessages(
-          PeekedMessage.newBuilder()
+      return PeekedMessage.newBuilder()
               .setMessage(shown)
               .setNumber(message.received().delivery().number())
               .setState(state(message))
-              .setHiddenMillis(message.hiddenMillis()));
-    }
-    return result.build();
+              .setHiddenMillis(message.hiddenMillis()).build();
   }
 
   private static PeekedMessage.State state(PeekedMessages.Message message) {

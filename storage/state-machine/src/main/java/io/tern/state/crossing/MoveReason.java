@@ -5,7 +5,7 @@ public enum MoveReason {
   /** It was received too often. */
   DEAD_LETTER,
 
-  /** A move task takes it out of a dead-letter queue. */
+  /** A move task takes it out of a dead-letter queue, or somebody has chosen it. */
   REDRIVE,
 
   /** Its destination was not there; it goes back to where it was. */

@@ -174,18 +174,7 @@ final class MoveTaskRules {
       task = task.ended(MoveTask.Status.FAILED, MoveTask.NO_DESTINATION);
       return false;
     }
-    ParkedMessage crossing =
-        new ParkedMessage(
-            target.queue(),
-            queue.queue(),
-            MoveReason.REDRIVE,
-            task.taskId(),
-            new Arrival(
-                past.deadLetterSource(),
-                message == null ? 0 : message.receiveCount(),
-                message == null ? 0 : message.firstReceivedMillis()),
-            parking.ageMillis(queue, number));
-    MessageParked parked = parking.park(queue.queue(), number, target, crossing);
+    MessageParked parked = parking.redrive(queue, number, target, task.taskId());
     if (parked == null) {
       return false;
     }

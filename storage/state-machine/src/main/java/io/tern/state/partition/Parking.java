@@ -1,5 +1,8 @@
 package io.tern.state.partition;
 
+import io.tern.state.Arrival;
+import io.tern.state.crossing.MoveReason;
+import io.tern.state.queue.Touched;
 import io.tern.state.Change.MessageParked;
 import io.tern.state.Change.OutboxAppended;
 import io.tern.state.Effect;
@@ -52,6 +55,21 @@ final class Parking {
     return state.crossing().isFull(destination)
         ? null
         : new MessageParked(queue, number, destination, next(destination), crossing);
+  }
+
+  /**
+   * The same for a message that will be a new one where it goes. It takes its past along, in case it comes back.
+   *
+   * @param taskId empty when no task moves it
+   */
+  @Nullable MessageParked redrive(QueueView queue, long number, MoveTarget target, String taskId) {
+    Touched message = queue.touched(number);
+    Arrival before = message == null ? null : message.arrival();
+    Arrival past = new Arrival(before == null ? null : before.deadLetterSource(),
+                message == null ? 0 : message.receiveCount(),
+                message == null ? 0 : message.firstReceivedMillis());
+    ParkedMessage crossing = new ParkedMessage(target.queue(), queue.queue(), MoveReason.REDRIVE, taskId, past, ageMillis(queue, number));
+    return park(queue.queue(), number, target, crossing);
   }
 
   /** The fact that the crossing waits in the outbox; the caller says whether it may be full. */

@@ -60,6 +60,7 @@ public final class PartitionMachine implements ReplicatedMachine {
       case Command.StartMoveTask c -> MoveTaskRules.start(state, c);
       case Command.AdvanceMoveTask c -> MoveTaskRules.advance(state, c);
       case Command.CancelMoveTask c -> MoveTaskRules.cancel(state, c);
+      case Command.TakeOut c -> TakeOutRules.takeOut(state, c);
       case TopicCommand.Publish c -> PublishRules.publish(state, c);
       case TopicCommand.GiveUpMessage c -> SettleRules.giveUp(state, c);
       case TopicCommand.AdvanceReplay c -> ReplayRules.advance(state, c);

@@ -96,6 +96,11 @@ final class FairGroups {
     return byFirst.isEmpty() ? Long.MAX_VALUE : byFirst.firstKey();
   }
 
+  boolean shows(String name, long number) {
+    FairGroup group = groups.get(name);
+    return group != null && group.ready().contains(number);
+  }
+
   void show(String name, long number) {
     FairGroup group = group(name);
     long before = group.ready().first();

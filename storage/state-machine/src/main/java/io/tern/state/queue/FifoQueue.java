@@ -345,6 +345,12 @@ public final class FifoQueue extends MessageQueue {
   }
 
   @Override
+  public Presence presence(long number, String group) {
+    MessageGroup known = groups.get(group);
+    return known == null ? Presence.ABSENT : known.presence(number, delayed.firstNumber());
+  }
+
+  @Override
   public boolean isUntouched(long number) {
     return false;
   }

@@ -66,4 +66,17 @@ final class MessageGroup {
     long blocked = Math.min(hidden.first(), firstDelayed);
     return messages.first() >= blocked ? 0 : messages.below(blocked);
   }
+
+  Presence presence(long number, long firstDelayed) {
+    if (!messages.contains(number)) {
+      return Presence.ABSENT;
+    }
+    if (hidden.contains(number)) {
+      return Presence.IN_FLIGHT;
+    }
+    if (number >= firstDelayed) {
+      return Presence.DELAYED;
+    }
+    return number > hidden.first() ? Presence.LOCKED : Presence.READY;
+  }
 }

@@ -34,6 +34,9 @@ public interface QueueView {
   /** Whether the message is visible and nobody received it yet; of a FIFO queue never said. */
   boolean isUntouched(long number);
 
+  /** How the message lies here; one of another group is absent. */
+  Presence presence(long number, String group);
+
   /** The message's trace, or null when it is untouched or gone. */
   @Nullable Touched touched(long number);
 

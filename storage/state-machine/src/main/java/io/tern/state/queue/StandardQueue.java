@@ -289,6 +289,16 @@ public final class StandardQueue extends MessageQueue {
   }
 
   @Override
+  public Presence presence(long number, String group) {
+    Touched message = touched.get(number);
+    if (message != null && message.isHidden() && message.group().equals(group)) {
+      return message.isInFlight() ? Presence.IN_FLIGHT : Presence.DELAYED;
+    }
+    boolean shown = group.isEmpty() ? ready.contains(number) : groups.shows(group, number);
+    return shown ? Presence.READY : Presence.ABSENT;
+  }
+
+  @Override
   public boolean isUntouched(long number) {
     return ready.contains(number) && touched.get(number) == null;
   }

@@ -1,0 +1,132 @@
+package io.tern.node.queues;
+
+import java.util.ArrayList;
+import io.tern.state.limits.BrowseLimits;
+import io.tern.state.limits.GrpcLimits;
+import java.util.Iterator;
+import io.tern.node.partition.LeaderTerm;
+import java.util.List;
+import io.tern.proto.content.MessageContent;
+import io.tern.protocols.MessageSearch;
+import java.util.NavigableSet;
+import java.util.Optional;
+import io.tern.disk.PeekedRow;
+import io.tern.disk.PeekedRows;
+import io.tern.state.QueueId;
+import io.tern.node.secrets.SealedMessages;
+import io.tern.disk.StoredMessage;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
+import com.google.protobuf.ByteString;
+
+/** One call's way through the rows of a queue, at its leader; {@link BrowseLane} gives it turns. */
+final class Browse {
+  private final LeaderTerm term;
+  private final MessageBodies bodies;
+  private final SealedMessages contents;
+  private final BrowseCall call;
+  private final QueueId queue;
+  private final MessageSearch search;
+  private final Iterator<Long> chosen;
+  private final long begunNanos;
+  private final BrowseAnswer.Builder answer;
+  private long beyond;
+  private long readBytes;
+  private long foundBytes;
+
+  Browse(LeaderTerm term, MessageBodies bodies, SealedMessages contents, BrowseCall call, long total) {
+    this.term = term;
+    this.bodies = bodies;
+    this.contents = contents;
+    this.call = call;
+    this.queue = new QueueId(call.getQueue());
+    this.search = new MessageSearch(call.getContains());
+    this.begunNanos = term.ports().clock().monotonicNanos();
+    this.answer = BrowseAnswer.newBuilder().setTotal(total);
+    this.beyond = call.getBeyond();
+    TreeSet<Long> numbers = new TreeSet<>(call.getNumbersList());
+    NavigableSet<Long> inOrder = call.getNewestFirst() ? numbers.descendingSet() : numbers;
+    this.chosen = (beyond == 0 ? inOrder : inOrder.tailSet(beyond, false)).iterator();
+  }
+
+  /** Looks at the next few messages; reads the disk. Empty while there is more to do. */
+  Optional<BrowseAnswer> turn() {
+    PeekedRows next = read();
+    if (next.rows().isEmpty()) {
+      return Optional.of(answer.setIncomplete(!next.complete()).build());
+    }
+    for (PeekedRow row : next.rows()) {
+      if (isFull() || isSpent()) {
+        return Optional.of(answer.setNext(beyond).build());
+      }
+      look(row);
+      beyond = row.message().number();
+      answer.setLookedAt(answer.getLookedAt() + 1);
+    }
+    return Optional.empty();
+  }
+
+  private PeekedRows read() {
+    if (call.getNumbersCount() == 0) {
+      return term.rows().peek(new PeekedRows.Look(queue, call.getNewestFirst(), beyond, BrowseLimits.BROWSE_TURN_ROWS, GrpcLimits.PEEK_BYTES));
+    }
+    List<PeekedRow> rows = new ArrayList<>();
+    long bytes = 0;
+    while (chosen.hasNext() && bytes < GrpcLimits.PEEK_BYTES) {
+      PeekedRow row = term.rows().peek(queue, chosen.next()).orElse(null);
+      if (row != null) {
+        rows.add(row);
+        bytes += row.message().content().bytes();
+      }
+    }
+    return new PeekedRows(rows, true);
+  }
+
+  private boolean isFull() {
+    return answer.getMessagesCount() >= call.getMaxMessages() || foundBytes >= GrpcLimits.PEEK_BYTES;
+  }
+
+  /** Each call gets one message further at least. Those named by number are few, and all are read. */
+  private boolean isSpent() {
+    long millis = TimeUnit.NANOSECONDS.toMillis(term.ports().clock().monotonicNanos() - begunNanos);
+    return answer.getLookedAt() > 0 && call.getNumbersCount() == 0
+        && (answer.getLookedAt() >= BrowseLimits.BROWSE_ROWS || readBytes >= BrowseLimits.BROWSE_BYTES || millis >= BrowseLimits.BROWSE_MILLIS);
+  }
+
+  private void look(PeekedRow row) {
+    long nowMillis = term.batcher().queueMillis();
+    StoredMessage stored = isInState(PeekedMessages.of(row, row.message(), nowMillis)) ? bodies.plain(queue, row.message()).orElse(null) : null;
+    readBytes += (stored == null ? row.message() : stored).content().bytes();
+    if (stored == null) {
+      return;
+    }
+    MessageContent content = contents.ofQueue(stored.plainContent());
+    if (search.finds(content, stored.group())) {
+      StoredMessage shown = call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, contents.seal(preview(content)));
+      foundBytes += shown.content().bytes();
+      answer.addMessagesBuilder().setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis))).setBodyBytes(content.getBodyBytes().size());
+    }
+  }
+
+  private boolean isInState(PeekedMessages.Message message) {
+    return switch (call.getState()) {
+      case ANY -> true;
+      case VISIBLE -> message.hiddenMillis() == 0;
+      case IN_FLIGHT -> message.hiddenMillis() > 0 && !message.delayed();
+      case DELAYED -> message.delayed();
+      case UNRECOGNIZED -> false;
+    };
+  }
+
+  /** The cut is between two characters. */
+  private MessageContent preview(MessageContent content) {
+    ByteString body = content.getBodyBytes();
+    int end = Math.min(call.getPreviewBytes(), body.size());
+    while (end < body.size() && (body.byteAt(end) & 0xC0) == 0x80) {
+      end--;
+    }
+    return content.toBuilder().clearAttributes().clearTraceHeader().setBodyBytes(body.substring(0, end)).build();
+  }
+}

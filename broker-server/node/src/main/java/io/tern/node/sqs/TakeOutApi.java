@@ -1,0 +1,181 @@
+package io.tern.node.sqs;
+
+import io.tern.node.api.ApiTable;
+import io.tern.state.Arn;
+import java.util.ArrayList;
+import io.tern.node.api.AuditLog;
+import io.tern.proto.peer.BrowseCall;
+import io.tern.node.api.Caller;
+import io.tern.state.ChosenMessage;
+import io.tern.state.Command;
+import java.util.concurrent.CompletableFuture;
+import io.tern.state.limits.ErrorCode;
+import java.util.List;
+import io.tern.state.MoveTarget;
+import io.tern.protocols.Needs;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.node.api.QueueDirectory;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
+import io.tern.state.catalogue.QueuePart;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.api.Replies;
+import io.tern.state.Reply;
+import io.tern.node.api.RequestGate;
+import io.tern.proto.sqs.SqsProto;
+import io.tern.protocols.TernException;
+import java.util.TreeMap;
+import io.tern.proto.console.TakeOutRequest;
+import io.tern.proto.console.TakeOutResult;
+import io.tern.proto.console.BrowsedMessage;
+import io.tern.proto.sqs.Message;
+import io.tern.state.ChosenMessage.Fate;
+import static io.tern.node.sqs.BrowseApi.invalid;
+
+/**
+ * TakeOut: moves or deletes chosen messages. It reads them first, for only their rows tell id, group and source, which never change; whether one may leave is decided in the log.
+ */
+final class TakeOutApi {
+  private static final String SOURCE = "source";
+  private static final String NOWHERE = "nowhere";
+  private static final String GONE = "it is not in the queue any more";
+  private static final Needs SEND = Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
+
+  private final QueueRouter queues;
+  private final QueueDirectory directory;
+  private final RequestGate gate;
+  private final BrowseApi browsing;
+
+  TakeOutApi(QueueRouter queues, QueueDirectory directory, RequestGate gate, BrowseApi browsing) {
+    this.queues = queues;
+    this.directory = directory;
+    this.gate = gate;
+    this.browsing = browsing;
+  }
+
+  void addTo(ApiTable table) {
+    table.add("TakeOut", TakeOutRequest.class, this::takeOut);
+  }
+
+  private CompletableFuture<TakeOutResult> takeOut(Caller caller, TakeOutRequest request) {
+    QueueName name = directory.named(caller, request.getQueueUrl());
+    Replies.require(request.getTo(), "To");
+    if (request.getNumbersCount() == 0) {
+      throw Replies.missing("Numbers");
+    }
+    BrowseApi.checkNumbers(request.getNumbersList());
+    if (request.getMessageIdsCount() > 0 && request.getMessageIdsCount() != request.getNumbersCount()) {
+      throw invalid("MessageIds must be as many as Numbers, or none.");
+    }
+    return directory.fresh(caller, name).thenCompose(queue -> {
+      if (!browsing.isUpgraded()) {
+        throw BrowseApi.notUpgraded();
+      }
+      return new Choice(caller, request, queue, destination(caller, queue, request.getTo())).takeOut();
+    });
+  }
+
+  private @Nullable QueueDefinition destination(Caller caller, QueueDefinition queue, String to) {
+    if (to.equals(SOURCE) || to.equals(NOWHERE)) {
+      return null;
+    }
+    QueueDefinition destination = directory.mirror().find(directory.named(caller, to))
+        .orElseThrow(() -> new TernException(ErrorCode.RESOURCE_NOT_FOUND, "The destination queue does not exist."));
+    gate.checkQueue(SEND, caller, destination);
+    if (destination.name().equals(queue.name())) {
+      throw invalid("The source queue and destination queue cannot be the same.");
+    }
+    if (QueueAttributeViews.isFifo(destination) != QueueAttributeViews.isFifo(queue)) {
+      throw invalid("The source queue and destination queue must be of the same queue type.");
+    }
+    return destination;
+  }
+
+  private static Optional<String> whySkipped(Fate fate) {
+    return switch (fate) {
+      case TAKEN -> Optional.empty();
+      case GONE -> Optional.of(GONE);
+      case IN_FLIGHT -> Optional.of("it is in flight");
+      case DELAYED -> Optional.of("it is still delayed in a FIFO queue");
+      case GROUP_LOCKED -> Optional.of("an earlier message of its group is in flight");
+      case OUTBOX_FULL -> Optional.of("too many messages are on their way there; try again");
+    };
+  }
+
+  /** The messages of one request on their way into the command. */
+  private final class Choice {
+    private final Caller caller;
+    private final TakeOutRequest request;
+    private final QueueDefinition queue;
+    private final @Nullable QueueDefinition destination;
+    private final List<ChosenMessage> chosen = new ArrayList<>();
+    private final TreeMap<Long, String> skipped = new TreeMap<>();
+
+    Choice(Caller caller, TakeOutRequest request, QueueDefinition queue, @Nullable QueueDefinition destination) {
+      this.caller = caller;
+      this.request = request;
+      this.queue = queue;
+      this.destination = destination;
+      request.getNumbersList().forEach(number -> skipped.put(number, GONE));
+    }
+
+    /** The leader tells of them oldest first, so a FIFO group keeps its order. */
+    CompletableFuture<TakeOutResult> takeOut() {
+      BrowseCall.Builder look = BrowseCall.newBuilder().addAllNumbers(request.getNumbersList()).setMaxMessages(request.getNumbersCount()).setPreviewBytes(1);
+      return browsing.ask(caller, queue, request.getPart(), look)
+          .thenCompose(found -> {
+            found.getMessagesList().forEach(this::choose);
+            return caller.bringHome(queues.send(queue, new Command.TakeOut(queue.part(request.getPart()).queue(), List.copyOf(chosen))));
+          })
+          .thenApply(this::result);
+    }
+
+    private void choose(BrowsedMessage found) {
+      long number = found.getPeeked().getNumber();
+      Message message = found.getPeeked().getMessage();
+      int place = request.getNumbersList().indexOf(number);
+      if (request.getMessageIdsCount() > 0 && !request.getMessageIds(place).equals(message.getMessageId())) {
+        return;
+      }
+      String group = message.getAttributesOrDefault("MessageGroupId", "");
+      if (request.getTo().equals(SOURCE)) {
+        Arn.queue(message.getAttributesOrDefault("DeadLetterQueueSourceArn", ""))
+            .ifPresentOrElse(source -> chooseFor(source, number, group), () -> skipped.put(number, "it is no dead letter of a queue"));
+      } else {
+        chosen.add(new ChosenMessage(number, group, destination == null ? null : target(destination, group)));
+      }
+    }
+
+    private void chooseFor(QueueName name, long number, String group) {
+      QueueDefinition source = directory.mirror().find(name).orElse(null);
+      if (source == null) {
+        skipped.put(number, "its source " + name.name() + " does not exist any more");
+      } else {
+        gate.checkQueue(SEND, caller, source);
+        chosen.add(new ChosenMessage(number, group, target(source, group)));
+      }
+    }
+
+    private MoveTarget target(QueueDefinition to, String group) {
+      QueuePart part = QueueAttributeViews.isFifo(to) ? to.part(QueueId.partOfGroup(group, to.parts())) : queues.partInTurn(to);
+      return part.target(to.name());
+    }
+
+    private TakeOutResult result(Reply reply) {
+      if (!(reply instanceof Reply.TakenOut(List<Fate> fates))) {
+        throw Replies.unexpected(reply);
+      }
+      TakeOutResult.Builder result = TakeOutResult.newBuilder();
+      for (int i = 0; i < fates.size(); i++) {
+        long number = chosen.get(i).number();
+        skipped.remove(number);
+        whySkipped(fates.get(i)).ifPresentOrElse(why -> skipped.put(number, why), () -> result.addTaken(number));
+      }
+      skipped.forEach((number, why) -> result.addSkippedBuilder().setNumber(number).setWhy(why));
+      AuditLog.takenOut(caller, request, result.getTakenList());
+      return result.build();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.tern.state.partition;
+
+import java.util.ArrayList;
+import io.tern.state.Change;
+import io.tern.state.ChosenMessage;
+import io.tern.state.Command;
+import io.tern.state.Decision;
+import java.util.List;
+import io.tern.state.Change.MessageHidden;
+import io.tern.state.Change.MessageRemoved;
+import io.tern.state.MoveTarget;
+import io.tern.state.queue.QueueView;
+import io.tern.state.Rejections;
+import io.tern.state.Reply;
+import io.tern.state.queue.Touched;
+import java.util.TreeSet;
+import io.tern.state.ChosenMessage.Fate;
+
+/**
+ * Decides which of the chosen messages leave their queue; called by the machine. Numbers are never used again, so a command that is repeated takes nothing twice.
+ */
+final class TakeOutRules {
+  private final PartitionView state;
+  private final QueueView queue;
+  private final Parking parking;
+  private final List<Change> changes = new ArrayList<>();
+  private final TreeSet<Long> taken = new TreeSet<>();
+
+  private TakeOutRules(PartitionView state, QueueView queue) {
+    this.state = state;
+    this.queue = queue;
+    this.parking = new Parking(state);
+  }
+
+  static Decision takeOut(PartitionView state, Command.TakeOut command) {
+    QueueView queue = state.queue(command.queue());
+    if (queue == null) {
+      return Rejections.queueDoesNotExist();
+    }
+    TakeOutRules rules = new TakeOutRules(state, queue);
+    List<Fate> fates = new ArrayList<>();
+    for (ChosenMessage message : command.messages()) {
+      fates.add(rules.decide(message));
+    }
+    return new Decision(new Reply.TakenOut(fates), rules.changes, rules.parking.effects());
+  }
+
+  private Fate decide(ChosenMessage message) {
+    if (taken.contains(message.number()) || isExpired(message.number())) {
+      return Fate.GONE;
+    }
+    return switch (queue.presence(message.number(), message.group())) {
+      case ABSENT -> Fate.GONE;
+      case IN_FLIGHT -> Fate.IN_FLIGHT;
+      case DELAYED -> queue.settings().fifo() ? Fate.DELAYED : take(message);
+      case LOCKED -> message.target() == null ? take(message) : Fate.GROUP_LOCKED;
+      case READY -> take(message);
+    };
+  }
+
+  /** What waits for the next tick to end it must not begin anew elsewhere. */
+  private boolean isExpired(long number) {
+    Touched message = queue.touched(number);
+    return number <= queue.expiredUpTo(state.retentionMillis())
+        || (message != null && !queue.settings().fifo()
+            && message.isExpiredArrival(state.retentionMillis(), queue.settings().retentionMillis()));
+  }
+
+  private Fate take(ChosenMessage message) {
+    long number = message.number();
+    MoveTarget target = message.target();
+    Change leaves = target == null ? new MessageRemoved(queue.queue(), number) : parking.redrive(queue, number, target, "");
+    if (leaves == null) {
+      return Fate.OUTBOX_FULL;
+    }
+    if (!message.group().isEmpty() && queue.touched(number) == null) {
+      // Hidden for no time, it gets a trace with its group. Without one the index would go through
+      // the groups, which may be millions, and would not look into a locked one.
+      long now = state.clock().queueMillis();
+      changes.add(new MessageHidden(queue.queue(), number, now, 0, now, 0, message.group()));
+    }
+    changes.add(leaves);
+    taken.add(number);
+    return Fate.TAKEN;
+  }
+}
