@@ -15,7 +15,14 @@ export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
 run tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
 run tern-queue-create tern-queue-list tern-queue-describe tern-queue-send tern-queue-receive
 says 'one tea, please'
-run tern-queue-peek tern-queue-purge tern-queue-redrive
+run tern-queue-peek tern-queue-search
+says 'looked at'
+tern queue create flaky --dead-letter-queue failed --max-receives 1 --visibility-timeout 0
+seq 4 | tern queue send flaky
+eventually sh -c 'tern queue receive flaky --max 4 && tern queue search failed | grep "found 4"'
+run tern-queue-take-out
+says 'moved 2 of 2'
+run tern-queue-purge tern-queue-redrive
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
 run tern-subscription-list tern-subscription-describe
 says billing

@@ -231,6 +231,18 @@ class QueueCommandsTest {
   }
 
   @Test
+  void whatSearchFindsIsTakenOut() {
+    tern.run("queue", "create", "search-me").done();
+    tern.runWith("tea\ncoffee\n", "queue", "send", "search-me").done();
+    assertThat(tern.run("queue", "search", "search-me", "COFF").done().out())
+        .endsWith("number 2\ncoffee\nlooked at 2 of 2, found 1\n");
+    assertThat(tern.run("queue", "take-out", "search-me", "2").exit()).isEqualTo(2);
+    assertThat(tern.run("queue", "take-out", "search-me", "2", "3", "--delete"))
+        .isEqualTo(
+            new Outcome(1, "deleted 1 of 2\nskipped 3: it is not in the queue any more\n", ""));
+  }
+
+  @Test
   void benchMeasuresAndCleansUp() {
     JsonNode json =
         tern.run("bench", "--time", "4s", "--warm-up", "0s", "--rate", "500", "--output", "json")

@@ -3,12 +3,15 @@ package io.tern.fuzz;
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
 import io.tern.node.sqs.HandleInput;
+import io.tern.proto.content.MessageContent;
+import io.tern.protocols.MessageSearch;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
+import io.tern.state.limits.BrowseLimits;
 import io.tern.topics.envelope.SubscriptionArn;
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.FilterScope;
@@ -34,6 +37,7 @@ public final class Fuzz {
     QUERY(Fuzz::query),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),
+    SEARCH(Fuzz::search),
     NAMES(Fuzz::names),
     HANDLES(input -> HandleInput.read(text(input))),
     IMPORTS(ImportInput::read),
@@ -114,6 +118,16 @@ public final class Fuzz {
   private static void filters(byte[] input) {
     for (FilterScope scope : FilterScope.values()) {
       var _ = FilterPolicy.parse(text(input), scope);
+    }
+  }
+
+  /** The first line is what is looked for, the rest a body. */
+  private static void search(byte[] input) {
+    String[] parts = (text(input) + "\n").split("\n", 2);
+    if (parts[0].length() <= BrowseLimits.SEARCH_CHARACTERS) {
+      var _ =
+          new MessageSearch(parts[0])
+              .finds(MessageContent.newBuilder().setBody(parts[1]).build(), "");
     }
   }
 

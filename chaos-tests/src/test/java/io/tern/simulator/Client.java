@@ -3,6 +3,7 @@ package io.tern.simulator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.state.Bytes;
+import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.MessageId;
@@ -117,6 +118,8 @@ final class Client {
       receive(known);
     } else if (choice < 71) {
       ask(known.partition(), new Command.PurgeQueue(known.queue(), 60_000), Client::nothing);
+    } else if (choice < 73) {
+      takeOut(known);
     } else {
       settle();
     }
@@ -141,13 +144,32 @@ final class Client {
     return new RedrivePolicy(arn, 1 + random.nextInt(2)).text();
   }
 
-  /** Starts a move of dead letters, to where they came from or to some queue; or ends one. */
-  private void move(Known known) {
+  /** Moves or deletes the newest message that was sent there, of whichever group it is. */
+  private void takeOut(Known known) {
+    long number =
+        acknowledged.sent.reversed().stream()
+            .filter(sent -> sent.queue().equals(known.queue()))
+            .mapToLong(Acknowledged.Sent::number)
+            .findFirst()
+            .orElse(1);
+    MoveTarget target = random.nextBoolean() ? targetFor(known) : null;
+    List<ChosenMessage> chosen =
+        (known.isFifo() ? Stream.of(GROUPS) : Stream.of(""))
+            .map(group -> new ChosenMessage(number, group, target))
+            .toList();
+    ask(known.partition(), new Command.TakeOut(known.queue(), chosen), Client::nothing);
+  }
+
+  private MoveTarget targetFor(Known known) {
     List<Known> fit =
         acknowledged.queues.stream().filter(to -> to.isFifo() == known.isFifo()).toList();
     Known to = fit.get(random.nextInt(fit.size()));
-    MoveTarget target =
-        new MoveTarget(to.queue(), to.partition(), new QueueName(ACCOUNT, to.name()));
+    return new MoveTarget(to.queue(), to.partition(), new QueueName(ACCOUNT, to.name()));
+  }
+
+  /** Starts a move of dead letters, to where they came from or to some queue; or ends one. */
+  private void move(Known known) {
+    MoveTarget target = targetFor(known);
     Command command =
         random.nextInt(8) == 0
             ? new Command.CancelMoveTask(known.queue(), "task-" + acknowledged.tasks)

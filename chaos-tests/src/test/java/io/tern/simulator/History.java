@@ -73,6 +73,7 @@ final class History implements Judge {
       case Command.DeleteMessage c -> deleted(c, decision.reply(), now);
       case Command.ChangeVisibility c -> changed(c, decision.reply(), now);
       case Command.PurgeQueue c -> purged(c, decision.reply());
+      case Command.TakeOut c -> moves.takenOut(partition, c, decision, now);
       case Command.AcceptDeliveries c -> {
         if (!partition.isCatalogue()) {
           moves.delivered(partition, c, decision, now, entry.time().wallMillis());
@@ -330,7 +331,7 @@ final class History implements Judge {
     queue(message.queue).messages.remove(message.number);
   }
 
-  private void end(Tracked message) {
+  void end(Tracked message) {
     leave(message);
     message.gone = true;
   }

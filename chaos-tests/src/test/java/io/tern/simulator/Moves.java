@@ -3,6 +3,8 @@ package io.tern.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.state.Change;
+import io.tern.state.ChosenMessage;
+import io.tern.state.Command;
 import io.tern.state.Command.AcceptDeliveries;
 import io.tern.state.Decision;
 import io.tern.state.PartitionId;
@@ -54,6 +56,31 @@ final class Moves {
     message.underway = true;
     moved++;
     put(partition, parked.destination(), parked.outboxNumber(), message);
+  }
+
+  /** Goes by the reply: what it does not call taken must still be found in the queue later. */
+  void takenOut(PartitionId partition, Command.TakeOut command, Decision decision, long now) {
+    if (!(decision.reply() instanceof Reply.TakenOut reply)) {
+      return;
+    }
+    for (int i = 0; i < reply.fates().size(); i++) {
+      ChosenMessage chosen = command.messages().get(i);
+      if (reply.fates().get(i) == ChosenMessage.Fate.TAKEN) {
+        Tracked message = history.message(command.queue(), chosen.number());
+        assertThat(message.isHidden(now) && !message.isDelayed(now))
+            .as("leases overlap with a take-out: %s", chosen)
+            .isFalse();
+        message.hiddenUntilMillis = now;
+        if (chosen.target() == null) {
+          history.end(message);
+        }
+      }
+    }
+    for (Change change : decision.changes()) {
+      if (change instanceof Change.MessageParked parked) {
+        parked(partition, parked, now);
+      }
+    }
   }
 
   private void put(PartitionId from, PartitionId to, long number, Tracked message) {

@@ -35,8 +35,10 @@ import io.tern.command.queue.PeekMessages;
 import io.tern.command.queue.PurgeQueue;
 import io.tern.command.queue.ReceiveMessages;
 import io.tern.command.queue.RedriveQueue;
+import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
 import io.tern.command.queue.SpreadQueue;
+import io.tern.command.queue.TakeOutMessages;
 import io.tern.command.subscription.CreateSubscription;
 import io.tern.command.subscription.DeleteSubscription;
 import io.tern.command.subscription.DescribeSubscription;
@@ -137,6 +139,8 @@ public final class TernCommands {
             Branch.Leaf.of("send", () -> new SendMessages(console)),
             Branch.Leaf.of("receive", () -> new ReceiveMessages(console)),
             Branch.Leaf.of("peek", () -> new PeekMessages(console)),
+            Branch.Leaf.of("search", () -> new SearchMessages(console)),
+            Branch.Leaf.of("take-out", () -> new TakeOutMessages(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),
             Branch.Leaf.of("redrive", () -> new RedriveQueue(console)),

@@ -28,6 +28,7 @@ final class NodeConsole {
     // Figures of the queues and of the cluster.
 
     // Messages as they lie in a queue.
+    apis.sqs().addBrowsingTo(table, node.queues(), apis.directory(), apis.gate());
 
     // Topics, and what feeds what.
 

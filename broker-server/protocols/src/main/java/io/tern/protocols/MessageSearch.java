@@ -1,25 +1,29 @@
 package io.tern.protocols;
 
-import java.math.BigDecimal;
-import io.tern.state.limits.BrowseLimits;
-import io.tern.proto.content.ContentAttribute;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import io.tern.proto.content.MessageContent;
-import org.jspecify.annotations.Nullable;
+import java.util.UUID;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tern.proto.content.ContentAttribute;
+import io.tern.proto.content.MessageContent;
+import io.tern.state.limits.BrowseLimits;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody looks for in messages: text in any case, which may also be read as {@code path = value}. Every text is a valid search, and none runs code or a pattern of the caller's.
+ * What somebody looks for in messages: text in any case, which may also be read as {@code path =
+ * value}. Every text is a valid search, and none runs code or a pattern of the caller's.
  */
 public final class MessageSearch {
-  private static final JsonFactory JSON = JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
-  private static final Pattern COMPARISON = Pattern.compile("(?:\\$\\.?|\\.)?([^\\s=]+)\\s*==?\\s*(.+)");
+  private static final JsonFactory JSON =
+      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+  private static final Pattern COMPARISON =
+      Pattern.compile("(?:\\$\\.?|\\.)?([^\\s=]+)\\s*==?\\s*(.+)");
   private static final Pattern STEP = Pattern.compile("[^.\\[\\]]+|\\[\\d+]");
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,6})?");
 
@@ -60,7 +64,9 @@ public final class MessageSearch {
   }
 
   private boolean isInAttribute(ContentAttribute attribute) {
-    return !attribute.hasBinary() && (isIn(attribute.getText()) || (attribute.getName().equals(name) && attribute.getText().equals(value)));
+    return !attribute.hasBinary()
+        && (isIn(attribute.getText())
+            || (attribute.getName().equals(name) && attribute.getText().equals(value)));
   }
 
   private boolean isInDocument(String document, int step, int depth) {
@@ -75,15 +81,20 @@ public final class MessageSearch {
     }
   }
 
-  /** Reads to the end of the value unless it finds; {@code step} is how much of the path led here. */
-  private boolean isInValue(JsonParser parser, JsonToken token, int step, int depth) throws IOException {
+  /**
+   * Reads to the end of the value unless it finds; {@code step} is how much of the path led here.
+   */
+  private boolean isInValue(JsonParser parser, JsonToken token, int step, int depth)
+      throws IOException {
     boolean arrived = step == path.size();
     if (depth > BrowseLimits.SEARCH_DEPTH || (arrived && token == JsonToken.START_OBJECT)) {
       parser.skipChildren();
       return false;
     }
     if (token.isStructStart()) {
-      return token == JsonToken.START_ARRAY ? isInArray(parser, step, depth) : isInObject(parser, step, depth);
+      return token == JsonToken.START_ARRAY
+          ? isInArray(parser, step, depth)
+          : isInObject(parser, step, depth);
     }
     String found = parser.getText();
     if (token == JsonToken.VALUE_STRING) {
@@ -93,7 +104,10 @@ public final class MessageSearch {
   }
 
   private boolean isSameNumber(String found) {
-    return number != null && found.length() <= BrowseLimits.SEARCH_CHARACTERS && NUMBER.matcher(found).matches() && number.compareTo(new BigDecimal(found)) == 0;
+    return number != null
+        && found.length() <= BrowseLimits.SEARCH_CHARACTERS
+        && NUMBER.matcher(found).matches()
+        && number.compareTo(new BigDecimal(found)) == 0;
   }
 
   private boolean isInObject(JsonParser parser, int step, int depth) throws IOException {

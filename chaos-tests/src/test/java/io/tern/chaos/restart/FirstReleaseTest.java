@@ -74,7 +74,10 @@ class FirstReleaseTest {
         node.reconfigure(FirstReleaseTest::current);
         RollingRestartTest.stop(node, () -> {});
       }
-      for (String words : List.of("user create early", "access mode log")) {
+      tern(cluster, "queue create early");
+      for (String words :
+          List.of(
+              "user create early", "access mode log", "queue take-out early 1 --part 0 --delete")) {
         assertThatThrownBy(() -> tern(cluster, words)).hasMessageContaining("finish the upgrade");
       }
       assertThatThrownBy(() -> tern(cluster, "encryption rotate"))

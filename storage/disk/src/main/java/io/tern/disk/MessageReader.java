@@ -74,7 +74,9 @@ public final class MessageReader {
   /** One message as it lies there; empty when it is gone. Throws {@link StoreClosed}. */
   public Optional<PeekedRow> peek(QueueId queue, long number) {
     byte[] key = Keys.message(queue, number);
-    return watched(() -> Optional.ofNullable(database.get(Table.MESSAGES, key)).map(row -> PeekedRow.of(queue, number, row, database.get(Table.DELIVERIES, key))));
+    return watched(() ->
+        Optional.ofNullable(database.get(Table.MESSAGES, key))
+            .map(row -> PeekedRow.of(queue, number, row, database.get(Table.DELIVERIES, key))));
   }
 
   /**

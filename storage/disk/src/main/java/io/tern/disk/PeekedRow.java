@@ -1,9 +1,9 @@
 package io.tern.disk;
 
 import io.tern.state.Arrival;
-import java.nio.ByteBuffer;
-import io.tern.state.QueueId;
 import io.tern.state.Change.MessageHidden;
+import io.tern.state.QueueId;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +22,11 @@ public record PeekedRow(
   static PeekedRow of(QueueId queue, long number, byte[] row, byte @Nullable [] delivery) {
     MessageRowCodec.Trace trace = MessageRowCodec.trace(ByteBuffer.wrap(row));
     Arrival arrival = trace.arrival();
-    return new PeekedRow(MessageRowCodec.message(number, row), trace.visibleAtMillis(), arrival == null ? 0 : arrival.receiveCount(),
-       delivery == null ? null : RowCodec.delivery(queue, number, ByteBuffer.wrap(delivery)));
+    return new PeekedRow(
+        MessageRowCodec.message(number, row),
+        trace.visibleAtMillis(),
+        arrival == null ? 0 : arrival.receiveCount(),
+        delivery == null ? null : RowCodec.delivery(queue, number, ByteBuffer.wrap(delivery)));
   }
 
   /** How often it was received in the queue it is in. */

@@ -1,6 +1,5 @@
 package io.tern.disk;
 
-import io.tern.state.Arrival;
 import io.tern.state.QueueId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

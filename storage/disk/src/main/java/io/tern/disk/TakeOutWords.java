@@ -1,12 +1,12 @@
 package io.tern.disk;
 
+import io.tern.proto.log.TakeOut;
+import io.tern.proto.log.TakenOut;
 import io.tern.state.ChosenMessage;
+import io.tern.state.ChosenMessage.Fate;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
-import io.tern.proto.log.TakeOut;
-import io.tern.proto.log.TakenOut;
-import io.tern.state.ChosenMessage.Fate;
 
 /** Chosen messages and their fates, to and from Protobuf. Used by the codecs. */
 final class TakeOutWords {
@@ -14,7 +14,8 @@ final class TakeOutWords {
   static TakeOut words(Command.TakeOut command) {
     TakeOut.Builder words = TakeOut.newBuilder().setQueue(command.queue().number());
     for (ChosenMessage message : command.messages()) {
-      TakeOut.Chosen.Builder chosen = words.addMessagesBuilder().setNumber(message.number()).setGroup(message.group());
+      TakeOut.Chosen.Builder chosen =
+          words.addMessagesBuilder().setNumber(message.number()).setGroup(message.group());
       if (message.target() != null) {
         chosen.setTarget(MoveWords.target(message.target()));
       }
@@ -23,11 +24,15 @@ final class TakeOutWords {
   }
 
   static TakenOut words(Reply.TakenOut reply) {
-    return TakenOut.newBuilder().addAllFates(reply.fates().stream().map(TakeOutWords::fate).toList()).build();
+    return TakenOut.newBuilder()
+        .addAllFates(reply.fates().stream().map(TakeOutWords::fate).toList())
+        .build();
   }
 
   static Command command(TakeOut words) {
-    return new Command.TakeOut(new QueueId(words.getQueue()), words.getMessagesList().stream().map(TakeOutWords::chosen).toList());
+    return new Command.TakeOut(
+        new QueueId(words.getQueue()),
+        words.getMessagesList().stream().map(TakeOutWords::chosen).toList());
   }
 
   static Reply reply(TakenOut words) {
@@ -36,29 +41,33 @@ final class TakeOutWords {
 
   private static ChosenMessage chosen(TakeOut.Chosen words) {
     Known.all(words);
-    return new ChosenMessage(words.getNumber(), words.getGroup(), words.hasTarget() ? MoveWords.target(words.getTarget()) : null);
+    return new ChosenMessage(
+        words.getNumber(),
+        words.getGroup(),
+        words.hasTarget() ? MoveWords.target(words.getTarget()) : null);
   }
 
   private static TakenOut.Fate fate(Fate fate) {
     return switch (fate) {
-case TAKEN -> TakenOut.Fate.TAKEN;
-case GONE -> TakenOut.Fate.GONE;
-case IN_FLIGHT -> TakenOut.Fate.IN_FLIGHT;
-case DELAYED -> TakenOut.Fate.DELAYED;
-case GROUP_LOCKED -> TakenOut.Fate.GROUP_LOCKED;
-case OUTBOX_FULL -> TakenOut.Fate.OUTBOX_FULL;
+      case TAKEN -> TakenOut.Fate.TAKEN;
+      case GONE -> TakenOut.Fate.GONE;
+      case IN_FLIGHT -> TakenOut.Fate.IN_FLIGHT;
+      case DELAYED -> TakenOut.Fate.DELAYED;
+      case GROUP_LOCKED -> TakenOut.Fate.GROUP_LOCKED;
+      case OUTBOX_FULL -> TakenOut.Fate.OUTBOX_FULL;
     };
   }
 
   private static Fate fate(TakenOut.Fate words) {
     return switch (words) {
-case TAKEN -> Fate.TAKEN;
-case GONE -> Fate.GONE;
-case IN_FLIGHT -> Fate.IN_FLIGHT;
-case DELAYED -> Fate.DELAYED;
-case GROUP_LOCKED -> Fate.GROUP_LOCKED;
-case OUTBOX_FULL -> Fate.OUTBOX_FULL;
-case FATE_UNSPECIFIED, UNRECOGNIZED -> throw new UnreadableBytes("A message has a fate this version does not know.");
+      case TAKEN -> Fate.TAKEN;
+      case GONE -> Fate.GONE;
+      case IN_FLIGHT -> Fate.IN_FLIGHT;
+      case DELAYED -> Fate.DELAYED;
+      case GROUP_LOCKED -> Fate.GROUP_LOCKED;
+      case OUTBOX_FULL -> Fate.OUTBOX_FULL;
+      case FATE_UNSPECIFIED, UNRECOGNIZED ->
+          throw new UnreadableBytes("A message has a fate this version does not know.");
     };
   }
 

@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.Arrival;
 import io.tern.state.Bytes;
+import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.EntryTime;
@@ -124,6 +125,13 @@ final class CodecArbitraries {
         Combinators.combine(QUEUES, TEXTS, INTEGERS, ROUTES.list().ofMaxSize(5))
             .as(Command.AdvanceMoveTask::new),
         Combinators.combine(QUEUES, TEXTS).as(Command.CancelMoveTask::new),
+        Combinators.combine(
+                QUEUES,
+                Combinators.combine(LONGS, TEXTS, TARGETS.injectNull(0.5))
+                    .as(ChosenMessage::new)
+                    .list()
+                    .ofMaxSize(5))
+            .as(Command.TakeOut::new),
         Combinators.combine(NAMES, PAIRS, PAIRS, LONGS).as(Command.CreateQueue::new),
         QUEUES.map(Command.DeleteQueue::new),
         Combinators.combine(QUEUES, PAIRS).as(Command.SetQueueAttributes::new),
@@ -151,6 +159,7 @@ final class CodecArbitraries {
         Combinators.combine(LONGS, IDS).as(Reply.MessageRepeated::new),
         Combinators.combine(tasks(), NAMES.list().ofMaxSize(3)).as(Reply.MoveTaskStands::new),
         Arbitraries.just(new Reply.Outdated()),
+        Arbitraries.of(ChosenMessage.Fate.class).list().ofMaxSize(9).map(Reply.TakenOut::new),
         deliveries.list().ofMaxSize(10).map(Reply.MessagesReceived::new),
         Combinators.combine(QUEUES, PARTITIONS, LONGS, parts.list().ofMaxSize(3))
             .as(Reply.DefinitionTaken::new),

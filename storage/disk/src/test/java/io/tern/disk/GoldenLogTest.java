@@ -99,6 +99,19 @@ class GoldenLogTest {
     assertThat(machine.hash()).isEqualTo(0xe711_f6d7_288e_48f0L);
   }
 
+  @Test
+  void chosenMessagesOfTheFifthGate() throws IOException {
+    PartitionMachine machine = PartitionMachine.empty();
+
+    replayWithCheckpoint("logic-5-partition", machine);
+
+    assertThat(GoldenFiles.log("logic-5-partition"))
+        .flatMap(Entry::commands)
+        .hasAtLeastOneElementOfType(Command.TakeOut.class);
+    assertThat(machine.logic()).isEqualTo(5);
+    assertThat(machine.hash()).isEqualTo(0x5L);
+  }
+
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {
     replay(name, machine);
     assertThat(fromCheckpoint(name)).isEqualTo(machine.image());

@@ -6,6 +6,7 @@ import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Change;
+import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.Entry;
@@ -260,9 +261,21 @@ class PairTest {
                     new MoveRoute(name(4), target(4))));
       }
       case 3 -> new Command.CancelMoveTask(queue, task);
+      case 7 -> takeOut(random, store);
       case 4, 5, 6 -> new Command.SettleOutbox(SELF, carried);
       default -> carry(machine, store);
     };
+  }
+
+  private static Command takeOut(Random random, PartitionStore store) {
+    QueueId queue = new QueueId(1 + random.nextInt(QUEUES));
+    MoveTarget to = random.nextBoolean() ? null : target(queue.number() < 4 ? 3 : 5);
+    PeekedRows found = store.reader().peek(new PeekedRows.Look(queue, true, 0, 4, Long.MAX_VALUE));
+    return new Command.TakeOut(
+        queue,
+        found.rows().stream()
+            .map(row -> new ChosenMessage(row.message().number(), row.message().group(), to))
+            .toList());
   }
 
   private static Command carry(PartitionMachine machine, PartitionStore store) {

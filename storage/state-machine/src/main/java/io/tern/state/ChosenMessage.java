@@ -1,6 +1,7 @@
 package io.tern.state;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * A message that somebody wants out of its queue.
  *

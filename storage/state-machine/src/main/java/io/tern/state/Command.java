@@ -23,7 +23,7 @@ public sealed interface Command {
           StartMoveTask,
           AdvanceMoveTask,
           CancelMoveTask,
- TakeOut {
+          TakeOut {
     QueueId queue();
   }
 
@@ -102,7 +102,8 @@ public sealed interface Command {
   record CancelMoveTask(QueueId queue, String taskId) implements QueueCommand {}
 
   /**
-   * Moves or deletes messages without receiving them, in this order. To be proposed only when the catalogue has reached {@link Logic#TAKE_OUT}.
+   * Moves or deletes messages without receiving them, in this order. To be proposed only when the
+   * catalogue has reached {@link Logic#TAKE_OUT}.
    */
   record TakeOut(QueueId queue, List<ChosenMessage> messages) implements QueueCommand {}
 

@@ -11,7 +11,7 @@ public sealed interface Reply
         Reply.MessageRepeated,
         Reply.MessagesReceived,
         Reply.MoveTaskStands,
- Reply.TakenOut,
+        Reply.TakenOut,
         Reply.DefinitionTaken,
         Reply.DeliveriesTaken,
         Reply.Outdated,

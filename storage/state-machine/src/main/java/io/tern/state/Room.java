@@ -60,7 +60,8 @@ public enum Room {
           case TopicDefinitionCommand c -> isReduction(c);
           case TopicCommand.AdvanceReplay _ -> this != NONE;
           case Command.AdvanceMoveTask _, Command.StartMoveTask _ -> this != NONE;
-case Command.TakeOut c -> this != NONE || c.messages().stream().allMatch(message -> message.target() == null);
+          case Command.TakeOut c ->
+              this != NONE || c.messages().stream().allMatch(message -> message.target() == null);
           case Command.AcceptDeliveries c -> this != NONE || areAwaited(c, gauges);
           case Command.QueueCommand _, TopicCommand _ -> true;
           case Command.CatalogueCommand _, Command.CommonCommand _ -> true;

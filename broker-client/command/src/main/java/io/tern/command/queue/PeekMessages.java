@@ -118,7 +118,7 @@ public final class PeekMessages implements Callable<Integer> {
     return true;
   }
 
-  private static String state(PeekedMessage message) {
+  static String state(PeekedMessage message) {
     String left = String.format(Locale.ROOT, "%.1fs", message.getHiddenMillis() / 1_000.0);
     return switch (message.getState()) {
       case IN_FLIGHT -> "in flight for " + left;
@@ -127,7 +127,7 @@ public final class PeekMessages implements Callable<Integer> {
     };
   }
 
-  private static Value value(PeekedMessage message, ReceivedMessage printed) {
+  static Value.Fields value(PeekedMessage message, ReceivedMessage printed) {
     return printed
         .value()
         .with("number", message.getNumber())

@@ -1,9 +1,9 @@
 package io.tern.node.api;
 
-import io.tern.proto.console.TakeOutRequest;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.proto.cluster.BackupStep;
+import io.tern.proto.console.TakeOutRequest;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceKey;
@@ -64,8 +64,13 @@ public final class AuditLog {
 
   /** Which messages a call has moved or deleted; its own line says only that it was answered. */
   public static void takenOut(Caller caller, TakeOutRequest request, List<Long> numbers) {
-    LOG.info("messages taken out queue={} part={} numbers={} to={} caller={}", inLine(request.getQueueUrl()), request.getPart(),
-        numbers.stream().map(String::valueOf).collect(Collectors.joining(",")), inLine(request.getTo()), inLine(caller.senderId()));
+    LOG.info(
+        "messages taken out queue={} part={} numbers={} to={} caller={}",
+        inLine(request.getQueueUrl()),
+        request.getPart(),
+        numbers.stream().map(String::valueOf).collect(Collectors.joining(",")),
+        inLine(request.getTo()),
+        inLine(caller.senderId()));
   }
 
   /**

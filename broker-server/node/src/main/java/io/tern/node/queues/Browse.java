@@ -1,25 +1,25 @@
 package io.tern.node.queues;
 
-import java.util.ArrayList;
-import io.tern.state.limits.BrowseLimits;
-import io.tern.state.limits.GrpcLimits;
-import java.util.Iterator;
-import io.tern.node.partition.LeaderTerm;
-import java.util.List;
-import io.tern.proto.content.MessageContent;
-import io.tern.protocols.MessageSearch;
-import java.util.NavigableSet;
-import java.util.Optional;
+import com.google.protobuf.ByteString;
 import io.tern.disk.PeekedRow;
 import io.tern.disk.PeekedRows;
-import io.tern.state.QueueId;
-import io.tern.node.secrets.SealedMessages;
 import io.tern.disk.StoredMessage;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.secrets.SealedMessages;
+import io.tern.proto.content.MessageContent;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
-import com.google.protobuf.ByteString;
+import io.tern.protocols.MessageSearch;
+import io.tern.state.QueueId;
+import io.tern.state.limits.BrowseLimits;
+import io.tern.state.limits.GrpcLimits;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** One call's way through the rows of a queue, at its leader; {@link BrowseLane} gives it turns. */
 final class Browse {
@@ -36,7 +36,8 @@ final class Browse {
   private long readBytes;
   private long foundBytes;
 
-  Browse(LeaderTerm term, MessageBodies bodies, SealedMessages contents, BrowseCall call, long total) {
+  Browse(
+      LeaderTerm term, MessageBodies bodies, SealedMessages contents, BrowseCall call, long total) {
     this.term = term;
     this.bodies = bodies;
     this.contents = contents;
@@ -70,7 +71,14 @@ final class Browse {
 
   private PeekedRows read() {
     if (call.getNumbersCount() == 0) {
-      return term.rows().peek(new PeekedRows.Look(queue, call.getNewestFirst(), beyond, BrowseLimits.BROWSE_TURN_ROWS, GrpcLimits.PEEK_BYTES));
+      return term.rows()
+          .peek(
+              new PeekedRows.Look(
+                  queue,
+                  call.getNewestFirst(),
+                  beyond,
+                  BrowseLimits.BROWSE_TURN_ROWS,
+                  GrpcLimits.PEEK_BYTES));
     }
     List<PeekedRow> rows = new ArrayList<>();
     long bytes = 0;
@@ -85,28 +93,43 @@ final class Browse {
   }
 
   private boolean isFull() {
-    return answer.getMessagesCount() >= call.getMaxMessages() || foundBytes >= GrpcLimits.PEEK_BYTES;
+    return answer.getMessagesCount() >= call.getMaxMessages()
+        || foundBytes >= GrpcLimits.PEEK_BYTES;
   }
 
-  /** Each call gets one message further at least. Those named by number are few, and all are read. */
+  /**
+   * Each call gets one message further at least. Those named by number are few, and all are read.
+   */
   private boolean isSpent() {
     long millis = TimeUnit.NANOSECONDS.toMillis(term.ports().clock().monotonicNanos() - begunNanos);
-    return answer.getLookedAt() > 0 && call.getNumbersCount() == 0
-        && (answer.getLookedAt() >= BrowseLimits.BROWSE_ROWS || readBytes >= BrowseLimits.BROWSE_BYTES || millis >= BrowseLimits.BROWSE_MILLIS);
+    return answer.getLookedAt() > 0
+        && call.getNumbersCount() == 0
+        && (answer.getLookedAt() >= BrowseLimits.BROWSE_ROWS
+            || readBytes >= BrowseLimits.BROWSE_BYTES
+            || millis >= BrowseLimits.BROWSE_MILLIS);
   }
 
   private void look(PeekedRow row) {
     long nowMillis = term.batcher().queueMillis();
-    StoredMessage stored = isInState(PeekedMessages.of(row, row.message(), nowMillis)) ? bodies.plain(queue, row.message()).orElse(null) : null;
+    StoredMessage stored =
+        isInState(PeekedMessages.of(row, row.message(), nowMillis))
+            ? bodies.plain(queue, row.message()).orElse(null)
+            : null;
     readBytes += (stored == null ? row.message() : stored).content().bytes();
     if (stored == null) {
       return;
     }
     MessageContent content = contents.ofQueue(stored.plainContent());
     if (search.finds(content, stored.group())) {
-      StoredMessage shown = call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, contents.seal(preview(content)));
+      StoredMessage shown =
+          call.getPreviewBytes() == 0
+              ? stored
+              : MessageBodies.with(stored, contents.seal(preview(content)));
       foundBytes += shown.content().bytes();
-      answer.addMessagesBuilder().setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis))).setBodyBytes(content.getBodyBytes().size());
+      answer
+          .addMessagesBuilder()
+          .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
+          .setBodyBytes(content.getBodyBytes().size());
     }
   }
 
@@ -127,6 +150,10 @@ final class Browse {
     while (end < body.size() && (body.byteAt(end) & 0xC0) == 0x80) {
       end--;
     }
-    return content.toBuilder().clearAttributes().clearTraceHeader().setBodyBytes(body.substring(0, end)).build();
+    return content.toBuilder()
+        .clearAttributes()
+        .clearTraceHeader()
+        .setBodyBytes(body.substring(0, end))
+        .build();
   }
 }

@@ -1,18 +1,19 @@
 package io.tern.node.queues;
 
+import io.tern.disk.StoreClosed;
+import io.tern.node.raft.RaftFailure;
+import io.tern.proto.peer.BrowseAnswer;
 import io.tern.state.limits.BrowseLimits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import io.tern.node.raft.RaftFailure;
 import java.util.concurrent.Semaphore;
-import io.tern.disk.StoreClosed;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import io.tern.proto.peer.BrowseAnswer;
 
 /**
- * Where all browses of a node take turns. It has one thread, which is there only while somebody looks: searches take one processor at most, and no receive waits behind them for its bodies.
+ * Where all browses of a node take turns. It has one thread, which is there only while somebody
+ * looks: searches take one processor at most, and no receive waits behind them for its bodies.
  */
 final class BrowseLane {
   private static final long IDLE_SECONDS = 30;
@@ -21,7 +22,14 @@ final class BrowseLane {
   private final Executor thread;
 
   BrowseLane() {
-    this(new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread.ofPlatform().daemon().name("browse").factory()));
+    this(
+        new ThreadPoolExecutor(
+            0,
+            1,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("browse").factory()));
   }
 
   BrowseLane(Executor thread) {

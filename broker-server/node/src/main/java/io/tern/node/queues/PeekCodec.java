@@ -6,7 +6,6 @@ import io.tern.proto.peer.PeekCall;
 import io.tern.proto.peer.PeekedMessage;
 import io.tern.state.QueueId;
 import io.tern.state.limits.GrpcLimits;
-import java.util.List;
 
 /** A look at a queue of another node and what was seen, to and from the messages between nodes. */
 public final class PeekCodec {
@@ -31,19 +30,29 @@ public final class PeekCodec {
   }
 
   static PeekAnswer answer(PeekedMessages peeked) {
-    return PeekAnswer.newBuilder().setIncomplete(!peeked.complete()).addAllMessages(peeked.messages().stream().map(PeekCodec::message).toList()).build();
+    return PeekAnswer.newBuilder()
+        .setIncomplete(!peeked.complete())
+        .addAllMessages(peeked.messages().stream().map(PeekCodec::message).toList())
+        .build();
   }
 
   static PeekedMessages peeked(PeekAnswer answer) {
-    return new PeekedMessages(answer.getMessagesList().stream().map(PeekCodec::message).toList(), !answer.getIncomplete());
+    return new PeekedMessages(
+        answer.getMessagesList().stream().map(PeekCodec::message).toList(),
+        !answer.getIncomplete());
   }
 
   static PeekedMessage message(PeekedMessages.Message message) {
-    return PeekedMessage.newBuilder().setMessage(QueueCodec.message(message.received())).setHiddenMillis(message.hiddenMillis()).setDelayed(message.delayed()).build();
+    return PeekedMessage.newBuilder()
+        .setMessage(QueueCodec.message(message.received()))
+        .setHiddenMillis(message.hiddenMillis())
+        .setDelayed(message.delayed())
+        .build();
   }
 
   /** One message of what a leader has answered. */
   public static PeekedMessages.Message message(PeekedMessage message) {
-    return new PeekedMessages.Message(QueueCodec.message(message.getMessage()), message.getHiddenMillis(), message.getDelayed());
+    return new PeekedMessages.Message(
+        QueueCodec.message(message.getMessage()), message.getHiddenMillis(), message.getDelayed());
   }
 }

@@ -1,11 +1,11 @@
 package io.tern.node.queues;
 
-import io.tern.proto.peer.BrowseAnswer;
-import io.tern.proto.peer.BrowseCall;
-import io.tern.node.partition.Codec;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.CallForm;
+import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
 import io.tern.proto.peer.PeerCall;
 import io.tern.state.QueueId;
 import java.util.List;
@@ -63,7 +63,11 @@ final class QueueCalls {
           (term, look, _) -> QueueDuty.of(term).peek(look));
 
   static final LeaderCall<BrowseCall, BrowseAnswer> BROWSE =
-      LeaderCall.of("queues.browse", Codec.of(BrowseCall.parser()), Codec.of(BrowseAnswer.parser()), (term, call, _) -> QueueDuty.of(term).browse(call));
+      LeaderCall.of(
+          "queues.browse",
+          Codec.of(BrowseCall.parser()),
+          Codec.of(BrowseAnswer.parser()),
+          (term, call, _) -> QueueDuty.of(term).browse(call));
 
   static final List<LeaderCall<?, ?>> ALL = List.of(RECEIVE, LOOK, INSPECT, PEEK, BROWSE);
 

@@ -1,7 +1,5 @@
 package io.tern.node.queues;
 
-import io.tern.proto.peer.BrowseAnswer;
-import io.tern.proto.peer.BrowseCall;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.FormingEntry;
@@ -9,6 +7,8 @@ import io.tern.node.partition.Intake;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TermDuty;
 import io.tern.node.raft.RaftFailure;
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
@@ -147,20 +147,23 @@ public final class QueueDuty implements TermDuty {
   /** Searches messages of a queue and changes nothing; cancelling ends the search. */
   CompletableFuture<BrowseAnswer> browse(BrowseCall call) {
     CompletableFuture<BrowseAnswer> answer = new CompletableFuture<>();
-    var _ = inspect(new QueueId(call.getQueue()))
-        .thenAccept(gauge -> {
-          long total = gauge.map(it -> it.visible() + it.inFlight() + it.delayed()).orElse(0L);
-          if (total == 0) {
-            // A busy queue that is empty has many deleted rows, which nobody need go through.
-            answer.complete(BrowseAnswer.getDefaultInstance());
-          } else {
-            ports.browses().run(new Browse(term, bodies, ports.keyring().messages(), call, total), answer);
-          }
-        })
-        .exceptionally(failure -> {
-          answer.completeExceptionally(failure);
-          return null;
-        });
+    var _ =
+        inspect(new QueueId(call.getQueue()))
+            .thenAccept(gauge -> {
+              long total = gauge.map(it -> it.visible() + it.inFlight() + it.delayed()).orElse(0L);
+              if (total == 0) {
+                // A busy queue that is empty has many deleted rows, which nobody need go through.
+                answer.complete(BrowseAnswer.getDefaultInstance());
+              } else {
+                ports
+                    .browses()
+                    .run(new Browse(term, bodies, ports.keyring().messages(), call, total), answer);
+              }
+            })
+            .exceptionally(failure -> {
+              answer.completeExceptionally(failure);
+              return null;
+            });
     return answer;
   }
 

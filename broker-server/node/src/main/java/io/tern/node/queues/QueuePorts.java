@@ -8,4 +8,8 @@ import io.tern.node.secrets.Keyring;
  * @param keyring opens what is read, and seals what is stored again
  */
 record QueuePorts(
-    QueueRoutes routes, NotificationRendering rendering, Keyring keyring, QueueTraffic traffic, BrowseLane browses) {}
+    QueueRoutes routes,
+    NotificationRendering rendering,
+    Keyring keyring,
+    QueueTraffic traffic,
+    BrowseLane browses) {}

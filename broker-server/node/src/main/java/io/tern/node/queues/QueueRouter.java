@@ -1,9 +1,9 @@
 package io.tern.node.queues;
 
-import io.tern.proto.peer.BrowseAnswer;
-import io.tern.proto.peer.BrowseCall;
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
 import io.tern.state.Command;
 import io.tern.state.Command.QueueCommand;
 import io.tern.state.PartitionId;
@@ -126,7 +126,8 @@ public final class QueueRouter {
 
   /** Searches one part at its leader; cancelling ends the search. */
   public CompletableFuture<BrowseAnswer> browse(QueuePart part, BrowseCall.Builder call) {
-    return router.ask(part.partition(), QueueCalls.BROWSE, call.setQueue(part.queue().number()).build());
+    return router.ask(
+        part.partition(), QueueCalls.BROWSE, call.setQueue(part.queue().number()).build());
   }
 
   /**

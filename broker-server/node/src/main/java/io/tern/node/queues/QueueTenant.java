@@ -25,7 +25,8 @@ public final class QueueTenant implements Tenant {
       OldestMessages oldest,
       NodeMetrics metrics) {
     this.router = queues.partitions();
-    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
+    this.ports =
+        new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
     this.readings =
         new QueueReadings(
             mirror,

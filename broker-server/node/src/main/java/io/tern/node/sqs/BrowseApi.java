@@ -1,25 +1,25 @@
 package io.tern.node.sqs;
 
 import io.tern.node.api.ApiTable;
-import io.tern.proto.peer.BrowseAnswer;
-import io.tern.proto.peer.BrowseCall;
-import io.tern.state.limits.BrowseLimits;
 import io.tern.node.api.Caller;
-import java.util.concurrent.CompletableFuture;
-import io.tern.state.limits.ErrorCode;
-import io.tern.state.limits.GrpcLimits;
-import java.util.List;
-import io.tern.state.Logic;
-import io.tern.node.queues.PeekCodec;
-import io.tern.state.catalogue.QueueDefinition;
 import io.tern.node.api.QueueDirectory;
-import io.tern.state.QueueName;
+import io.tern.node.queues.PeekCodec;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftFailure;
-import io.tern.protocols.TernException;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.messaging.PeekedMessage;
+import io.tern.proto.peer.BrowseAnswer;
+import io.tern.proto.peer.BrowseCall;
+import io.tern.protocols.TernException;
+import io.tern.state.Logic;
+import io.tern.state.QueueName;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.BrowseLimits;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.GrpcLimits;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** BrowseMessages: previews of a queue's messages, and the search in them. */
 final class BrowseApi {
@@ -37,11 +37,13 @@ final class BrowseApi {
     table.add("BrowseMessages", BrowseMessagesRequest.class, this::browse);
   }
 
-  private CompletableFuture<BrowseMessagesResult> browse(Caller caller, BrowseMessagesRequest request) {
+  private CompletableFuture<BrowseMessagesResult> browse(
+      Caller caller, BrowseMessagesRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
     int most = request.getMaxMessages() == 0 ? GrpcLimits.PEEK_MESSAGES : request.getMaxMessages();
     Ranges.check("MaxMessages", most, 1, GrpcLimits.PEEK_MESSAGES, Ranges.BETWEEN);
-    Ranges.check("PreviewBytes", request.getPreviewBytes(), 0, (int) GrpcLimits.PEEK_BYTES, Ranges.BETWEEN);
+    Ranges.check(
+        "PreviewBytes", request.getPreviewBytes(), 0, (int) GrpcLimits.PEEK_BYTES, Ranges.BETWEEN);
     checkNumbers(request.getNumbersList());
     if (request.getBeyond() < 0 || request.getBeyond() == Long.MAX_VALUE) {
       throw invalid("Beyond must be the number of a message.");
@@ -49,22 +51,39 @@ final class BrowseApi {
     if (request.getContains().length() > BrowseLimits.SEARCH_CHARACTERS) {
       throw invalid("A search has at most " + BrowseLimits.SEARCH_CHARACTERS + " characters.");
     }
-    BrowseCall.Builder call = BrowseCall.newBuilder().setMaxMessages(most).setNewestFirst(request.getNewestFirst()).setBeyond(request.getBeyond())
-        .setPreviewBytes(request.getPreviewBytes()).setContains(request.getContains()).setState(state(request.getState())).addAllNumbers(request.getNumbersList());
-    return directory.find(caller, name).thenCompose(queue -> ask(caller, queue, request.getPart(), call));
+    BrowseCall.Builder call =
+        BrowseCall.newBuilder()
+            .setMaxMessages(most)
+            .setNewestFirst(request.getNewestFirst())
+            .setBeyond(request.getBeyond())
+            .setPreviewBytes(request.getPreviewBytes())
+            .setContains(request.getContains())
+            .setState(state(request.getState()))
+            .addAllNumbers(request.getNumbersList());
+    return directory
+        .find(caller, name)
+        .thenCompose(queue -> ask(caller, queue, request.getPart(), call));
   }
 
   /** What the leader of that part finds; he stops when the caller has gone. */
-  CompletableFuture<BrowseMessagesResult> ask(Caller caller, QueueDefinition queue, int part, BrowseCall.Builder call) {
+  CompletableFuture<BrowseMessagesResult> ask(
+      Caller caller, QueueDefinition queue, int part, BrowseCall.Builder call) {
     Ranges.check("Part", part, 0, queue.parts() - 1, Ranges.BETWEEN);
     CompletableFuture<BrowseAnswer> asked = queues.browse(queue.part(part), call);
     var _ = caller.gone().thenRun(() -> asked.cancel(false));
-    return caller.bringHome(asked).exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure))).thenApply(answer -> result(queue, answer));
+    return caller
+        .bringHome(asked)
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)))
+        .thenApply(answer -> result(queue, answer));
   }
 
   /** A leader of an older version refuses as if he had too much to do. */
   private Throwable explained(Throwable failure) {
-    return !isUpgraded() && RaftFailure.causeOf(failure) instanceof RaftFailure told && told.kind() == RaftFailure.Kind.UNAVAILABLE ? notUpgraded() : failure;
+    return !isUpgraded()
+            && RaftFailure.causeOf(failure) instanceof RaftFailure told
+            && told.kind() == RaftFailure.Kind.UNAVAILABLE
+        ? notUpgraded()
+        : failure;
   }
 
   boolean isUpgraded() {
@@ -72,17 +91,29 @@ final class BrowseApi {
   }
 
   static TernException notUpgraded() {
-    return new TernException(ErrorCode.SERVICE_UNAVAILABLE, "A node of an older version cannot browse or take out messages: finish the upgrade first.");
+    return new TernException(
+        ErrorCode.SERVICE_UNAVAILABLE,
+        "A node of an older version cannot browse or take out messages: finish the upgrade first.");
   }
 
   private BrowseMessagesResult result(QueueDefinition queue, BrowseAnswer answer) {
     if (answer.getBusy()) {
-      throw new TernException(ErrorCode.REQUEST_THROTTLED, "Too many people browse or search at the moment. Please try again.");
+      throw new TernException(
+          ErrorCode.REQUEST_THROTTLED,
+          "Too many people browse or search at the moment. Please try again.");
     }
-    BrowseMessagesResult.Builder result = BrowseMessagesResult.newBuilder().setLookedAt(answer.getLookedAt()).setTotal(answer.getTotal())
-        .setNext(answer.getNext()).setIncomplete(answer.getIncomplete()).setParts(queue.parts());
+    BrowseMessagesResult.Builder result =
+        BrowseMessagesResult.newBuilder()
+            .setLookedAt(answer.getLookedAt())
+            .setTotal(answer.getTotal())
+            .setNext(answer.getNext())
+            .setIncomplete(answer.getIncomplete())
+            .setParts(queue.parts());
     for (BrowseAnswer.Found found : answer.getMessagesList()) {
-      result.addMessagesBuilder().setPeeked(peeking.shown(queue, PeekCodec.message(found.getPeeked()))).setSizeBytes(found.getBodyBytes());
+      result
+          .addMessagesBuilder()
+          .setPeeked(peeking.shown(queue, PeekCodec.message(found.getPeeked())))
+          .setSizeBytes(found.getBodyBytes());
     }
     return result.build();
   }

@@ -63,26 +63,27 @@ public final class Peeking {
     PeekResult.Builder result =
         PeekResult.newBuilder().setIncomplete(!peeked.complete()).setLastPage(queue.parts() > 1);
     for (PeekedMessages.Message message : peeked.messages()) {
-result.addMessages(shown(queue, message));
+      result.addMessages(shown(queue, message));
     }
     return result.build();
   }
 
   PeekedMessage shown(QueueDefinition queue, PeekedMessages.Message message) {
-      Message.Builder shown =
-          contents
-              .received(queue, queue.queue(), message.received(), everything, RequestTrace.NONE)
-              .toBuilder()
-              // Whoever only looks may do nothing with the message.
-              .clearReceiptHandle();
-      if (message.received().delivery().firstReceivedMillis() == 0) {
-        shown.removeAttributes("ApproximateFirstReceiveTimestamp");
-      }
-      return PeekedMessage.newBuilder()
-              .setMessage(shown)
-              .setNumber(message.received().delivery().number())
-              .setState(state(message))
-              .setHiddenMillis(message.hiddenMillis()).build();
+    Message.Builder shown =
+        contents
+            .received(queue, queue.queue(), message.received(), everything, RequestTrace.NONE)
+            .toBuilder()
+            // Whoever only looks may do nothing with the message.
+            .clearReceiptHandle();
+    if (message.received().delivery().firstReceivedMillis() == 0) {
+      shown.removeAttributes("ApproximateFirstReceiveTimestamp");
+    }
+    return PeekedMessage.newBuilder()
+        .setMessage(shown)
+        .setNumber(message.received().delivery().number())
+        .setState(state(message))
+        .setHiddenMillis(message.hiddenMillis())
+        .build();
   }
 
   private static PeekedMessage.State state(PeekedMessages.Message message) {

@@ -49,4 +49,12 @@ public record SqsApi(ApiTable table, Producing producing, Consuming consuming, P
         new Consuming(queues, directory, contents, gate),
         new Peeking(queues, directory, contents));
   }
+
+  /** Adds the console's operations on messages to its table. */
+  public void addBrowsingTo(
+      ApiTable console, QueueRouter queues, QueueDirectory directory, RequestGate gate) {
+    BrowseApi browsing = new BrowseApi(queues, directory, peeking);
+    browsing.addTo(console);
+    new TakeOutApi(queues, directory, gate, browsing).addTo(console);
+  }
 }

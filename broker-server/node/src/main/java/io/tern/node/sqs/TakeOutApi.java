@@ -1,47 +1,50 @@
 package io.tern.node.sqs;
 
-import io.tern.node.api.ApiTable;
-import io.tern.state.Arn;
-import java.util.ArrayList;
-import io.tern.node.api.AuditLog;
-import io.tern.proto.peer.BrowseCall;
-import io.tern.node.api.Caller;
-import io.tern.state.ChosenMessage;
-import io.tern.state.Command;
-import java.util.concurrent.CompletableFuture;
-import io.tern.state.limits.ErrorCode;
-import java.util.List;
-import io.tern.state.MoveTarget;
-import io.tern.protocols.Needs;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.tern.state.catalogue.QueueDefinition;
-import io.tern.node.api.QueueDirectory;
-import io.tern.state.QueueId;
-import io.tern.state.QueueName;
-import io.tern.state.catalogue.QueuePart;
-import io.tern.node.queues.QueueRouter;
-import io.tern.node.api.Replies;
-import io.tern.state.Reply;
-import io.tern.node.api.RequestGate;
-import io.tern.proto.sqs.SqsProto;
-import io.tern.protocols.TernException;
-import java.util.TreeMap;
-import io.tern.proto.console.TakeOutRequest;
-import io.tern.proto.console.TakeOutResult;
-import io.tern.proto.console.BrowsedMessage;
-import io.tern.proto.sqs.Message;
-import io.tern.state.ChosenMessage.Fate;
 import static io.tern.node.sqs.BrowseApi.invalid;
 
+import io.tern.node.api.ApiTable;
+import io.tern.node.api.AuditLog;
+import io.tern.node.api.Caller;
+import io.tern.node.api.QueueDirectory;
+import io.tern.node.api.Replies;
+import io.tern.node.api.RequestGate;
+import io.tern.node.queues.QueueRouter;
+import io.tern.proto.console.BrowsedMessage;
+import io.tern.proto.console.TakeOutRequest;
+import io.tern.proto.console.TakeOutResult;
+import io.tern.proto.peer.BrowseCall;
+import io.tern.proto.sqs.Message;
+import io.tern.proto.sqs.SqsProto;
+import io.tern.protocols.Needs;
+import io.tern.protocols.TernException;
+import io.tern.state.Arn;
+import io.tern.state.ChosenMessage;
+import io.tern.state.ChosenMessage.Fate;
+import io.tern.state.Command;
+import io.tern.state.MoveTarget;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
+import io.tern.state.Reply;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
 /**
- * TakeOut: moves or deletes chosen messages. It reads them first, for only their rows tell id, group and source, which never change; whether one may leave is decided in the log.
+ * TakeOut: moves or deletes chosen messages. It reads them first, for only their rows tell id,
+ * group and source, which never change; whether one may leave is decided in the log.
  */
 final class TakeOutApi {
   private static final String SOURCE = "source";
   private static final String NOWHERE = "nowhere";
   private static final String GONE = "it is not in the queue any more";
-  private static final Needs SEND = Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
+  private static final Needs SEND =
+      Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
 
   private final QueueRouter queues;
   private final QueueDirectory directory;
@@ -66,23 +69,32 @@ final class TakeOutApi {
       throw Replies.missing("Numbers");
     }
     BrowseApi.checkNumbers(request.getNumbersList());
-    if (request.getMessageIdsCount() > 0 && request.getMessageIdsCount() != request.getNumbersCount()) {
+    if (request.getMessageIdsCount() > 0
+        && request.getMessageIdsCount() != request.getNumbersCount()) {
       throw invalid("MessageIds must be as many as Numbers, or none.");
     }
-    return directory.fresh(caller, name).thenCompose(queue -> {
-      if (!browsing.isUpgraded()) {
-        throw BrowseApi.notUpgraded();
-      }
-      return new Choice(caller, request, queue, destination(caller, queue, request.getTo())).takeOut();
-    });
+    return directory
+        .fresh(caller, name)
+        .thenCompose(queue -> {
+          if (!browsing.isUpgraded()) {
+            throw BrowseApi.notUpgraded();
+          }
+          return new Choice(caller, request, queue, destination(caller, queue, request.getTo()))
+              .takeOut();
+        });
   }
 
   private @Nullable QueueDefinition destination(Caller caller, QueueDefinition queue, String to) {
     if (to.equals(SOURCE) || to.equals(NOWHERE)) {
       return null;
     }
-    QueueDefinition destination = directory.mirror().find(directory.named(caller, to))
-        .orElseThrow(() -> new TernException(ErrorCode.RESOURCE_NOT_FOUND, "The destination queue does not exist."));
+    QueueDefinition destination =
+        directory
+            .mirror()
+            .find(directory.named(caller, to))
+            .orElseThrow(() ->
+                new TernException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "The destination queue does not exist."));
     gate.checkQueue(SEND, caller, destination);
     if (destination.name().equals(queue.name())) {
       throw invalid("The source queue and destination queue cannot be the same.");
@@ -113,7 +125,11 @@ final class TakeOutApi {
     private final List<ChosenMessage> chosen = new ArrayList<>();
     private final TreeMap<Long, String> skipped = new TreeMap<>();
 
-    Choice(Caller caller, TakeOutRequest request, QueueDefinition queue, @Nullable QueueDefinition destination) {
+    Choice(
+        Caller caller,
+        TakeOutRequest request,
+        QueueDefinition queue,
+        @Nullable QueueDefinition destination) {
       this.caller = caller;
       this.request = request;
       this.queue = queue;
@@ -123,11 +139,20 @@ final class TakeOutApi {
 
     /** The leader tells of them oldest first, so a FIFO group keeps its order. */
     CompletableFuture<TakeOutResult> takeOut() {
-      BrowseCall.Builder look = BrowseCall.newBuilder().addAllNumbers(request.getNumbersList()).setMaxMessages(request.getNumbersCount()).setPreviewBytes(1);
-      return browsing.ask(caller, queue, request.getPart(), look)
+      BrowseCall.Builder look =
+          BrowseCall.newBuilder()
+              .addAllNumbers(request.getNumbersList())
+              .setMaxMessages(request.getNumbersCount())
+              .setPreviewBytes(1);
+      return browsing
+          .ask(caller, queue, request.getPart(), look)
           .thenCompose(found -> {
             found.getMessagesList().forEach(this::choose);
-            return caller.bringHome(queues.send(queue, new Command.TakeOut(queue.part(request.getPart()).queue(), List.copyOf(chosen))));
+            return caller.bringHome(
+                queues.send(
+                    queue,
+                    new Command.TakeOut(
+                        queue.part(request.getPart()).queue(), List.copyOf(chosen))));
           })
           .thenApply(this::result);
     }
@@ -136,15 +161,20 @@ final class TakeOutApi {
       long number = found.getPeeked().getNumber();
       Message message = found.getPeeked().getMessage();
       int place = request.getNumbersList().indexOf(number);
-      if (request.getMessageIdsCount() > 0 && !request.getMessageIds(place).equals(message.getMessageId())) {
+      if (request.getMessageIdsCount() > 0
+          && !request.getMessageIds(place).equals(message.getMessageId())) {
         return;
       }
       String group = message.getAttributesOrDefault("MessageGroupId", "");
       if (request.getTo().equals(SOURCE)) {
         Arn.queue(message.getAttributesOrDefault("DeadLetterQueueSourceArn", ""))
-            .ifPresentOrElse(source -> chooseFor(source, number, group), () -> skipped.put(number, "it is no dead letter of a queue"));
+            .ifPresentOrElse(
+                source -> chooseFor(source, number, group),
+                () -> skipped.put(number, "it is no dead letter of a queue"));
       } else {
-        chosen.add(new ChosenMessage(number, group, destination == null ? null : target(destination, group)));
+        chosen.add(
+            new ChosenMessage(
+                number, group, destination == null ? null : target(destination, group)));
       }
     }
 
@@ -159,7 +189,10 @@ final class TakeOutApi {
     }
 
     private MoveTarget target(QueueDefinition to, String group) {
-      QueuePart part = QueueAttributeViews.isFifo(to) ? to.part(QueueId.partOfGroup(group, to.parts())) : queues.partInTurn(to);
+      QueuePart part =
+          QueueAttributeViews.isFifo(to)
+              ? to.part(QueueId.partOfGroup(group, to.parts()))
+              : queues.partInTurn(to);
       return part.target(to.name());
     }
 
@@ -171,7 +204,8 @@ final class TakeOutApi {
       for (int i = 0; i < fates.size(); i++) {
         long number = chosen.get(i).number();
         skipped.remove(number);
-        whySkipped(fates.get(i)).ifPresentOrElse(why -> skipped.put(number, why), () -> result.addTaken(number));
+        whySkipped(fates.get(i))
+            .ifPresentOrElse(why -> skipped.put(number, why), () -> result.addTaken(number));
       }
       skipped.forEach((number, why) -> result.addSkippedBuilder().setNumber(number).setWhy(why));
       AuditLog.takenOut(caller, request, result.getTakenList());

@@ -62,6 +62,7 @@ public final class LedPartition implements AutoCloseable {
   private final Map<QueueName, MoveTarget> catalogue = new ConcurrentHashMap<>();
   private final QueueTraffic traffic = new QueueTraffic();
   private final LedTopics topics;
+  private final BrowseLane browses;
   private final ConcurrentLinkedQueue<List<Command>> entries = new ConcurrentLinkedQueue<>();
   private long index;
   private long installed;
@@ -69,6 +70,11 @@ public final class LedPartition implements AutoCloseable {
   private volatile @Nullable LeaderTerm term;
 
   public LedPartition(Path folder) {
+    this(folder, new BrowseLane());
+  }
+
+  LedPartition(Path folder, BrowseLane browses) {
+    this.browses = browses;
     store = PartitionStore.open(folder, null, rocks);
     topics = new LedTopics();
     timer.setRemoveOnCancelPolicy(true);
@@ -89,7 +95,11 @@ public final class LedPartition implements AutoCloseable {
                   new QueueDuty(
                       next,
                       new QueuePorts(
-                          new Routes(catalogue), LedTopics::plain, new Keyring(), traffic)));
+                          new Routes(catalogue),
+                          LedTopics::plain,
+                          new Keyring(),
+                          traffic,
+                          browses)));
               topics.tenant(diskReads).join(next);
               next.begin(machine);
               term = next;

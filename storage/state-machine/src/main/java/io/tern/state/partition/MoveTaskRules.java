@@ -14,8 +14,6 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Rejections;
 import io.tern.state.Reply.MoveTaskStands;
-import io.tern.state.crossing.Crossing.ParkedMessage;
-import io.tern.state.crossing.MoveReason;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;

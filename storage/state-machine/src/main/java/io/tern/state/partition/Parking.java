@@ -1,8 +1,6 @@
 package io.tern.state.partition;
 
 import io.tern.state.Arrival;
-import io.tern.state.crossing.MoveReason;
-import io.tern.state.queue.Touched;
 import io.tern.state.Change.MessageParked;
 import io.tern.state.Change.OutboxAppended;
 import io.tern.state.Effect;
@@ -13,7 +11,9 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.Crossing.ParkedMessage;
+import io.tern.state.crossing.MoveReason;
 import io.tern.state.queue.QueueView;
+import io.tern.state.queue.Touched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -58,17 +58,27 @@ final class Parking {
   }
 
   /**
-   * The same for a message that will be a new one where it goes. It takes its past along, in case it comes back.
+   * The same for a message that will be a new one where it goes. It takes its past along, in case
+   * it comes back.
    *
    * @param taskId empty when no task moves it
    */
   @Nullable MessageParked redrive(QueueView queue, long number, MoveTarget target, String taskId) {
     Touched message = queue.touched(number);
     Arrival before = message == null ? null : message.arrival();
-    Arrival past = new Arrival(before == null ? null : before.deadLetterSource(),
-                message == null ? 0 : message.receiveCount(),
-                message == null ? 0 : message.firstReceivedMillis());
-    ParkedMessage crossing = new ParkedMessage(target.queue(), queue.queue(), MoveReason.REDRIVE, taskId, past, ageMillis(queue, number));
+    Arrival past =
+        new Arrival(
+            before == null ? null : before.deadLetterSource(),
+            message == null ? 0 : message.receiveCount(),
+            message == null ? 0 : message.firstReceivedMillis());
+    ParkedMessage crossing =
+        new ParkedMessage(
+            target.queue(),
+            queue.queue(),
+            MoveReason.REDRIVE,
+            taskId,
+            past,
+            ageMillis(queue, number));
     return park(queue.queue(), number, target, crossing);
   }
 

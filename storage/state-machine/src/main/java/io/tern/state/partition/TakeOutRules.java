@@ -1,23 +1,24 @@
 package io.tern.state.partition;
 
-import java.util.ArrayList;
 import io.tern.state.Change;
-import io.tern.state.ChosenMessage;
-import io.tern.state.Command;
-import io.tern.state.Decision;
-import java.util.List;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.Change.MessageRemoved;
+import io.tern.state.ChosenMessage;
+import io.tern.state.ChosenMessage.Fate;
+import io.tern.state.Command;
+import io.tern.state.Decision;
 import io.tern.state.MoveTarget;
-import io.tern.state.queue.QueueView;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
+import io.tern.state.queue.QueueView;
 import io.tern.state.queue.Touched;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
-import io.tern.state.ChosenMessage.Fate;
 
 /**
- * Decides which of the chosen messages leave their queue; called by the machine. Numbers are never used again, so a command that is repeated takes nothing twice.
+ * Decides which of the chosen messages leave their queue; called by the machine. Numbers are never
+ * used again, so a command that is repeated takes nothing twice.
  */
 final class TakeOutRules {
   private final PartitionView state;
@@ -62,14 +63,19 @@ final class TakeOutRules {
   private boolean isExpired(long number) {
     Touched message = queue.touched(number);
     return number <= queue.expiredUpTo(state.retentionMillis())
-        || (message != null && !queue.settings().fifo()
-            && message.isExpiredArrival(state.retentionMillis(), queue.settings().retentionMillis()));
+        || (message != null
+            && !queue.settings().fifo()
+            && message.isExpiredArrival(
+                state.retentionMillis(), queue.settings().retentionMillis()));
   }
 
   private Fate take(ChosenMessage message) {
     long number = message.number();
     MoveTarget target = message.target();
-    Change leaves = target == null ? new MessageRemoved(queue.queue(), number) : parking.redrive(queue, number, target, "");
+    Change leaves =
+        target == null
+            ? new MessageRemoved(queue.queue(), number)
+            : parking.redrive(queue, number, target, "");
     if (leaves == null) {
       return Fate.OUTBOX_FULL;
     }

@@ -69,9 +69,7 @@ final class ModelRun {
       case Step.Purge s -> purge(s);
       case Step.Install s -> install(s);
       case Step.Remove s -> remove(s.queue());
-      case Step.StartTask s -> tasks.start(s);
-      case Step.AdvanceTask s -> tasks.advance(s);
-      case Step.CancelTask s -> tasks.cancel(s.queue());
+      case Step.OfMoves s -> tasks.take(s);
       case Step.OfTopics s -> topics.take(s);
       case Step.Deliver s -> deliver(s);
       case Step.Settle s -> settle(new Pair(new PartitionId(s.from()), new PartitionId(s.to())));
@@ -344,6 +342,7 @@ final class ModelRun {
     boolean settles =
         !commands.isEmpty()
             && (commands.getFirst() instanceof Command.DeleteMessage
+                || commands.getFirst() instanceof Command.TakeOut
                 || commands.getFirst() instanceof TopicCommand.GiveUpMessage);
     for (Change change : applied.changes()) {
       if (change instanceof Change.MessagesExpired c && !isFifo(c.queue())) {

@@ -26,6 +26,15 @@ final class MoveTaskSteps {
     this.run = run;
   }
 
+  void take(Step.OfMoves step) {
+    switch (step) {
+      case Step.StartTask s -> start(s);
+      case Step.AdvanceTask s -> advance(s);
+      case Step.CancelTask s -> cancel(s.queue());
+      case Step.TakeOut s -> new NaiveTakeOut(run).take(s);
+    }
+  }
+
   void start(Step.StartTask step) {
     int to = step.destination();
     if (to >= 0 && run.places.isFifo(to) != run.places.isFifo(step.queue())) {

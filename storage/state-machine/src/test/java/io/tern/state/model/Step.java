@@ -1,5 +1,6 @@
 package io.tern.state.model;
 
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -10,6 +11,9 @@ sealed interface Step {
 
   /** About topics. */
   sealed interface OfTopics extends Step {}
+
+  /** About messages that somebody moves. */
+  sealed interface OfMoves extends Step {}
 
   /** A key below zero is one that nobody uses twice. */
   record Send(int queue, int group, int key, long delayMillis) implements Step {}
@@ -43,11 +47,14 @@ sealed interface Step {
   record Remove(int queue) implements Step {}
 
   /** A destination below zero sends each message where it came from. */
-  record StartTask(int queue, int destination) implements Step {}
+  record StartTask(int queue, int destination) implements OfMoves {}
 
-  record AdvanceTask(int queue, int max, boolean withRoutes) implements Step {}
+  record AdvanceTask(int queue, int max, boolean withRoutes) implements OfMoves {}
 
-  record CancelTask(int queue) implements Step {}
+  record CancelTask(int queue) implements OfMoves {}
+
+  /** Messages counted back from the newest; a destination below zero deletes them. */
+  record TakeOut(int queue, List<Integer> back, int destination) implements OfMoves {}
 
   /**
    * A topic gets newer settings, or begins.
@@ -157,6 +164,13 @@ sealed interface Step {
             Combinators.combine(queue, Arbitraries.of(1, 10), Arbitraries.of(true, true, false))
                 .as(AdvanceTask::new)),
         Tuple.of(1, queue.map(CancelTask::new)),
+        Tuple.of(
+            5,
+            Combinators.combine(
+                    queues(),
+                    Arbitraries.integers().between(-1, 4).list().ofMaxSize(4),
+                    Arbitraries.integers().between(-2, 4))
+                .as(TakeOut::new)),
         Tuple.of(6, Combinators.combine(place, place, Arbitraries.of(1, 5)).as(Deliver::new)),
         Tuple.of(3, Combinators.combine(place, place).as(Settle::new)),
         Tuple.of(2, Arbitraries.just(new Tick())),

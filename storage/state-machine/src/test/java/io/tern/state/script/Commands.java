@@ -3,6 +3,7 @@ package io.tern.state.script;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.state.Bytes;
+import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
@@ -74,6 +75,7 @@ final class Commands {
     return switch (line.word(0)) {
       case "send", "receive", "delete", "visibility", "purge" -> ofMessages(line);
       case "start-task", "advance-task", "cancel-task" -> ofTasks(line);
+      case "take-out" -> takeOut(line);
       case "publish", "give-up", "advance-replay", "inspect" -> topics.command(line);
       case "initialize", "create", "set", "delete-queue", "tag", "untag", "replace-policy" ->
           ofDefinitions(line);
@@ -145,6 +147,16 @@ final class Commands {
       case "cancel-task" -> new Command.CancelMoveTask(queueOf(line), line.word(2));
       default -> throw new IllegalArgumentException("Not about move tasks: " + line);
     };
+  }
+
+  /** Reads "take-out dead 1 2/g": numbers, each with its group if it has one. */
+  private Command takeOut(Line line) {
+    return new Command.TakeOut(
+        queueOf(line),
+        rest(line).stream()
+            .map(word -> (word + "/").split("/", -1))
+            .map(parts -> new ChosenMessage(Long.parseLong(parts[0]), parts[1], destination(line)))
+            .toList());
   }
 
   private @Nullable MoveTarget destination(Line line) {

@@ -201,6 +201,7 @@ final class Telling {
               + (r.unresolved().isEmpty()
                   ? ""
                   : ", needs a route to " + r.unresolved().getFirst().name());
+      case Reply.TakenOut r -> "reply " + r.fates();
       case Reply.Outdated _ -> "reply outdated";
       case Reply.MessagesReceived r when r.deliveries().isEmpty() -> "reply (none)";
       case Reply.MessagesReceived r ->

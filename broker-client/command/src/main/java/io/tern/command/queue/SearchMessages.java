@@ -1,0 +1,140 @@
+package io.tern.command.queue;
+
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Console;
+import io.tern.command.output.ItemStream;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.QueueNames;
+import io.tern.command.rpc.Session;
+import io.tern.command.values.CommandLimits;
+import io.tern.proto.console.BrowseMessagesRequest;
+import io.tern.proto.console.BrowseMessagesResult;
+import io.tern.proto.console.BrowsedMessage;
+import io.tern.proto.messaging.PeekedMessage;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern queue search}. */
+@CommandLine.Command(
+    name = "search",
+    description = {
+      "Finds messages of a queue without receiving them.",
+      "Shows each with its number, by which take-out moves or deletes it."
+    },
+    footer = {
+      "  tern queue search orders tea",
+      "  tern queue search orders 'customer.id = 17' --newest --max 1"
+    })
+public final class SearchMessages implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Parameters(index = "0", paramLabel = "NAME", description = "Name of the queue.")
+  private String name = "";
+
+  @CommandLine.Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "TEXT",
+      description = "Text in any case, or 'path = value' for JSON; without it, every message.")
+  private String text = "";
+
+  @CommandLine.Option(
+      names = "--max",
+      paramLabel = "N",
+      defaultValue = "10",
+      description = "Stops when so many are found (default: 10).")
+  private int max = 10;
+
+  @CommandLine.Option(names = "--newest", description = "The newest first, instead of the oldest.")
+  private boolean newest;
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  private int parts = 1;
+  private int found;
+  private long lookedAt;
+  private long total;
+  private boolean blocked;
+  private boolean stopped;
+
+  public SearchMessages(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (max < 1 || max > CommandLimits.PEEKED) {
+      throw CommandFailure.usage("--max is from 1 to " + CommandLimits.PEEKED);
+    }
+    return client.run(session -> {
+      String url = QueueNames.url(session, name);
+      ItemStream items =
+          ItemStream.begin(
+              client.output(), console.out(), Value.fields().with("queue", name), "messages");
+      boolean complete = false;
+      try {
+        for (int part = 0; part < parts; part++) {
+          search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+        }
+        complete = !blocked && !stopped;
+      } finally {
+        items.end(
+            List.of(ending()),
+            Value.fields()
+                .with("found", found)
+                .with("lookedAt", lookedAt)
+                .with("total", total)
+                .with("complete", complete));
+      }
+      return 0;
+    });
+  }
+
+  private String ending() {
+    return "looked at "
+        + lookedAt
+        + " of "
+        + total
+        + ", found "
+        + found
+        + (blocked ? "; many deleted messages are in the way, try from the other end" : "");
+  }
+
+  /** Goes through one part; when enough are found already, it only counts its messages. */
+  private void search(Session session, BrowseMessagesRequest.Builder request, ItemStream items)
+      throws IOException {
+    BrowseMessagesResult page;
+    if (found == max) {
+      page = session.console().browseMessages(request.addNumbers(1).setPreviewBytes(1).build());
+      total += page.getTotal();
+      stopped |= page.getTotal() > 0;
+      return;
+    }
+    request.setContains(text).setNewestFirst(newest);
+    do {
+      request.setMaxMessages(Math.min(max - found, CommandLimits.PEEK_PAGE));
+      page = session.console().browseMessages(request.build());
+      parts = page.getParts();
+      lookedAt += page.getLookedAt();
+      for (BrowsedMessage message : page.getMessagesList()) {
+        show(message.getPeeked(), request.getPart(), items);
+      }
+      request.setBeyond(page.getNext());
+    } while (page.getNext() > 0 && found < max);
+    total += page.getTotal();
+    stopped |= page.getNext() > 0;
+    blocked |= page.getIncomplete();
+  }
+
+  private void show(PeekedMessage message, int part, ItemStream items) throws IOException {
+    ReceivedMessage printed = new ReceivedMessage(message.getMessage());
+    String place = (parts > 1 ? "  part " + part : "") + "  number " + message.getNumber();
+    items.item(
+        printed.lines(PeekMessages.state(message) + place),
+        PeekMessages.value(message, printed).with("part", part));
+    found++;
+  }
+}

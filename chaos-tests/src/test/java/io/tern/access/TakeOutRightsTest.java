@@ -1,0 +1,66 @@
+package io.tern.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tern.proto.console.ConsoleGrpc;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Chosen messages on a closed node that seals them: who may move them, and what is told of it. */
+@ExtendWith(SharedNode.class)
+class TakeOutRightsTest {
+  private final ClosedNode node;
+
+  TakeOutRightsTest(ClosedNode node) {
+    this.node = node;
+  }
+
+  @Test
+  void aMoveNeedsTheRightToSendWhereItGoes() throws IOException {
+    Things dead = new Things(node.owner, "chosen-dead");
+    Things source = new Things(node.owner, "chosen");
+    node.owner
+        .call(
+            "sqs SetQueueAttributes",
+            "QueueUrl=" + source.get("queue"),
+            "Attribute.1.Name=RedrivePolicy",
+            "Attribute.1.Value={\"maxReceiveCount\":1,\"deadLetterTargetArn\":\""
+                + dead.get("queue-arn")
+                + "\"}")
+        .done();
+    source.call("sns Subscribe Protocol=sqs Endpoint={queue-arn} TopicArn={topic}").done();
+    node.owner
+        .call("sns Publish", "TopicArn=" + source.get("topic"), "Message={\"cups\":2}")
+        .done();
+    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("chosen"));
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .until(() -> {
+          source.call("sqs ReceiveMessage QueueUrl={queue} VisibilityTimeout=0").done();
+          return hasCups("chosen-dead");
+        });
+    Visitor keeper = node.user(ClosedNode.A, "chooser", dead.get("queue-arn"), List.of("sqs:*"));
+    String first = "queue_url: 'chosen-dead' numbers: 1 to: ";
+
+    keeper.grpc(ConsoleGrpc.getTakeOutMethod(), first + "'source'").refused();
+    keeper.grpc(ConsoleGrpc.getTakeOutMethod(), first + "'chosen'").refused();
+    assertThat(hasCups("chosen-dead")).isTrue();
+
+    source.queuePolicy(ClosedNode.policy("Allow", "sqs:SendMessage", "'*'"));
+    keeper.grpc(ConsoleGrpc.getTakeOutMethod(), first + "'source'").done();
+    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("chosen"));
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .untilAsserted(() ->
+            assertThat(node.log())
+                .content()
+                .contains("operation=TakeOut", "queue=chosen-dead part=0 numbers=1 to=source"));
+  }
+
+  private boolean hasCups(String queue) throws IOException {
+    return node.tern("queue", "search", queue, "cups = 2").contains("looked at 1 of 1, found 1");
+  }
+}
