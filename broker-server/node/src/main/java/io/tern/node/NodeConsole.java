@@ -32,6 +32,7 @@ final class NodeConsole {
     figures.addTo(table);
 
     // Messages as they lie in a queue.
+    apis.sqs().addBrowsingTo(table, node.queues(), apis.directory(), apis.gate());
 
     // Topics, and what feeds what.
     table.and(

@@ -1,6 +1,9 @@
 package io.tern.disk;
 
+import io.tern.state.Arrival;
 import io.tern.state.Change.MessageHidden;
+import io.tern.state.QueueId;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,16 @@ public record PeekedRow(
     long visibleAtMillis,
     int earlierReceives,
     @Nullable MessageHidden delivery) {
+
+  static PeekedRow of(QueueId queue, long number, byte[] row, byte @Nullable [] delivery) {
+    MessageRowCodec.Trace trace = MessageRowCodec.trace(ByteBuffer.wrap(row));
+    Arrival arrival = trace.arrival();
+    return new PeekedRow(
+        MessageRowCodec.message(number, row),
+        trace.visibleAtMillis(),
+        arrival == null ? 0 : arrival.receiveCount(),
+        delivery == null ? null : RowCodec.delivery(queue, number, ByteBuffer.wrap(delivery)));
+  }
 
   /** How often it was received in the queue it is in. */
   public int receivesHere() {

@@ -26,7 +26,8 @@ public final class QueueTenant implements Tenant {
       QueueObserver observer,
       NodeMetrics metrics) {
     this.router = queues.partitions();
-    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic());
+    this.ports =
+        new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
     this.readings =
         new QueueReadings(
             mirror,
