@@ -26,6 +26,10 @@ run tern-queue-purge tern-queue-redrive
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
 run tern-subscription-list tern-subscription-describe
 says billing
+run tern-topic-test
+says 'kind tea is not coffee'
+run tern-topology
+says billing
 run tern-subscription-delete tern-topic-delete
 run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check
 says allowed

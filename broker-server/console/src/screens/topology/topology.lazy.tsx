@@ -1,5 +1,95 @@
-import { Page } from "../../parts";
+// Why did it arrive, or not: which topics feed which queues and endpoints, and where dead letters go.
+import { useState } from "preact/hooks";
+import type { GetTopologyResult, PlaceKind } from "../../api";
+import { plural } from "../../format";
+import { Button, Card, Choice, Empty, Loaded, lazy, Page, SearchField } from "../../parts";
+import { usePoll } from "../../poll";
+import { hrefWith, queueHref, setParams, topicHref, useRoute } from "../../route";
+import { nameOf } from "../../session";
+import { feeders, found, type Group, grouped, sorted, type Way, waysOf } from "./layout";
+import { Beyond, Care, LinkTable } from "./lists";
+import { Picture } from "./picture";
+
+const FilterDialog = lazy(async () => (await import("../topics/topics.lazy")).FilterDialog);
+
+/** With more rows than this, only the topics that need care begin unfolded. */
+const UNFOLDED_ROWS = 48;
 
 export function Topology() {
-  return <Page title="Topology" />;
+  const { around = "" } = useRoute().params;
+  const poll = usePoll("GetTopology", { around });
+  const focus = around ? poll.data?.places[0] : undefined;
+  const isTopic = focus?.kind === "TOPIC";
+  return (
+    <Page title={around ? nameOf(around) : "Topology"} parent={around ? { label: "Topology", href: hrefWith({ around: "", find: "" }) } : undefined}
+      about={poll.data && sizes(poll.data)}
+      actions={focus && !focus.gone && (
+        <Button icon={isTopic ? "topic" : "queue"} href={isTopic ? topicHref(focus.name) : queueHref(focus.name)}>{isTopic ? "Open topic" : "Open queue"}</Button>
+      )}>
+      <Loaded poll={poll}>{(graph) => (graph.places.length ? <Graph graph={graph} /> : <Nothing />)}</Loaded>
+    </Page>
+  );
+}
+
+function sizes({ places }: GetTopologyResult): string {
+  const kinds: PlaceKind[] = ["TOPIC", "QUEUE", "ENDPOINT"];
+  return kinds.flatMap((kind) => {
+    const { length } = places.filter((place) => place.kind === kind && !place.gone);
+    return length ? plural(length, kind.toLowerCase()) : [];
+  }).join(" · ");
+}
+
+function Nothing() {
+  return (
+    <Card>
+      <Empty icon="topology" title="No topics" actions={<Button href="#/topics">Go to topics</Button>}>
+        Messages are sent to queues directly. Subscriptions and dead-letter queues appear here once there are some.
+      </Empty>
+    </Card>
+  );
+}
+
+function useFolding(all: boolean) {
+  const [chosen, setChosen] = useState<Record<string, boolean>>({});
+  const isOpen = (group: Group) => chosen[group.key] ?? (all || group.needsCare);
+  return {
+    isOpen,
+    toggle: (group: Group) => setChosen({ ...chosen, [group.key]: !isOpen(group) }),
+    toggleAll() { setChosen({}); setParams({ all: !all }, "replace"); },
+  };
+}
+
+function Graph({ graph }: { graph: GetTopologyResult }) {
+  const { around, find = "", view, all } = useRoute().params;
+  const [edited, setEdited] = useState<Way>();
+  const folding = useFolding(!!all);
+  const ways = found(waysOf(graph), find);
+  const groups = around ? [{ key: around, ways: sorted(ways), needsCare: false }] : grouped(ways);
+  const asList = view === "list";
+  const folds = !around && !asList && ways.length > UNFOLDED_ROWS;
+  return (
+    <>
+      <div class="row">
+        <SearchField label="Find a topic, queue or filter" value={find} onChange={(text) => setParams({ find: text }, "replace")} />
+        <Choice label="View" value={asList ? "list" : ""} options={[["", "Picture"], ["list", "List"]]} onChange={(chosen) => setParams({ view: chosen })} />
+        {folds && <div class="end"><Button onClick={folding.toggleAll}>{all ? "Fold what is well" : "Unfold all"}</Button></div>}
+      </div>
+      {graph.cut && <Beyond find={find} shown={graph.places.length} />}
+      {!find && <Care places={graph.places} ways={ways} />}
+      <Card flush footer={!asList && ways.length > 0 && <Legend />}>
+        {ways.length === 0 ? <Empty icon="search" title="Nothing matches">A queue is in the picture when a topic feeds it or dead letters link it to another.</Empty>
+          : asList ? <LinkTable ways={groups.flatMap((group) => group.ways)} />
+          : <Picture groups={groups} folding={folds ? folding : undefined} feeders={around ? new Map() : feeders(graph)} focus={around ? graph.places[0] : undefined} onFilter={setEdited} />}
+      </Card>
+      {edited?.link && <FilterDialog arn={edited.link.subscriptionArn} to={edited.target?.name ?? ""} onClose={() => setEdited(undefined)} />}
+    </>
+  );
+}
+
+function Legend() {
+  return (
+    <p class="hint">
+      Choose a topic or queue to see its neighbourhood, or a filter to try it. <span class="topo-shared">×3</span> marks a queue that is fed from three places.
+    </p>
+  );
 }

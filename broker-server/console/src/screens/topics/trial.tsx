@@ -1,0 +1,58 @@
+// The dry run that follows what somebody types: who would get this message?
+import { useEffect, useState } from "preact/hooks";
+import type { FilterVerdict, Request, TestPublishResult } from "../../api";
+import { count, plural } from "../../format";
+import { Icon, Text } from "../../parts";
+import { type Poll, usePoll } from "../../poll";
+import { session } from "../../session";
+
+const TYPING_MILLIS = 250;
+export const ATTRIBUTE_TYPES = ["String", "Number", "String.Array", "Binary"];
+
+/** The name of the queue, if the endpoint is one of this account. */
+export function ownQueue(endpoint: string): string | undefined {
+  const [start, , service, , account, name] = endpoint.split(":");
+  return start === "arn" && service === "sqs" && account === session.account ? name : undefined;
+}
+
+export const shortName = (endpoint: string) => ownQueue(endpoint) ?? endpoint;
+
+/** Asks when the typing rests. Until the answer is there, the former one stays and `loading` is set. */
+export function useTrial(request: Request<"TestPublish"> | undefined): Poll<TestPublishResult> {
+  const key = JSON.stringify(request);
+  const [rested, setRested] = useState({ key, request });
+  useEffect(() => {
+    const timer = setTimeout(() => setRested({ key, request }), TYPING_MILLIS);
+    return () => clearTimeout(timer);
+  }, [key]);
+  const poll = usePoll("TestPublish", rested.request, { everyMillis: 0, keep: true });
+  return { ...poll, loading: poll.loading || rested.key !== key };
+}
+
+export function Verdict({ verdict: { gets, why, filter }, name }: { verdict: FilterVerdict; name: string }) {
+  return (
+    <li>
+      <span class={gets ? "ok" : "muted"} role="img" aria-label={gets ? "Yes" : "No"}><Icon name={gets ? "check" : "close"} /></span>
+      <b><Text>{name}</Text></b>
+      <span class="muted"><Text>{gets ? filter || "everything" : why}</Text></span>
+    </li>
+  );
+}
+
+/** With a `mistake` in the message there is nothing to try. */
+export function Preview({ trial: { data, error, loading }, mistake = error?.message }: { trial: Poll<TestPublishResult>; mistake?: string }) {
+  const shown = mistake ? undefined : data;
+  return (
+    <section class="topic-trial" aria-label="Who gets it" aria-busy={loading} tabIndex={0}>
+      <h3>{shown ? headline(shown) : "Who gets it"}</h3>
+      {mistake && <p class="muted"><Text>{mistake}</Text></p>}
+      {!!shown?.verdicts.length && <ul class="topic-verdicts">{shown.verdicts.map((verdict, at) => <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />)}</ul>}
+      {shown && shown.verdicts.length < shown.subscriptions && <p class="hint">Only the first {shown.verdicts.length} are listed.</p>}
+    </section>
+  );
+}
+
+function headline({ matching, subscriptions }: TestPublishResult): string {
+  if (subscriptions === 0) return "Nobody gets it: the topic has no subscriptions";
+  return `${count(matching)} of ${plural(subscriptions, "subscription")} ${matching === 1 ? "gets" : "get"} it`;
+}

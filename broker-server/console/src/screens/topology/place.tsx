@@ -1,0 +1,40 @@
+// One topic, queue or endpoint, and the words of a link.
+import type { Link, Place } from "../../api";
+import { visible } from "../../format";
+import { Count, classes, Icon, Rate, Status, Text, TONES } from "../../parts";
+import { hrefWith, topicHref } from "../../route";
+
+const ICONS = { TOPIC: "topic", QUEUE: "queue", ENDPOINT: "link" } as const;
+
+export const wordsOf = (link: Link) => (link.denied ? "filter not shown" : link.label || "everything");
+
+/** An endpoint has no neighbourhood; the page of its topic tells how its deliveries stand. */
+export const hrefOf = (place: Place, topic?: Place) =>
+  place.kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : hrefWith({ around: place.arn, find: "" });
+
+export function Figure({ place }: { place: Place }) {
+  if (place.gone) return <>gone</>;
+  return place.kind === "TOPIC" ? <Rate perMinute={place.count} /> : <Count value={place.count} />;
+}
+
+interface BoxProps {
+  place: Place;
+  topic?: Place;
+  feeders?: number;
+  current?: boolean;
+  /** A line joins it to the row above, so it is shown only where there is no room for lines. */
+  joined?: boolean;
+}
+
+export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
+  const well = place.severity === "WELL";
+  return (
+    <a class={classes("topo-box", `topo-${place.kind.toLowerCase()}`, !well && TONES[place.severity], place.gone && "topo-gone", joined && "topo-joined")}
+      href={hrefOf(place, topic)} title={visible([place.name, place.note].filter(Boolean).join(": "))} aria-current={current || undefined}>
+      {well ? <Icon name={ICONS[place.kind]} /> : <Status severity={place.severity} />}
+      <span class="topo-name"><Text>{place.name}</Text></span>
+      {feeders > 1 && <span class="topo-shared" title={`Fed from ${feeders} places`}>×{feeders}</span>}
+      <span class="topo-figure"><Figure place={place} /></span>
+    </a>
+  );
+}

@@ -1,0 +1,58 @@
+package io.tern.node.topics;
+
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
+import io.tern.state.TopicId;
+import io.tern.proto.peer.TopicReading;
+import io.tern.state.limits.TopologyLimits;
+import io.tern.node.config.WallClock;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Counts slide with the time, and their number is bounded. */
+class TopicTrafficTest implements WallClock {
+  private static final TopicId TOPIC = new TopicId(1);
+
+  private long seconds = -100;
+  private final TopicTraffic traffic = new TopicTraffic(this);
+
+  @Override
+  public long wallMillis() { return 0; }
+
+  @Override
+  public long monotonicNanos() { return TimeUnit.SECONDS.toNanos(seconds); }
+
+  @Test
+  void aSteadyRateReadsTheSameAtEveryMoment() {
+    for (int i = 1; i <= 200; i++) {
+      traffic.published(TOPIC, 2, 0);
+      seconds++;
+      assertThat(read().getPublished()).isEqualTo(Math.min(i, 60));
+      assertThat(read().getFilteredOut()).isEqualTo(2L * Math.min(i, 60));
+    }
+  }
+
+  @Test
+  void lossesStayForAnHour() {
+    traffic.published(TOPIC, 0, 2);
+    traffic.failed(TOPIC);
+    traffic.lost(TOPIC);
+    seconds += 3_300;
+    assertThat(read()).isEqualTo(TopicReading.newBuilder().setLost(3).build());
+    seconds += 600;
+    assertThat(read().getLost()).isZero();
+  }
+
+  @Test
+  void beyondTheLimitATopicIsUnknownUntilOthersAreQuiet() {
+    for (long other = 0; other < TopologyLimits.COUNTED_TOPICS; other++) {
+      traffic.published(new TopicId(2 + other), 0, 0);
+    }
+    traffic.published(TOPIC, 0, 0);
+    assertThat(traffic.read(TOPIC)).isEmpty();
+    seconds += 70;
+    traffic.published(TOPIC, 0, 0);
+    assertThat(read().getPublished()).isEqualTo(1);
+  }
+
+  private TopicReading read() { return traffic.read(TOPIC).orElseThrow(); }
+}

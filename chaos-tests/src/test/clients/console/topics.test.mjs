@@ -1,0 +1,234 @@
+// Topics and the topology. What the page does is checked with the SDK.
+import assert from "node:assert/strict";
+import { FILTERS, newHook, newQueue, newShop, newTopic, subscribe } from "./fan-out.mjs";
+import { api, axe, nodes, sns, sqs, test, unique, until } from "./harness.mjs";
+
+const SCRIPT = "<img src=x onerror=alert(1)>";
+const press = (within, name) => within.getByRole("button", { name, exact: true }).press("Enter");
+const fill = (within, label, text) => within.getByLabel(label, { exact: true }).fill(text);
+const see = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
+const attributesOf = async (SubscriptionArn) => (await sns.getSubscriptionAttributes({ SubscriptionArn })).Attributes;
+const subscriptionsOf = async (TopicArn) => (await sns.listSubscriptionsByTopic({ TopicArn })).Subscriptions;
+const figuresOf = (topic) => nodes.at(-1).api("ListSubscriptionFigures", { topicArn: topic.arn });
+
+async function confirm(page, button) {
+  await press(page.getByRole("dialog"), button);
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+}
+
+async function choose(page, endpoint, act) {
+  await press(page, `More about ${endpoint}`);
+  await press(page, act);
+}
+
+async function take({ url: QueueUrl }) {
+  const message = await until(async () => (await sqs.receiveMessage({ QueueUrl, WaitTimeSeconds: 5 })).Messages[0]);
+  await sqs.deleteMessage({ QueueUrl, ReceiptHandle: message.ReceiptHandle });
+  return JSON.parse(message.Body);
+}
+
+test("a topic is made, subscribed to, published to with a preview, and deleted", async ({ page, open, tolerate }) => {
+  tolerate(/status of 400.*GetQueueUrl/, /status of 404/);
+  const [name, review, dialog] = [unique("orders"), await newQueue(unique("review")), page.getByRole("dialog")];
+  await open("#/topics", nodes.at(-1));
+  await press(page, "New topic");
+  await fill(dialog, "Name", name);
+  await confirm(page, "Create topic");
+  await see(page, "Nobody gets this");
+  const { TopicArn } = (await sns.listTopics({})).Topics.find((each) => each.TopicArn.endsWith(name));
+
+  await press(page, "Subscribe");
+  await fill(dialog, "Queue", "misspelt");
+  await fill(dialog, "Filter policy", JSON.stringify(FILTERS[0]));
+  await press(dialog, "Subscribe");
+  await see(dialog, "There is no queue misspelt.");
+  await fill(dialog, "Queue", review.name);
+  await confirm(page, "Subscribe");
+
+  await press(page, "Publish");
+  await fill(dialog, "Subject", SCRIPT);
+  await fill(dialog, "Body", "a cup of tea");
+  await press(dialog, "Add attribute");
+  await fill(dialog, "Name of attribute 1", "amount");
+  await dialog.getByLabel("Type of attribute 1").selectOption("Number");
+  await fill(dialog, "Value of attribute 1", "3");
+  await see(dialog, "amount 3 is not > 100");
+  await fill(dialog, "Value of attribute 1", "300");
+  await see(dialog, "1 of 1 subscription gets it");
+  await press(dialog, "Publish");
+  const { Message, Subject, MessageId } = await take(review);
+  assert.deepEqual([Message, Subject], ["a cup of tea", SCRIPT]);
+  await see(dialog, MessageId);
+  await axe(page);
+  await confirm(page, "Done");
+  await see(page, "1 in the last minute");
+
+  await press(page, "More");
+  await press(page, "Delete topic");
+  const button = `Delete ${name} and 1 subscription`;
+  assert.ok(await dialog.getByRole("button", { name: button }).isDisabled());
+  await dialog.getByRole("textbox").fill(name);
+  await confirm(page, button);
+  await assert.rejects(sns.getTopicAttributes({ TopicArn }), { name: "NotFoundException" });
+});
+
+test("a filter is tried and changed, to the body and back, and its subscription ended", async ({ page, open, tolerate }) => {
+  tolerate(/status of 400.*TestPublish/);
+  const [topic, queue, dialog] = [await newTopic(unique("filters")), await newQueue(unique("q")), page.getByRole("dialog")];
+  const arn = await subscribe(topic, queue, FILTERS[0]);
+  const stored = () => attributesOf(arn).then((all) => `${all.FilterPolicyScope} ${all.FilterPolicy}`);
+  await open(`#/topics/${topic.name}`);
+  await press(page, "amount > 100");
+  await fill(dialog, "Filter policy", '{"cup":{"size":[2]}}');
+  await see(dialog.getByRole("alert"), "does not support nested");
+  await press(dialog, "On the body");
+  await fill(dialog, "Body", '{"cup":{"size":1}}');
+  await see(dialog, "cup.size 1 is not 2");
+  await axe(page);
+  await confirm(page, "Save filter");
+  assert.equal(await stored(), 'MessageBody {"cup":{"size":[2]}}');
+
+  await press(page, "body: cup.size = 2");
+  await fill(dialog, "Filter policy", '{"size":[2]}');
+  await press(dialog, "On attributes");
+  await confirm(page, "Save filter");
+  assert.equal(await stored(), 'MessageAttributes {"size":[2]}');
+
+  await choose(page, queue.name, "Unsubscribe");
+  await confirm(page, `Unsubscribe ${queue.name}`);
+  assert.deepEqual(await subscriptionsOf(topic.arn), []);
+});
+
+test("an archive is replayed, twice from the same moment", async ({ page, open, tolerate }) => {
+  tolerate(/status of 404/);
+  const [name, queue] = [`${unique("bookings")}.fifo`, await newQueue(unique("late"))];
+  const topic = { arn: `arn:aws:sns:us-east-1:000000000000:${name}` };
+  await open("#/topics?act=new");
+  await fill(page, "Name", name);
+  await fill(page, "Days in the archive", "1");
+  await confirm(page, "Create topic");
+  await press(page, "Publish");
+  await fill(page, "Body", "room 7");
+  await fill(page, "Group", "rooms");
+  await press(page.getByRole("dialog"), "Publish");
+  await confirm(page, "Done");
+  await subscribe(topic, queue);
+  await page.keyboard.press("r");
+  for (let replay = 0; replay < 2; replay++) {
+    await choose(page, queue.name, "Replay the archive");
+    await confirm(page, `Replay to ${queue.name}`);
+    assert.equal((await take(queue)).Message, "room 7");
+  }
+  await open(`#/topics/${name}?act=delete`);
+  await see(page, "Its archive is deleted too");
+  await page.getByRole("dialog").getByRole("textbox").fill(name);
+  await confirm(page, `Delete ${name} and 1 subscription`);
+});
+
+test("an endpoint is asked again and fails; script in its address, filter and answer stays text", async ({ t, page, open }) => {
+  const [topic, hook] = [await newTopic(unique("hooks")), await newHook(t)];
+  t.after(() => sns.deleteTopic({ TopicArn: topic.arn }));
+  const url = (password) => `${hook.url.replace("//", `//shop:${password}@`)}/'onmouseover='alert(1)'&lt;b&gt;`;
+  await subscribe(topic, url("secret"), { kind: [SCRIPT, { exists: false }] });
+  // No URL can hold a tag, but the name of a queue that is nowhere can.
+  await subscribe(topic, { arn: `arn:aws:sqs:us-east-1:000000000000:${SCRIPT}` }, FILTERS[0]);
+  await until(() => hook.questions.pop());
+  await open(`#/topics/${topic.name}`, nodes.at(-1));
+  await see(page, "Not confirmed yet");
+  await choose(page, url("****"), "Ask for confirmation again");
+  await fill(page, "Password", "secret");
+  await confirm(page, "Ask again");
+  await hook.confirm();
+  assert.equal((await subscriptionsOf(topic.arn)).length, 2);
+
+  Object.assign(hook, { status: 503, text: SCRIPT });
+  await sns.publish({ TopicArn: topic.arn, Message: "tea" });
+  await until(async () => {
+    const { topic: all, subscriptions: [web] } = await figuresOf(topic);
+    return all.published === 1 && all.filteredOut === 1 && all.failed && web.waiting === 1 && web.nextTryMillis > web.lastFailureMillis + 5000;
+  });
+  await page.keyboard.press("r");
+  await see(page, `the endpoint answered 503: ${SCRIPT}`);
+  await see(page, /Next try in \d+ s/);
+  await axe(page);
+  for (const [route, part] of [[`topics/${topic.name}?act=publish`, "dialog"], [`topics/${topic.name}`, "table"], [`topology?around=${topic.arn}`, ".topo"], [`topology?around=${topic.arn}&view=list`, "table"]]) {
+    await open(`#/${route}`, nodes.at(-1));
+    for (const text of [url("****"), `kind is "${SCRIPT}" or absent`, /alert\(1\)>$/]) await see(page.locator(part), text);
+    assert.equal(await page.locator("main :is(img, [onmouseover])").count(), 0);
+    assert.doesNotMatch(await page.content(), /:secret@/);
+  }
+
+  hook.status = 410;
+  await sns.publish({ TopicArn: topic.arn, Message: "lost" });
+  await until(async () => (await figuresOf(topic)).topic.lost >= 1);
+  hook.status = 200;
+  await sns.publish({ TopicArn: topic.arn, Message: "fine" });
+  await until(async () => !(await figuresOf(topic)).subscriptions[0].failing);
+});
+
+test("the topology has each link of 3 topics and 5 filters, marks a deleted queue, and its list agrees", async ({ page, open }) => {
+  const own = unique("map");
+  const dead = await newQueue(`${own}-dead`);
+  const topics = await Promise.all([0, 1, 2].map((at) => newTopic(`${own}-t${at}`)));
+  const queues = await Promise.all([0, 1, 2, 3].map((at) => newQueue(`${own}-q${at}`, at === 1 && dead)));
+  await Promise.all(FILTERS.map((filter, at) => subscribe(topics[at % 3], queues[at % 4], filter, at === 2 && dead)));
+  await sqs.deleteQueue({ QueueUrl: queues[3].url });
+  const expected = ["q1|after 5 receives|dead", "q2|undeliverable|dead", "t0|amount > 100|q0", "t0|test is absent|q3|gone", "t1|channel is not batch nor import and tier = gold|q0", "t1|kind in tea, coffee|q1", "t2|region is like eu-*|q2"];
+  const plain = (links) => links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "")).sort();
+
+  await open(`#/topology?find=${own}`, nodes.at(-1));
+  await page.locator(".topo-gone").waitFor();
+  const drawn = await page.locator(".topo-wire").evaluateAll((wires) => wires.map((wire) => {
+    const name = (cell) => cell.querySelector(".topo-name").textContent;
+    const dashed = getComputedStyle(wire.querySelector(".topo-line")).borderBottomStyle === "dashed";
+    return [name((wire.closest(".topo-exits") ?? wire).previousSibling), wire.textContent, name(wire.nextSibling), dashed && "gone"];
+  }));
+  assert.deepEqual(plain(drawn), expected);
+  await axe(page);
+
+  await press(page, "List");
+  await page.getByRole("table", { name: "Links" }).waitFor();
+  const listed = await page.locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  assert.deepEqual(plain(listed.map((cells) => [...cells.slice(0, 3), cells[4] === "the queue is gone" && "gone"])), expected);
+
+  await press(page, "Picture");
+  await page.locator(".topo-box", { hasText: queues[0].name }).first().press("Enter");
+  await see(page, "2 topics · 1 queue");
+  await press(page, "amount > 100");
+  await see(page.getByRole("dialog"), "there is no attribute amount");
+  const { places } = await api("GetTopology", { around: dead.arn, hops: 1 });
+  assert.deepEqual(places.map((place) => place.name), [dead.name, topics[2].name, queues[1].name]);
+});
+
+/** Runs in the page: how many labels are shown, and those that overlap, are cut, are small or lie outside. */
+function measureLabels() {
+  const labels = [...document.querySelectorAll(".topo :is(.topo-name, .topo-figure, .topo-shared, .topo-label, .topo-note)")]
+    .filter((label) => label.checkVisibility()).map((label) => ({ label, box: label.getBoundingClientRect().toJSON() }));
+  const frame = document.querySelector(".topo").getBoundingClientRect();
+  const meet = (a, b) => a.left < b.right - 0.5 && b.left < a.right - 0.5 && a.top < b.bottom - 0.5 && b.top < a.bottom - 0.5;
+  const isCut = (text) => text.scrollHeight > text.clientHeight + 1 || text.scrollWidth > text.clientWidth + 1;
+  const faults = labels.flatMap(({ label, box }, at) => [
+      labels.some((other, where) => where > at && meet(box, other.box)) && "overlaps",
+      Number.parseFloat(getComputedStyle(label).fontSize) < 12 && "is small",
+      !label.matches(".topo-names") && [label, ...label.children].some(isCut) && "is cut",
+      (box.left < frame.left || box.right > Math.min(frame.right, innerWidth)) && "lies outside",
+    ].filter(Boolean).map((fault) => `${label.textContent} ${fault}`));
+  return { shown: labels.length, faults };
+}
+
+test("with 40 topics and 200 queues no label overlaps another, is cut or shrinks", async ({ t, page, open }) => {
+  const shop = await newShop();
+  t.after(shop.remove);
+  assert.deepEqual([shop.topics.length, shop.queues.length], [40, 200]);
+  const around = (name) => `?around=${shop.queues.find((queue) => queue.name === name).arn}`;
+  for (const [query, sign, least] of [["", "Unfold all", 120], ["?all=true", "Fold what is well", 1000], [around("audit"), "40 topics · 2 queues", 120], [around("platform-dead"), "undeliverable", 240]]) {
+    await open(`#/topology${query}`);
+    await see(page, sign);
+    for (const width of [360, 1120, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      const { shown, faults } = await page.evaluate(measureLabels);
+      assert.deepEqual(faults, [], `${query} at ${width}`);
+      assert.ok(shown >= least, `${shown} labels for ${query} at ${width}`);
+    }
+  }
+});
