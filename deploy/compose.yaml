@@ -1,7 +1,8 @@
 # Three nodes in three zones on one machine. Make the image first (make image TAG=tern:local), or name another in
 # TERN_IMAGE; then, from the root of the repository:
 #   docker compose -f deploy/compose.yaml up --detach
-# Any of the nodes takes any request: http://localhost:9324, :9334, :9344. With Prometheus and Grafana on http://localhost:3000:
+# Any of the nodes takes any request: http://localhost:9324, :9334, :9344. The console is at http://localhost:9325, :9335, :9345.
+# With Prometheus and Grafana on http://localhost:3000:
 #   docker compose -f deploy/compose.yaml --profile monitoring up --detach
 x-node: &node
   image: ${TERN_IMAGE:-tern:local}
@@ -16,23 +17,24 @@ x-node: &node
 # Open to this machine, where alone the ports are published; docs/security.md says how to close it.
 x-environment: &environment
   TERN_ACCESS: open
+  TERN_CONSOLE: change
   TERN_CLUSTER: n1/zone-a=n1:9326:9327,n2/zone-b=n2:9326:9327,n3/zone-c=n3:9326:9327
 
 services:
   n1:
     <<: *node
     environment: {<<: *environment, TERN_NODE_ID: n1}
-    ports: ["127.0.0.1:9324:9324"]
+    ports: ["127.0.0.1:9324:9324", "127.0.0.1:9325:9325"]
     volumes: [n1:/data]
   n2:
     <<: *node
     environment: {<<: *environment, TERN_NODE_ID: n2}
-    ports: ["127.0.0.1:9334:9324"]
+    ports: ["127.0.0.1:9334:9324", "127.0.0.1:9335:9325"]
     volumes: [n2:/data]
   n3:
     <<: *node
     environment: {<<: *environment, TERN_NODE_ID: n3}
-    ports: ["127.0.0.1:9344:9324"]
+    ports: ["127.0.0.1:9344:9324", "127.0.0.1:9345:9325"]
     volumes: [n3:/data]
 
   prometheus:

@@ -35,6 +35,7 @@ Three nodes in three zones are ready; any of them takes any request:
   n1 zone-a  http://127.0.0.1:9324  (gRPC on 9328, metrics and health on 9325)
   n2 zone-b  http://127.0.0.1:9334  (gRPC on 9338, metrics and health on 9335)
   n3 zone-c  http://127.0.0.1:9344  (gRPC on 9348, metrics and health on 9345)
+The console is at http://127.0.0.1:9325/console/
 Logs and data are in $data. Ctrl-C stops them.
 END
 wait

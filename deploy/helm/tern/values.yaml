@@ -104,12 +104,18 @@ service:
   type: ClusterIP
   annotations: {}
 
+# The console is on the admin port, where "kubectl port-forward" reaches it. Its options are console, console-host and
+# cluster-name.
+console:
+  # A Service NAME-console for an Ingress; it leads to that port of every node.
+  service: false
+
 # Only nodes reach the ports for nodes. Without tls.nodes nothing else protects them.
 networkPolicy:
   enabled: true
   # Who may send and receive, as peers of a NetworkPolicy; everybody when empty.
   clients: []
-  # Who may read health and metrics; everybody when empty.
+  # Who may reach health, metrics and the console; everybody when empty.
   monitoring: []
 
 # For the operator of Prometheus.

@@ -12,6 +12,10 @@
   value: {{ .Values.stop.noticeSeconds | quote }}
 - name: TERN_STOP_WITHIN_SECONDS
   value: {{ .Values.stop.withinSeconds | quote }}
+{{- if not (hasKey .Values.options "cluster-name") }}
+- name: TERN_CLUSTER_NAME
+  value: {{ .Release.Namespace }}/{{ .Release.Name }}
+{{- end }}
 {{- include "tern.clusterEnvironment" . }}
 {{- include "tern.accessEnvironment" . }}
 {{- include "tern.tlsEnvironment" . }}

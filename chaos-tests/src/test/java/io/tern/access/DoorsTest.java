@@ -54,6 +54,8 @@ class DoorsTest {
           OperationTable.sts().grpc(),
           "messaging",
           MessagingGrpc.getServiceDescriptor(),
+          "console",
+          OperationTable.console().grpc(),
           "access",
           AccessGrpc.getServiceDescriptor(),
           "cluster",
@@ -64,7 +66,8 @@ class DoorsTest {
       Set.of("sns ConfirmSubscription", "sts AssumeRoleWithWebIdentity");
 
   /** What another account has of its own, and so may ask for. */
-  private static final Pattern OF_HIS_OWN = Pattern.compile("s[qn]s (?!.*(Url|Arn|Handle)=).*");
+  private static final Pattern OF_HIS_OWN =
+      Pattern.compile("s[qn]s (?!.*(Url|Arn|Handle)=).*|console (?!GetClusterMap)\\w+ ");
 
   private final ClosedNode node;
   private final Visitor idle;
@@ -198,6 +201,13 @@ class DoorsTest {
   void onlyTheRightsOpenIt(Door door) {
     if (door.isOfAws()) {
       walk(door, (who, things) -> who.call(door.operation(), things.parameters(door.request())));
+    }
+    String name = door.operation().split(" ", -1)[1];
+    // A node can be drained only once.
+    if (!name.equals("DrainNode")
+        && (door.operation().startsWith("console") || ConsoleCalls.has(node, name))) {
+      MethodDescriptor<?, ?> method = Objects.requireNonNull(methods().get(door.operation()));
+      walk(door, (who, things) -> ConsoleCalls.call(who, method, overGrpc(door, things)));
     }
     if (!door.operation().startsWith("sts")) {
       MethodDescriptor<?, ?> method = Objects.requireNonNull(methods().get(door.operation()));

@@ -67,6 +67,7 @@ final class Things {
     return switch (kind) {
       case "name" -> name;
       case "queue" -> call("sqs CreateQueue QueueName={name}").get("QueueUrl");
+      case "other-queue" -> call("sqs CreateQueue QueueName={name}-other").get("QueueUrl");
       case "queue-arn" ->
           call("sqs GetQueueAttributes QueueUrl={queue} AttributeName.1=QueueArn").get("Value");
       case "filled-queue" -> after("sqs SendMessage QueueUrl={queue} MessageBody=tea", "{queue}");

@@ -16,6 +16,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,7 +55,7 @@ final class RemoteControl implements AutoCloseable {
       int status = 200;
       try {
         answer = obey(words.get(0), words.get(1), words.subList(2, words.size()));
-      } catch (RuntimeException failure) {
+      } catch (IOException | RuntimeException failure) {
         answer = failure.toString();
         status = 500;
       }
@@ -62,7 +64,7 @@ final class RemoteControl implements AutoCloseable {
     }
   }
 
-  private String obey(String verb, String name, List<String> words) {
+  private String obey(String verb, String name, List<String> words) throws IOException {
     if (verb.equals("tern")) {
       return tern(words);
     }
@@ -113,7 +115,13 @@ final class RemoteControl implements AutoCloseable {
         .withFlags(words.stream().skip(1).toArray(String[]::new));
   }
 
-  private static String tern(List<String> words) {
+  /** Runs the command with the key that the cases' SDKs have. */
+  private static String tern(List<String> given) throws IOException {
+    Path key =
+        Files.writeString(
+            Path.of("target", "console", "key"),
+            "AWS_ACCESS_KEY_ID=test\nAWS_SECRET_ACCESS_KEY=test\n");
+    Stream<String> words = Stream.concat(given.stream(), Stream.of("--credentials=" + key));
     StringWriter printed = new StringWriter();
     PrintWriter out = new PrintWriter(printed, true);
     Console console = new Console(out, out, InputStream.nullInputStream(), () -> false);

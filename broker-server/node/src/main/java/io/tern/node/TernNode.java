@@ -24,6 +24,7 @@ import io.tern.node.connections.Connections;
 import io.tern.node.delivery.Deliveries;
 import io.tern.node.edge.AwsEndpoint;
 import io.tern.node.edge.HealthPages;
+import io.tern.node.edge.WaitingPort;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.encryption.NodeKeys;
 import io.tern.node.grpc.BackupCalls;
@@ -130,15 +131,13 @@ public final class TernNode {
     this.clock = clock;
     NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
-    this.config = Discovery.complete(options, folder, clock);
-    this.rocks =
-        new RocksSettings(
-            RocksBudget.beside(Runtime.getRuntime().maxMemory()),
-            connections.shares().databaseFiles(),
-            config.security().masterKey().isGiven());
-    this.enrolment = Joining.of(config, folder, keys::adopt, clock);
+    this.vertx = NodePorts.vertx(options, connections, EventLoops.count());
+    try (WaitingPort waiting = new WaitingPort(vertx, options, metrics.requests(), clock)) {
+      this.config = Discovery.complete(options, folder, waiting::tell, clock);
+      this.enrolment = Joining.of(config, folder, keys::adopt, waiting::tell, clock);
+    }
+    this.rocks = rocks();
     String self = enrolment.peer();
-    this.vertx = NodePorts.vertx(config, connections, EventLoops.count());
     this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
@@ -169,6 +168,13 @@ public final class TernNode {
     this.ports =
         new NodePorts(
             vertx, config, access.pages(), metrics, timer, clock, this::health, raft::statuses);
+  }
+
+  private RocksSettings rocks() {
+    return new RocksSettings(
+        RocksBudget.beside(Runtime.getRuntime().maxMemory()),
+        connections.shares().databaseFiles(),
+        config.security().masterKey().isGiven());
   }
 
   private Deliveries deliveries() throws IOException {

@@ -97,6 +97,18 @@ class NodeOptionsTest {
   }
 
   @Test
+  void theConsoleHasANameAndOnRequestAService() {
+    Rendered usual = Rendered.of(Chart.write(Map.of(), scratch.resolve("values.yaml")));
+    assertThat(usual.environment()).containsEntry("TERN_CLUSTER_NAME", "tern/tern");
+    assertThat(usual.objects().toString()).doesNotContain("tern-console");
+    Rendered team = Rendered.of(Chart.FOLDER.resolve("examples").resolve("console.yaml"));
+    assertThat(team.environment())
+        .containsEntry("TERN_CLUSTER_NAME", "production")
+        .containsEntry("TERN_CONSOLE", "look");
+    assertThat(team.at("Service", "metadata", "name")).isEqualTo("tern-console");
+  }
+
+  @Test
   void javaIsStartedAsTheImageStartsIt() throws IOException {
     String entry =
         Files.readAllLines(ROOT.resolve("deploy").resolve("Dockerfile")).stream()

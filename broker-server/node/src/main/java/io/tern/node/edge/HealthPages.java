@@ -40,7 +40,7 @@ public final class HealthPages {
     return true;
   }
 
-  private static void send(HttpServerRequest request, int status, String text) {
+  static void send(HttpServerRequest request, int status, String text) {
     var _ =
         request
             .response()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,21 +48,22 @@ public final class Discovery {
    *
    * @throws IOException with one clear line when another node has this one's name
    */
-  public static TernConfig complete(TernConfig config, NodeFolder folder, WallClock clock)
+  public static TernConfig complete(
+      TernConfig config, NodeFolder folder, Consumer<String> reasons, WallClock clock)
       throws IOException {
     if (config.lookup() == null) {
       return config;
     }
     if (folder.members().isEmpty()) {
-      folder.remember(new Discovery(config, config.lookup(), folder, clock).find());
+      folder.remember(new Discovery(config, config.lookup(), folder, clock).find(reasons));
     }
     return config.withMembers(folder.members());
   }
 
-  private List<Member> find() throws IOException {
+  private List<Member> find(Consumer<String> reasons) throws IOException {
     PeerClient peers = new PeerClient(config.security().tls(), clock);
     GreetingService answers = new GreetingService(folder, this::introduction);
-    try (Greetings greetings = new Greetings(config, folder, answers, peers, clock)) {
+    try (Greetings greetings = new Greetings(config, folder, answers, peers, reasons, clock)) {
       DiscoveryVerdict.Seeker seeker =
           new DiscoveryVerdict.Seeker(
               config.self(),

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ final class Greetings implements AutoCloseable {
   private final String disk;
   private final PeerClient peers;
   private final WallClock clock;
+  private final Consumer<String> waiting;
   private final Server server;
   private long toldNanos;
 
@@ -38,18 +40,21 @@ final class Greetings implements AutoCloseable {
    * Answers from now on.
    *
    * @param peers whom it can greet; closed with this
+   * @param waiting told what the log is told
    */
   Greetings(
       TernConfig config,
       NodeFolder folder,
       GreetingService answers,
       PeerClient peers,
+      Consumer<String> waiting,
       WallClock clock)
       throws IOException {
     this.node = config.nodeId();
     this.disk = folder.disk();
     this.peers = peers;
     this.clock = clock;
+    this.waiting = waiting;
     this.toldNanos = clock.monotonicNanos();
     this.server = PeerServers.of(config, answers).start();
   }
@@ -83,6 +88,7 @@ final class Greetings implements AutoCloseable {
     if (clock.monotonicNanos() - toldNanos > TELL_NANOS) {
       toldNanos = clock.monotonicNanos();
       LOG.warn("waiting: {}", reason);
+      waiting.accept(reason);
     }
     try {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,24 +49,25 @@ public final class Joining {
    * Returns at once for a disk that was used before, and for a node that has no others. Otherwise
    * it waits until one of a cluster answers, or all others that are new as well.
    */
-  public static Enrolment of(TernConfig config, NodeFolder folder, Keys keys, WallClock clock)
+  public static Enrolment of(
+      TernConfig config, NodeFolder folder, Keys keys, Consumer<String> waiting, WallClock clock)
       throws IOException {
     Enrolment known = folder.enrolment().orElse(null);
     if (known != null) {
       return known;
     }
-    Enrolment found = new Joining(config, folder, keys, clock).find();
+    Enrolment found = new Joining(config, folder, keys, clock).find(waiting);
     folder.belong(found);
     return found;
   }
 
-  private Enrolment find() throws IOException {
+  private Enrolment find(Consumer<String> waiting) throws IOException {
     if (config.members().size() == 1) {
       return founder(Map.of(config.nodeId(), folder.disk()));
     }
     GreetingService answers = new GreetingService(config, folder, List::of);
     try (Greetings greetings =
-        new Greetings(config, folder, answers, PeerClient.of(config, clock), clock)) {
+        new Greetings(config, folder, answers, PeerClient.of(config, clock), waiting, clock)) {
       return ask(greetings);
     }
   }

@@ -1,0 +1,43 @@
+package io.tern.node.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.node.config.ConsoleMode;
+import io.tern.proto.console.ListSubscriptionFiguresResult;
+import io.tern.proto.console.SubscriptionFigures;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the lesser modes of the console keep back. */
+class ConsoleModesTest {
+  @Test
+  void figuresOnlyReadsAndLookAddsMessages() {
+    String reads = "\\w+:(Get|List|Describe)\\w+";
+    assertThat(ConsoleOperations.actions(ConsoleMode.FIGURES))
+        .isNotEmpty()
+        .allMatch(action -> action.matches(reads));
+    assertThat(ConsoleOperations.actions(ConsoleMode.LOOK))
+        .filteredOn(action -> !action.matches(reads))
+        .containsExactly("sqs:ReceiveMessage");
+    assertThat(ConsoleOperations.named("ReceiveMessage")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://ann:se@same@shop.example:8443/hook, https://shop.example:8443/(hidden)",
+    "http://shop.example?token=sesame, http://shop.example/(hidden)",
+    "ann@shop.example, (hidden)",
+    "+15550100, (hidden)",
+    "arn:aws:sqs:us-east-1:000000000000:orders, arn:aws:sqs:us-east-1:000000000000:orders"
+  })
+  void figuresHasNoSecretOfAnEndpoint(String endpoint, String shown) {
+    assertThat(FiguresOnly.of(listOf(endpoint))).isEqualTo(listOf(shown));
+  }
+
+  private static ListSubscriptionFiguresResult listOf(String endpoint) {
+    return ListSubscriptionFiguresResult.newBuilder()
+        .addSubscriptions(SubscriptionFigures.newBuilder().setEndpoint(endpoint))
+        .build();
+  }
+}

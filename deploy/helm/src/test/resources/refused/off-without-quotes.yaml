@@ -1,0 +1,2 @@
+# console
+options: {console: off}
