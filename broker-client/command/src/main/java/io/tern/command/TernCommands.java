@@ -35,8 +35,10 @@ import io.tern.command.queue.PeekMessages;
 import io.tern.command.queue.PurgeQueue;
 import io.tern.command.queue.ReceiveMessages;
 import io.tern.command.queue.RedriveQueue;
+import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
 import io.tern.command.queue.SpreadQueue;
+import io.tern.command.queue.TakeOutMessages;
 import io.tern.command.subscription.CreateSubscription;
 import io.tern.command.subscription.DeleteSubscription;
 import io.tern.command.subscription.DescribeSubscription;
@@ -46,6 +48,8 @@ import io.tern.command.topic.DeleteTopic;
 import io.tern.command.topic.DescribeTopic;
 import io.tern.command.topic.ListTopics;
 import io.tern.command.topic.PublishMessage;
+import io.tern.command.topic.ShowTopology;
+import io.tern.command.topic.TryMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,6 +84,7 @@ public final class TernCommands {
     all.add(queue());
     all.add(topic());
     all.add(subscription());
+    all.add(Branch.Leaf.of("topology", () -> new ShowTopology(console)));
     all.add(access());
     all.add(user());
     all.add(key());
@@ -137,6 +142,8 @@ public final class TernCommands {
             Branch.Leaf.of("send", () -> new SendMessages(console)),
             Branch.Leaf.of("receive", () -> new ReceiveMessages(console)),
             Branch.Leaf.of("peek", () -> new PeekMessages(console)),
+            Branch.Leaf.of("search", () -> new SearchMessages(console)),
+            Branch.Leaf.of("take-out", () -> new TakeOutMessages(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),
             Branch.Leaf.of("redrive", () -> new RedriveQueue(console)),
@@ -152,6 +159,7 @@ public final class TernCommands {
             Branch.Leaf.of("list", () -> new ListTopics(console)),
             Branch.Leaf.of("describe", () -> new DescribeTopic(console)),
             Branch.Leaf.of("publish", () -> new PublishMessage(console)),
+            Branch.Leaf.of("test", () -> new TryMessage(console)),
             Branch.Leaf.of("delete", () -> new DeleteTopic(console))));
   }
 

@@ -14,8 +14,6 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Rejections;
 import io.tern.state.Reply.MoveTaskStands;
-import io.tern.state.crossing.Crossing.ParkedMessage;
-import io.tern.state.crossing.MoveReason;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
@@ -174,18 +172,7 @@ final class MoveTaskRules {
       task = task.ended(MoveTask.Status.FAILED, MoveTask.NO_DESTINATION);
       return false;
     }
-    ParkedMessage crossing =
-        new ParkedMessage(
-            target.queue(),
-            queue.queue(),
-            MoveReason.REDRIVE,
-            task.taskId(),
-            new Arrival(
-                past.deadLetterSource(),
-                message == null ? 0 : message.receiveCount(),
-                message == null ? 0 : message.firstReceivedMillis()),
-            parking.ageMillis(queue, number));
-    MessageParked parked = parking.park(queue.queue(), number, target, crossing);
+    MessageParked parked = parking.redrive(queue, number, target, task.taskId());
     if (parked == null) {
       return false;
     }
