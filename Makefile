@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := deploy/local/progress.sh ./mvnw -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes kubernetes-pages image package library warm run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes kubernetes-pages image package library warm run cluster bench
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -11,7 +11,7 @@ check: ## Runs every gate and the tests that need no cluster.
 	@$(MVN) verify -pl '!chaos-tests'
 
 test: ## Runs every gate and every test; installs the client SDKs that the tests use.
-	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -T 2 -Dtern.tests=beside
+	@chaos-tests/src/test/clients/install.sh && npm --prefix broker-server/console run --silent check && .ci/slowest ./mvnw verify -T 2 -Dtern.tests=beside
 
 nightly: ## Runs the tests that "make test" leaves to the night: every fault once, and what guards limits that seldom change.
 	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -pl chaos-tests -am -Dgroups=nightly
@@ -27,6 +27,12 @@ scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
 
 cli-docs: ## Rewrites docs/cli.md and docs/configuration.md from the commands.
 	@$(MVN) test -pl broker-server/node -am -Dtest='CommandPagesTest' -Dsurefire.failIfNoSpecifiedTests=false -Dcli.rewrite=true
+
+console: ## Formats the console's sources, and rewrites the files that a node serves of them; needs Node.js.
+	@cd broker-server/console && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; } && npm run --silent format && npm run --silent types && npm run --silent build
+
+console-pictures: ## Rewrites the pictures of docs/console.md from three nodes that serve a shop.
+	@chaos-tests/src/test/clients/install.sh && $(MVN) verify -pl chaos-tests -am -Dtest='ConsoleTest#eachOnOneDeployment' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
 
 manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
 	@$(MVN) test -pl deploy/helm -Dtest='InstallManifestTest' -Dmanifests.rewrite=true

@@ -11,7 +11,7 @@ jars=target/build.jars
 list_sources() {
   {
     cksum "$JAVA_HOME/release" pom.xml .mvn/*.config
-    find proto storage broker-client broker-server \( -name target ! -path '*/src/*' \) -prune -o \
+    find proto storage broker-client broker-server \( -name node_modules -o -name target ! -path '*/src/*' \) -prune -o \
       -type f \( -name pom.xml -o -path '*/src/main/*' \) -exec cksum {} +
   } | LC_ALL=C sort
 }

@@ -50,6 +50,8 @@ export function useLoad<T>(
       } catch (thrown) {
         const error = asApiError(thrown);
         if (!stopped.aborted) setLast((old) => ({ key, error, data: keep || old.key === key ? old.data : undefined }));
+        // What is denied stays so, and each try is a line in the audit log.
+        if (error.status === 403) return 0;
         return everyMillis || error.status === 0 || error.status >= 429 ? EVERY_MILLIS : 0;
       }
     });

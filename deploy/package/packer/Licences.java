@@ -12,6 +12,8 @@ import java.util.zip.ZipFile;
  */
 final class Licences {
   private static final Path KNOWN = Path.of("deploy/package/licences");
+  private static final Path OF_CONSOLE =
+      Path.of("broker-server/node/src/main/resources/console/licences.txt");
   private static final Pattern LEGAL =
       Pattern.compile("META-INF/.*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
 
@@ -20,6 +22,7 @@ final class Licences {
       Tern is under the Apache License 2.0, see Apache-2.0.txt. It contains the libraries below.
       A folder of a library's name has the licences and notices that come with it; others are in NOTICES.txt.
       Their sources are published at Maven Central, under the same names and versions.
+      The libraries in the console's scripts are named with their licences in CONSOLE.txt.
 
       """;
 
@@ -44,6 +47,7 @@ final class Licences {
       }
     }
     Files.writeString(folder.resolve("INDEX.txt"), index);
+    Files.write(folder.resolve("CONSOLE.txt"), Files.readAllBytes(OF_CONSOLE));
     Files.write(folder.resolve("Apache-2.0.txt"), Files.readAllBytes(Path.of("LICENSE")));
     Files.write(folder.resolve("NOTICES.txt"), Files.readAllBytes(KNOWN.resolve("NOTICES.txt")));
   }

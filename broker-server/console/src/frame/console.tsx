@@ -1,6 +1,6 @@
 // Decides what a visitor meets: a node that waits, the sign-in, or the frame with its screens.
 import { useState } from "preact/hooks";
-import { call, doubts, silentSinceMillis } from "../api";
+import { ApiError, call, doubts, silentSinceMillis } from "../api";
 import { useCell } from "../cell";
 import { Loading } from "../parts";
 import { useLoad } from "../poll";
@@ -15,14 +15,18 @@ export function Console() {
   const poll = useLoad(
     occasion,
     async (signal) => {
-      Object.assign(session, NO_SESSION, await call("GetSession", {}, signal));
-      if (session.ready) setEntered(true);
+      const answer = await call("GetSession", {}, signal);
+      if (answer.ready) setEntered(true);
+      // A node that starts again does not know the session yet. The error has it asked again.
+      else if (entered) throw new ApiError("NotReady", answer.reason ?? "", 503);
+      Object.assign(session, NO_SESSION, answer);
       return session;
     },
     { everyMillis: 0, keep: true },
   );
   if (!poll.data && !poll.error) return <Loading />;
+
+  if (!entered) return <Waiting poll={poll} />;
   if (session.closed && !session.signedIn) return <SignIn />;
-  if (!entered) return <Waiting poll={poll} onEnter={() => setEntered(true)} />;
   return <Frame key={`${session.account} ${session.name}`} />;
 }

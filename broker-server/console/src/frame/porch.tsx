@@ -75,12 +75,8 @@ export function SignIn() {
   );
 }
 
-export function Waiting({ poll, onEnter }: { poll: Poll<Session>; onEnter(): void }) {
-  // A node that is not ready, but has a cluster to tell of, is when the screens are needed most.
-  useLoad("overview", (signal) => {
-    poll.refresh();
-    return poll.data ? call("GetOverview", {}, signal).then(onEnter) : Promise.resolve();
-  });
+export function Waiting({ poll }: { poll: Poll<Session> }) {
+  useLoad("again", async () => poll.refresh());
   return (
     <Porch
       title={session.node ? `Node ${session.node} is not ready` : "No console yet"}

@@ -18,7 +18,7 @@ interface Labelled {
 
 interface Valued<T> {
   value: T;
-  onChange(value: T): void;
+  onChange(value: NoInfer<T>): void;
 }
 
 type Options<T> = readonly (readonly [value: T, label: string])[];
@@ -89,7 +89,9 @@ export function TextField(props: TextFieldProps) {
           <textarea {...control} {...shared} rows={rows} />
         ) : (
           <div class="field-box">
-            <input {...control} aria-describedby={classes(props.unit && `${control.id}-unit`, control["aria-describedby"])}
+            <input
+              {...control}
+              aria-describedby={classes(props.unit && `${control.id}-unit`, control["aria-describedby"])}
               {...shared}
               type={props.type as "text"}
               min={min}
@@ -103,7 +105,12 @@ export function TextField(props: TextFieldProps) {
                 ))}
               </datalist>
             )}
-{props.unit && <span id={`${control.id}-unit`} class="hint">{props.unit}</span>}</div>
+            {props.unit && (
+              <span id={`${control.id}-unit`} class="hint">
+                {props.unit}
+              </span>
+            )}
+          </div>
         )
       }
     </Field>

@@ -18,10 +18,29 @@ export interface Chart {
 
 const ROUND = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat();
 
-export const LEVELS: Chart = { title: "Messages", lines: [["visible", "Ready"], ["inFlight", "In flight"]], format: count, steps: ROUND };
-export const RATES: Chart = { title: "A second", lines: [["sent", "Sent"], ["received", "Received"], ["deleted", "Deleted"]], format: rate, steps: ROUND.map((each) => each * 6) };
+export const LEVELS: Chart = {
+  title: "Messages",
+  lines: [
+    ["visible", "Ready"],
+    ["inFlight", "In flight"],
+  ],
+  format: count,
+  steps: ROUND,
+};
+export const RATES: Chart = {
+  title: "A second",
+  lines: [
+    ["sent", "Sent"],
+    ["received", "Received"],
+    ["deleted", "Deleted"],
+  ],
+  format: rate,
+  steps: ROUND.map((each) => each * 6),
+};
 export const AGE: Chart = {
-  title: "Age", lines: [["oldestSeconds", "Oldest"]], format: (seconds) => duration(seconds),
+  title: "Age",
+  lines: [["oldestSeconds", "Oldest"]],
+  format: (seconds) => duration(seconds),
   steps: [1, 2, 5, 10, 20, ...[1, 2, 5, 10, 20, 60, 120, 360, 720, 1440, 2880, 10_080].map((minutes) => minutes * 60)],
 };
 
@@ -32,12 +51,35 @@ export const millisAt = (series: Series, at: number) => series.firstMillis + at 
 export function Charts({ series, charts }: { series: Series | undefined; charts: Chart[] }) {
   const [asTable, setAsTable] = useState(false);
   if (!series || series.visible.length < 2) {
-    return (<Card title="Last hour"><p class="charts-none muted">No readings yet. A node keeps them for its busiest queues, and begins anew when it starts.</p></Card>);
+    return (
+      <Card title="Last hour">
+        <p class="charts-none muted">
+          No readings yet. A node keeps them for its busiest queues, and begins anew when it starts.
+        </p>
+      </Card>
+    );
   }
   return (
-    <Card flush title="Last hour" about={`since ${clock(series.firstMillis, "minutes")}`} actions={<Button small kind="quiet" pressed={asTable} onClick={() => setAsTable(!asTable)}>As a table</Button>}>
-      {asTable ? (<Readings series={series} charts={charts} />) : (
-        <div class="charts">{charts.map((chart) => (<figure key={chart.title}><Plot series={series} chart={chart} /></figure>))}</div>
+    <Card
+      flush
+      title="Last hour"
+      about={`since ${clock(series.firstMillis, "minutes")}`}
+      actions={
+        <Button small kind="quiet" pressed={asTable} onClick={() => setAsTable(!asTable)}>
+          As a table
+        </Button>
+      }
+    >
+      {asTable ? (
+        <Readings series={series} charts={charts} />
+      ) : (
+        <div class="charts">
+          {charts.map((chart) => (
+            <figure key={chart.title}>
+              <Plot series={series} chart={chart} />
+            </figure>
+          ))}
+        </div>
       )}
     </Card>
   );
@@ -47,7 +89,20 @@ function Readings({ series, charts }: { series: Series; charts: Chart[] }) {
   const step = Math.ceil(series.visible.length / TABLE_ROWS);
   const rows = [...series.visible.keys()].reverse().filter((_, back) => back % step === 0);
   const columns = charts.flatMap((chart) =>
-    chart.lines.map(([figure, label]): Column<number> => ({ label: chart === RATES ? `${label}/s` : label, kind: "number", cell: (at) => chart.format(series[figure][at] ?? 0) })),
+    chart.lines.map(
+      ([figure, label]): Column<number> => ({
+        label: chart === RATES ? `${label}/s` : label,
+        kind: "number",
+        cell: (at) => chart.format(series[figure][at] ?? 0),
+      }),
+    ),
   );
-  return <Table label="Readings" rows={rows} rowKey={(at) => at} columns={[{ label: "Time", cell: (at) => clock(millisAt(series, at)) }, ...columns]} />;
+  return (
+    <Table
+      label="Readings"
+      rows={rows}
+      rowKey={(at) => at}
+      columns={[{ label: "Time", cell: (at) => clock(millisAt(series, at)) }, ...columns]}
+    />
+  );
 }

@@ -18,20 +18,45 @@ function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefine
   const axis = { stroke: () => looks.color, font: `11px ${looks.fontFamily}`, ticks: { show: false } };
   const stepFor = (highest: number) => chart.steps.find((step) => step * 4 >= highest) ?? highest;
   return {
-    width: box.clientWidth, height: HEIGHT_PIXELS, padding: [12, 16, 0, 0],
+    width: box.clientWidth,
+    height: HEIGHT_PIXELS,
+    padding: [12, 16, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false }, points: { show: false }, sync: { key: "time" } },
     hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
-    scales: { x: { time: false }, y: { range: (_, __, highest) => [0, stepFor(highest) * Math.max(2, Math.ceil(highest / stepFor(highest)))] } },
+    scales: {
+      x: { time: false },
+      y: { range: (_, __, highest) => [0, stepFor(highest) * Math.max(2, Math.ceil(highest / stepFor(highest)))] },
+    },
     axes: [
-      { ...axis, size: 24, space: 72, grid: { show: false }, incrs: TIME_STEPS_MILLIS, values: (_, ticks, __, ___, step) => ticks.map((millis) => clock(millis, step < 60_000 ? "seconds" : "minutes")) },
-      { ...axis, size: (_, labels) => 10 + 7 * Math.max(3, ...(labels ?? []).map((label) => label.length)), grid: { stroke: () => looks.borderTopColor, width: 1 }, space: 30, incrs: chart.steps, values: (_, ticks) => ticks.map(chart.format) },
+      {
+        ...axis,
+        size: 24,
+        space: 72,
+        grid: { show: false },
+        incrs: TIME_STEPS_MILLIS,
+        values: (_, ticks, __, ___, step) =>
+          ticks.map((millis) => clock(millis, step < 60_000 ? "seconds" : "minutes")),
+      },
+      {
+        ...axis,
+        size: (_, labels) => 10 + 7 * Math.max(3, ...(labels ?? []).map((label) => label.length)),
+        grid: { stroke: () => looks.borderTopColor, width: 1 },
+        space: 30,
+        incrs: chart.steps,
+        values: (_, ticks) => ticks.map(chart.format),
+      },
     ],
-    series: [{}, ...chart.lines.map((_, line) => ({
-      stroke: () => colour(line),
-      fill: line === 0 ? () => colour(line).replace(")", ", 0.08)") : undefined,
-      dash: DASHES[line]?.map((pixels) => pixels * devicePixelRatio), width: 1.5, points: { show: false },
-    }))],
+    series: [
+      {},
+      ...chart.lines.map((_, line) => ({
+        stroke: () => colour(line),
+        fill: line === 0 ? () => colour(line).replace(")", ", 0.08)") : undefined,
+        dash: DASHES[line]?.map((pixels) => pixels * devicePixelRatio),
+        width: 1.5,
+        points: { show: false },
+      })),
+    ],
   };
 }
 
@@ -57,14 +82,24 @@ export function Plot({ series, chart }: { series: Series; chart: Chart }) {
     };
   }, []);
   useLayoutEffect(() => {
-    plot.current?.setData([series.visible.map((_, at) => millisAt(series, at)), ...chart.lines.map(([figure]) => series[figure])]);
+    plot.current?.setData([
+      series.visible.map((_, at) => millisAt(series, at)),
+      ...chart.lines.map(([figure]) => series[figure]),
+    ]);
   }, [series]);
   return (
     <>
       <figcaption>
-        <div class="row"><span class="label">{chart.title}</span>{pointed !== undefined && <span class="hint">at {clock(millisAt(series, pointed))}</span>}</div>
+        <div class="row">
+          <span class="label">{chart.title}</span>
+          {pointed !== undefined && <span class="hint">at {clock(millisAt(series, pointed))}</span>}
+        </div>
         <div class="charts-legend hint">
-          {chart.lines.map(([figure, label]) => (<span key={figure}><i /> {label} <b>{chart.format(series[figure].at(pointed ?? -1) ?? 0)}</b></span>))}
+          {chart.lines.map(([figure, label]) => (
+            <span key={figure}>
+              <i /> {label} <b>{chart.format(series[figure].at(pointed ?? -1) ?? 0)}</b>
+            </span>
+          ))}
         </div>
       </figcaption>
       <div ref={box} class="charts-plot" role="img" aria-label={`Chart: ${chart.title}`} />

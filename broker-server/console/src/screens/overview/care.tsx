@@ -15,7 +15,8 @@ const DAY_MILLIS = 86_400_000;
 
 /** Until when each trouble is kept out of the list. A new reason, or a worse one, is another trouble. */
 const quietUntil = remembered<Record<string, number>>("quiet", {});
-const troubles = (queue: QueueFigures, as?: "LOOK") => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+const troubles = (queue: QueueFigures, as?: "LOOK") =>
+  queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
 
 function quiet(queue: QueueFigures) {
   const kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now());
@@ -25,26 +26,60 @@ function quiet(queue: QueueFigures) {
 }
 
 const COLUMNS: Column<QueueFigures>[] = [
-  FIGURES.WAITING, FIGURES.OLDEST, FIGURES.SENT, FIGURES.DELETED,
-  { label: "Last hour", hide: "medium", cell: ({ lastHour, severity }) => lastHour.length > 0 && <Sparkline values={lastHour} tone={severity === "WELL" ? undefined : TONES[severity]} label={`Ready: from ${lastHour[0]} to ${lastHour.at(-1)}`} /> },
+  FIGURES.WAITING,
+  FIGURES.OLDEST,
+  FIGURES.SENT,
+  FIGURES.DELETED,
+  {
+    label: "Last hour",
+    hide: "medium",
+    cell: ({ lastHour, severity }) =>
+      lastHour.length > 0 && (
+        <Sparkline
+          values={lastHour}
+          tone={severity === "WELL" ? undefined : TONES[severity]}
+          label={`Ready: from ${lastHour[0]} to ${lastHour.at(-1)}`}
+        />
+      ),
+  },
 ];
 
 export function Care({ queues, total }: { queues: QueueFigures[]; total: number }) {
   const until = useCell(quietUntil);
   const [redriving, setRedriving] = useState<string>();
-  const loud = queues.filter((queue) => !queue.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now()));
+  const loud = queues.filter(
+    (queue) => !queue.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now()),
+  );
   const quieted = queues.length - loud.length;
   const columns: Column<QueueFigures>[] = [
     { label: "Queue", kind: "wrap", cell: (queue) => <Why queue={queue} /> },
     ...COLUMNS,
-    { label: "Acts", kind: "actions", cell: (queue) => <Acts queue={queue} onRedrive={() => setRedriving(queue.name)} /> },
+    {
+      label: "Acts",
+      kind: "actions",
+      cell: (queue) => <Acts queue={queue} onRedrive={() => setRedriving(queue.name)} />,
+    },
   ];
   return (
     <>
       {total > 0 && (
-        <Card flush title="Needs care" about={total > queues.length ? `the worst ${queues.length} of ${count(total)}` : count(total)}
-          actions={quieted > 0 && (<Button small kind="quiet" onClick={() => quietUntil.set({})}>Show {plural(quieted, "quiet queue")}</Button>)}>
-          {loud.length > 0 && (<div class="overview-list"><Table label="Needs care" rows={loud} rowKey={(queue) => queue.name} columns={columns} /></div>)}
+        <Card
+          flush
+          title="Needs care"
+          about={total > queues.length ? `the worst ${queues.length} of ${count(total)}` : count(total)}
+          actions={
+            quieted > 0 && (
+              <Button small kind="quiet" onClick={() => quietUntil.set({})}>
+                Show {plural(quieted, "quiet queue")}
+              </Button>
+            )
+          }
+        >
+          {loud.length > 0 && (
+            <div class="overview-list">
+              <Table label="Needs care" rows={loud} rowKey={(queue) => queue.name} columns={columns} />
+            </div>
+          )}
         </Card>
       )}
       {redriving && <RedriveDialog name={redriving} onClose={() => setRedriving(undefined)} />}
@@ -57,7 +92,9 @@ function Why({ queue }: { queue: QueueFigures }) {
     <div class="overview-why">
       <Status severity={queue.severity} />
       <div>
-        <a class="name" href={queueHref(queue.name)}>{queue.name}</a>
+        <a class="name" href={queueHref(queue.name)}>
+          {queue.name}
+        </a>
         <p class="muted">{queue.reasons.map((reason) => sentence(reason.text)).join(" ")}</p>
       </div>
     </div>
@@ -72,16 +109,38 @@ function Acts({ queue, onRedrive }: { queue: QueueFigures; onRedrive(): void }) 
         {queue.takesDeadLetters && queue.visible > 0 && may("redrive") && <Button onClick={onRedrive}>Redrive</Button>}
         {may("look") && <Button href={queueHref(queue.name, "messages")}>Look</Button>}
       </span>
-      <Menu icon="more" label={`More for ${queue.name}`}><MenuItem icon="pause" onClick={() => quiet(queue)}>Quiet for 1 day</MenuItem></Menu>
+      <Menu icon="more" label={`More for ${queue.name}`}>
+        <MenuItem icon="pause" onClick={() => quiet(queue)}>
+          Quiet for 1 day
+        </MenuItem>
+      </Menu>
     </div>
   );
 }
 
 export function Busiest({ queues }: { queues: QueueFigures[] }) {
-  const name: Column<QueueFigures> = { label: "Queue", kind: "fill", cell: (queue) => (<a class="name" href={queueHref(queue.name)}>{queue.name}</a>) };
+  const name: Column<QueueFigures> = {
+    label: "Queue",
+    kind: "fill",
+    cell: (queue) => (
+      <a class="name" href={queueHref(queue.name)}>
+        {queue.name}
+      </a>
+    ),
+  };
   return (
-    <Card flush title="Busiest queues" actions={<Button small kind="quiet" href="#/queues?sort=sent">Show all</Button>}>
-      <div class="overview-list"><Table label="Busiest queues" rows={queues} rowKey={(queue) => queue.name} columns={[name, ...COLUMNS]} /></div>
+    <Card
+      flush
+      title="Busiest queues"
+      actions={
+        <Button small kind="quiet" href="#/queues?sort=sent">
+          Show all
+        </Button>
+      }
+    >
+      <div class="overview-list">
+        <Table label="Busiest queues" rows={queues} rowKey={(queue) => queue.name} columns={[name, ...COLUMNS]} />
+      </div>
     </Card>
   );
 }

@@ -1,7 +1,22 @@
 // The first screen: one sentence about the cluster, then the queues that need care.
 import type { Condition, GetOverviewResult, Totals } from "../../api";
 import { count, plural } from "../../format";
-import { Button, Card, Code, classes, Empty, Loaded, Page, Rate, Stat, Stats, Status, Text, Time, TONES } from "../../parts";
+import {
+  Button,
+  Card,
+  Code,
+  classes,
+  Empty,
+  Loaded,
+  Page,
+  Rate,
+  Stat,
+  Stats,
+  Status,
+  Text,
+  Time,
+  TONES,
+} from "../../parts";
 import type { Poll } from "../../poll";
 import { queueUrl, session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
@@ -16,7 +31,9 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
         {(overview) => (
           <>
             <Verdict overview={overview} />
-            {overview.incomplete && <p class="hint">Some partitions tell no figures now, so those below are not complete.</p>}
+            {overview.incomplete && (
+              <p class="hint">Some partitions tell no figures now, so those below are not complete.</p>
+            )}
             <div class={classes("stack", overview.incomplete && "stale")}>
               {overview.totals && <Sums totals={overview.totals} />}
               {overview.totals?.queues ? <Traffic overview={overview} /> : !overview.incomplete && <FirstQueue />}
@@ -31,7 +48,9 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
 function Traffic({ overview }: { overview: GetOverviewResult }) {
   return (
     <>
-      {overview.moves.map((move) => (<RunningRedrive key={move.queue} move={move} />))}
+      {overview.moves.map((move) => (
+        <RunningRedrive key={move.queue} move={move} />
+      ))}
       <Care queues={overview.care} total={overview.careTotal} />
       <Charts series={overview.series} charts={[RATES, LEVELS]} />
       {overview.busiest.length > 0 && <Busiest queues={overview.busiest} />}
@@ -46,10 +65,18 @@ function Verdict({ overview: { severity, sentence, conditions } }: { overview: G
     <section class={`card overview-health ${TONES[severity]}`} aria-label="Health">
       <div class="verdict">
         <Status severity={severity} />
-        <p><Text>{sentence}</Text></p>
-        {names.length > 0 && (<Button small href="#/cluster">Show the cluster</Button>)}
+        <p>
+          <Text>{sentence}</Text>
+        </p>
+        {names.length > 0 && (
+          <Button small href="#/cluster">
+            Show the cluster
+          </Button>
+        )}
       </div>
-      {names.map((name) => (<Trouble key={name} told={sentence} alike={conditions.filter((condition) => condition.name === name)} />))}
+      {names.map((name) => (
+        <Trouble key={name} told={sentence} alike={conditions.filter((condition) => condition.name === name)} />
+      ))}
     </section>
   );
 }
@@ -58,29 +85,68 @@ function Trouble({ told, alike: [first, ...others] }: { told: string; alike: Con
   if (!first) return null;
   return (
     <div class="overview-trouble">
-      {!told.includes(first.sentence) && (<p><Status severity={first.severity} /><strong><Text>{first.sentence}</Text></strong></p>)}
+      {!told.includes(first.sentence) && (
+        <p>
+          <Status severity={first.severity} />
+          <strong>
+            <Text>{first.sentence}</Text>
+          </strong>
+        </p>
+      )}
       {others.length > 0 && <p>The same holds for {others.map((other) => other.about).join(", ")}.</p>}
-      <p><span class="muted">What to do:</span> <Text>{first.advice}</Text></p>
-      <p class="hint">{first.sinceMillis > 0 && (<>Began <Time millis={first.sinceMillis} /> · </>)}{first.name} in docs/operations.md</p>
+      <p>
+        <span class="muted">What to do:</span> <Text>{first.advice}</Text>
+      </p>
+      <p class="hint">
+        {first.sinceMillis > 0 && (
+          <>
+            Began <Time millis={first.sinceMillis} /> ·{" "}
+          </>
+        )}
+        {first.name} in docs/operations.md
+      </p>
     </div>
   );
 }
 
 function Share({ part, whole }: { part: number; whole: number }) {
-  return (<>{count(part)} <span class="unit">of {count(whole)}</span></>);
+  return (
+    <>
+      {count(part)} <span class="unit">of {count(whole)}</span>
+    </>
+  );
 }
 
 function Sums({ totals }: { totals: Totals }) {
   return (
     <Stats>
-      <Stat label="Queues" note={`and ${plural(totals.topics, "topic")}`}>{count(totals.queues)}</Stat>
-      <Stat label="Messages" note="in all queues">{count(totals.messages)}</Stat>
-      <Stat label="In" note={<><Rate perMinute={totals.deleted} /> out</>}><Rate perMinute={totals.sent} /></Stat>
+      <Stat label="Queues" note={`and ${plural(totals.topics, "topic")}`}>
+        {count(totals.queues)}
+      </Stat>
+      <Stat label="Messages" note="in all queues">
+        {count(totals.messages)}
+      </Stat>
+      <Stat
+        label="In"
+        note={
+          <>
+            <Rate perMinute={totals.deleted} /> out
+          </>
+        }
+      >
+        <Rate perMinute={totals.sent} />
+      </Stat>
       {totals.nodes > 0 && (
         <>
-          <Stat label="Nodes answering" note={`in ${plural(totals.zones, "zone")}`}><Share part={totals.nodesAnswering} whole={totals.nodes} /></Stat>
-          <Stat label="Partitions" note="have a leader"><Share part={totals.partitionsLed} whole={totals.partitions} /></Stat>
-          <Stat label="Disk free" note="on the fullest node">{totals.diskFreePercent} <span class="unit">%</span></Stat>
+          <Stat label="Nodes answering" note={`in ${plural(totals.zones, "zone")}`}>
+            <Share part={totals.nodesAnswering} whole={totals.nodes} />
+          </Stat>
+          <Stat label="Partitions" note="have a leader">
+            <Share part={totals.partitionsLed} whole={totals.partitions} />
+          </Stat>
+          <Stat label="Disk free" note="on the fullest node">
+            {totals.diskFreePercent} <span class="unit">%</span>
+          </Stat>
         </>
       )}
     </Stats>
@@ -105,7 +171,17 @@ function FirstQueue() {
   if (!may.known) return null;
   return (
     <div class="columns">
-      {may("sqs:CreateQueue") ? (<Card title="No queues yet" about="Make the first one."><NewQueueForm /></Card>) : (<Card><Empty icon="queue" title="No queues yet">They appear here as soon as a program makes them.</Empty></Card>)}
+      {may("sqs:CreateQueue") ? (
+        <Card title="No queues yet" about="Make the first one.">
+          <NewQueueForm />
+        </Card>
+      ) : (
+        <Card>
+          <Empty icon="queue" title="No queues yet">
+            They appear here as soon as a program makes them.
+          </Empty>
+        </Card>
+      )}
       <Card title="From a terminal">
         <p class="muted">Every AWS SDK and tool works with this node as its endpoint.</p>
         <Code text={commands()} copy="Copy commands" />

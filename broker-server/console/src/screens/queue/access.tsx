@@ -4,7 +4,22 @@ import { useAct } from "../../act";
 import { call } from "../../api";
 import { visible } from "../../format";
 import { formatJson } from "../../json";
-import { ActDialog, Button, Card, Choice, Code, type Column, CopyButton, ErrorNotice, Fact, Facts, Loaded, Table, Text, TextField } from "../../parts";
+import {
+  ActDialog,
+  Button,
+  Card,
+  Choice,
+  Code,
+  type Column,
+  CopyButton,
+  ErrorNotice,
+  Fact,
+  Facts,
+  Loaded,
+  Table,
+  Text,
+  TextField,
+} from "../../parts";
 import { usePoll } from "../../poll";
 import { queueArn, queueUrl, session, useMay } from "../../session";
 import { flawOfPolicy } from "./attributes";
@@ -18,15 +33,24 @@ export function Access({ name }: { name: string }) {
     <>
       <Card title="Address">
         <Facts>
-          {Object.entries({ URL: queueUrl(name), ARN: queueArn(name) }).map(([label, text]) => (<Fact key={label} label={label}><code>{text}</code> <CopyButton label={`Copy ${label}`} text={text} /></Fact>))}
+          {Object.entries({ URL: queueUrl(name), ARN: queueArn(name) }).map(([label, text]) => (
+            <Fact key={label} label={label}>
+              <code>{text}</code> <CopyButton label={`Copy ${label}`} text={text} />
+            </Fact>
+          ))}
         </Facts>
       </Card>
-      <Card title="Send from a program" actions={<Choice label="Copy as" options={LANGUAGES} value={language} onChange={setLanguage} />}>
+      <Card
+        title="Send from a program"
+        actions={<Choice label="Copy as" options={LANGUAGES} value={language} onChange={setLanguage} />}
+      >
         <Code text={snippet(language, name)} copy="Copy code" />
       </Card>
       <div class="columns">
-        <Policy name={name} mayChange={may("sqs:SetQueueAttributes")} />
-        {may("sqs:ListQueueTags") && <Tags name={name} mayAdd={may("sqs:TagQueue")} mayRemove={may("sqs:UntagQueue")} />}
+        {session.mode !== "figures" && <Policy name={name} mayChange={may("sqs:SetQueueAttributes")} />}
+        {may("sqs:ListQueueTags") && (
+          <Tags name={name} mayAdd={may("sqs:TagQueue")} mayRemove={may("sqs:UntagQueue")} />
+        )}
       </div>
     </>
   );
@@ -44,12 +68,41 @@ function Policy({ name, mayChange }: { name: string; mayChange: boolean }) {
     return `Saved the policy of ${name}.`;
   }
   return (
-    <Card title="Policy" actions={mayChange && poll.data && (<Button small onClick={() => setTyped(shown)}>Change policy</Button>)}>
-      <Loaded poll={poll}>{() => (stored ? <Code text={shown} /> : <p class="muted">This queue has no policy of its own.</p>)}</Loaded>
-      {!session.closed && <p class="hint">This cluster is not closed: whoever reaches it may use the queue, whatever a policy says.</p>}
+    <Card
+      title="Policy"
+      actions={
+        mayChange &&
+        poll.data && (
+          <Button small onClick={() => setTyped(shown)}>
+            Change policy
+          </Button>
+        )
+      }
+    >
+      <Loaded poll={poll}>
+        {() => (stored ? <Code text={shown} /> : <p class="muted">This queue has no policy of its own.</p>)}
+      </Loaded>
+      {!session.closed && (
+        <p class="hint">This cluster is not closed: whoever reaches it may use the queue, whatever a policy says.</p>
+      )}
       {typed !== undefined && (
-        <ActDialog wide title={`Policy of ${name}`} button={typed.trim() || !stored ? "Save policy" : "Remove policy"} disabled={typed === shown || !!flawOfPolicy(typed)} act={act} onClose={() => setTyped(undefined)}>
-          <TextField label="Policy" rows={16} autofocus hint="JSON as on AWS. Empty removes it." error={flawOfPolicy(typed)} value={typed} onChange={setTyped} />
+        <ActDialog
+          wide
+          title={`Policy of ${name}`}
+          button={typed.trim() || !stored ? "Save policy" : "Remove policy"}
+          disabled={typed === shown || !!flawOfPolicy(typed)}
+          act={act}
+          onClose={() => setTyped(undefined)}
+        >
+          <TextField
+            label="Policy"
+            rows={16}
+            autofocus
+            hint="JSON as on AWS. Empty removes it."
+            error={flawOfPolicy(typed)}
+            value={typed}
+            onChange={setTyped}
+          />
         </ActDialog>
       )}
     </Card>
@@ -61,16 +114,43 @@ function Tags({ name, mayAdd, mayRemove }: { name: string; mayAdd: boolean; mayR
   const poll = usePoll("ListQueueTags", { QueueUrl });
   const [adding, setAdding] = useState(false);
   const { run, error } = useAct();
-  const remove = ([key, value]: [string, string]) => run(() => call("UntagQueue", { QueueUrl, TagKeys: [key] }).then(() => `Removed the tag ${key} = ${value}.`));
+  const remove = ([key, value]: [string, string]) =>
+    run(() => call("UntagQueue", { QueueUrl, TagKeys: [key] }).then(() => `Removed the tag ${key} = ${value}.`));
   const columns: (Column<[string, string]> | false)[] = [
     { label: "Key", kind: "wrap", cell: ([key]) => <Text>{key}</Text> },
     { label: "Value", kind: "wrap", cell: ([, value]) => <Text>{value}</Text> },
-    mayRemove && { label: "Acts", kind: "actions", cell: (tag) => <Button kind="quiet" icon="trash" label={`Remove tag ${visible(tag[0])}`} onClick={() => remove(tag)} /> },
+    mayRemove && {
+      label: "Acts",
+      kind: "actions",
+      cell: (tag) => (
+        <Button kind="quiet" icon="trash" label={`Remove tag ${visible(tag[0])}`} onClick={() => remove(tag)} />
+      ),
+    },
   ];
   return (
-    <Card title="Tags" flush actions={mayAdd && (<Button small onClick={() => setAdding(true)}>Add tag</Button>)}>
+    <Card
+      title="Tags"
+      flush
+      actions={
+        mayAdd && (
+          <Button small onClick={() => setAdding(true)}>
+            Add tag
+          </Button>
+        )
+      }
+    >
       <ErrorNotice error={error} />
-      <Loaded poll={poll}>{(answer) => <Table label="Tags" columns={columns} rows={Object.entries(answer.Tags)} rowKey={([key]) => key} empty={<p class="card-body muted">This queue has no tags.</p>} />}</Loaded>
+      <Loaded poll={poll}>
+        {(answer) => (
+          <Table
+            label="Tags"
+            columns={columns}
+            rows={Object.entries(answer.Tags)}
+            rowKey={([key]) => key}
+            empty={<p class="card-body muted">This queue has no tags.</p>}
+          />
+        )}
+      </Loaded>
       {adding && <TagDialog names={[name]} onClose={() => setAdding(false)} />}
     </Card>
   );

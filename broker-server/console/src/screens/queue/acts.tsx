@@ -1,9 +1,9 @@
 // What can be done to a queue, from whichever screen: the entries of a menu, and their dialogs.
 import { MenuItem } from "../../parts";
-import { useQueueRights } from "./rights";
 import { SendDialog } from "../messages/send";
 import { DeleteDialog, PurgeDialog } from "./dangers";
 import { RedriveDialog } from "./redrive";
+import { useQueueRights } from "./rights";
 
 const ACTS = {
   send: { label: "Send", icon: "send", danger: false, Dialog: SendDialog },
@@ -17,11 +17,27 @@ export type Asked = { name: string; act: QueueAct };
 
 export const isAct = (word = ""): word is QueueAct => Object.hasOwn(ACTS, word);
 
-export function QueueActItems({ name, acts, onAsk }: { name: string; acts: (QueueAct | false)[]; onAsk(asked: Asked): void }) {
+export function QueueActItems({
+  name,
+  acts,
+  onAsk,
+}: {
+  name: string;
+  acts: (QueueAct | false)[];
+  onAsk(asked: Asked): void;
+}) {
   const may = useQueueRights(name);
   const allowed = acts.filter((act) => act !== false).filter(may);
   if (may.known && allowed.length === 0) return <p class="muted">You may only look at this queue.</p>;
-  return (<>{allowed.map((act) => (<MenuItem key={act} icon={ACTS[act].icon} danger={ACTS[act].danger} onClick={() => onAsk({ name, act })}>{ACTS[act].label}</MenuItem>))}</>);
+  return (
+    <>
+      {allowed.map((act) => (
+        <MenuItem key={act} icon={ACTS[act].icon} danger={ACTS[act].danger} onClick={() => onAsk({ name, act })}>
+          {ACTS[act].label}
+        </MenuItem>
+      ))}
+    </>
+  );
 }
 
 export function QueueActDialog({ name, act, onClose }: Asked & { onClose(): void }) {

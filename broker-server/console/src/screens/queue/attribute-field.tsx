@@ -11,16 +11,39 @@ export interface Bound {
 
 export function AttributeField({ attribute, ...field }: Bound & { attribute: Attribute; hideLabel?: boolean }) {
   const { label, standard, range, unit, options, json } = attribute;
-  if (options) return <SelectField {...field} label={label} options={options} hint={`Default: ${new Map(options).get(standard)?.toLowerCase()}`} />;
-  if (!range) return <TextField {...field} label={label} rows={json ? 2 : undefined} error={json ? flawOfPolicy(field.value) : undefined} />;
+  if (options)
+    return (
+      <SelectField
+        {...field}
+        label={label}
+        options={options}
+        hint={`Default: ${new Map(options).get(standard)?.toLowerCase()}`}
+      />
+    );
+  if (!range)
+    return (
+      <TextField
+        {...field}
+        label={label}
+        rows={json ? 2 : undefined}
+        error={json ? flawOfPolicy(field.value) : undefined}
+      />
+    );
   const format = unit ? { seconds: duration, bytes }[unit] : count;
   const [least, most] = range;
   const value = Number(field.value);
   return (
-    <TextField {...field} label={label} type="number" required min={least} max={most}
+    <TextField
+      {...field}
+      label={label}
+      type="number"
+      required
+      min={least}
+      max={most}
       unit={unit && value >= 60 && value <= most ? `${unit} = ${format(value)}` : unit}
       hint={`${format(least)} to ${format(most)}, default ${format(Number(standard))}`}
-      error={value < least || value > most ? `Must be ${count(least)} to ${count(most)}.` : undefined} />
+      error={value < least || value > most ? `Must be ${count(least)} to ${count(most)}.` : undefined}
+    />
   );
 }
 

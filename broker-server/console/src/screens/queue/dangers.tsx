@@ -9,8 +9,17 @@ export function PurgeDialog({ name, onClose }: { name: string; onClose(): void }
   const amount = useAmount(name, "all");
   const act = () => call("PurgeQueue", { QueueUrl: queueUrl(name) }).then(() => `Purged ${name}.`);
   return (
-    <TypeNameDialog title={`Purge ${name}`} name={name} button={`Delete ${amount} of ${name} for good`} act={act} onClose={onClose}>
-      <p>This deletes <strong>{amount}</strong>, those in flight and delayed too, and cannot be undone. The queue and its settings stay. A queue can be purged once in 60 seconds.</p>
+    <TypeNameDialog
+      title={`Purge ${name}`}
+      name={name}
+      button={`Delete ${amount} of ${name} for good`}
+      act={act}
+      onClose={onClose}
+    >
+      <p>
+        This deletes <strong>{amount}</strong>, those in flight and delayed too, and cannot be undone. The queue and its
+        settings stay. A queue can be purged once in 60 seconds.
+      </p>
     </TypeNameDialog>
   );
 }
@@ -26,10 +35,27 @@ export function DeleteDialog({ name, onClose }: { name: string; onClose(): void 
     return `Deleted ${name}.`;
   }
   return (
-    <TypeNameDialog title={`Delete ${name}`} name={name} button={`Delete ${name} and ${amount} for good`} act={act} onClose={onClose}>
-      <p>This deletes the queue with its settings and <strong>{amount}</strong>, and cannot be undone. Its name is free again after 60 seconds.</p>
-      {topics && (<Notice tone="warn">What is published to <strong>{topics}</strong> no longer arrives here.</Notice>)}
-      {sources && (<Notice tone="warn">Dead letters of <strong>{sources}</strong> have nowhere to go.</Notice>)}
+    <TypeNameDialog
+      title={`Delete ${name}`}
+      name={name}
+      button={`Delete ${name} and ${amount} for good`}
+      act={act}
+      onClose={onClose}
+    >
+      <p>
+        This deletes the queue with its settings and <strong>{amount}</strong>, and cannot be undone. Its name is free
+        again after 60 seconds.
+      </p>
+      {topics && (
+        <Notice tone="warn">
+          What is published to <strong>{topics}</strong> no longer arrives here.
+        </Notice>
+      )}
+      {sources && (
+        <Notice tone="warn">
+          Dead letters of <strong>{sources}</strong> have nowhere to go.
+        </Notice>
+      )}
     </TypeNameDialog>
   );
 }

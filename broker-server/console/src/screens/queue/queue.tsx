@@ -15,7 +15,12 @@ const Settings = lazy(async () => (await import("./setup.lazy")).Settings);
 const Access = lazy(async () => (await import("./setup.lazy")).Access);
 
 const PARENT = { label: "Queues", href: "#/queues" };
-const TABS = [[undefined, "Now"], ["messages", "Messages"], ["settings", "Settings"], ["access", "Access"]] as const;
+const TABS = [
+  [undefined, "Now"],
+  ["messages", "Messages"],
+  ["settings", "Settings"],
+  ["access", "Access"],
+] as const;
 
 const ask = (act?: QueueAct) => setParams({ act }, "replace");
 
@@ -28,10 +33,20 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
   const shown = TABS.find(([each]) => each === tab)?.[0];
   const tabs = TABS.filter(([each]) => each !== "messages" || may("look") || each === shown);
   return (
-    <Page title={name} parent={PARENT} about={<About name={name} answer={poll.data} />} actions={<Acts name={name} may={may} deadLetters={!!figures?.takesDeadLetters} />}>
-      <Tabs label="Queue" tabs={tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))} />
+    <Page
+      title={name}
+      parent={PARENT}
+      about={<About name={name} answer={poll.data} />}
+      actions={<Acts name={name} may={may} deadLetters={!!figures?.takesDeadLetters} />}
+    >
+      <Tabs
+        label="Queue"
+        tabs={tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))}
+      />
       {figures?.takesDeadLetters && may("watch") && <LastRedrive name={name} />}
-      {!shown && <Loaded poll={poll}>{({ queue, series }) => queue && <Now queue={queue} series={series} may={may} />}</Loaded>}
+      {!shown && (
+        <Loaded poll={poll}>{({ queue, series }) => queue && <Now queue={queue} series={series} may={may} />}</Loaded>
+      )}
       {shown === "messages" && <Messages name={name} figures={figures} />}
       {shown === "settings" && <Settings name={name} />}
       {shown === "access" && <Access name={name} />}
@@ -58,9 +73,21 @@ function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
 function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; deadLetters: boolean }) {
   return (
     <>
-      {deadLetters && may("redrive") && (<Button kind="primary" icon="redrive" onClick={() => ask("redrive")}>Redrive</Button>)}
-      {may("send") && (<Button kind={deadLetters ? undefined : "primary"} icon="send" onClick={() => ask("send")}>Send</Button>)}
-      {(may("purge") || may("delete")) && (<Menu label="More"><QueueActItems name={name} acts={["purge", "delete"]} onAsk={({ act }) => ask(act)} /></Menu>)}
+      {deadLetters && may("redrive") && (
+        <Button kind="primary" icon="redrive" onClick={() => ask("redrive")}>
+          Redrive
+        </Button>
+      )}
+      {may("send") && (
+        <Button kind={deadLetters ? undefined : "primary"} icon="send" onClick={() => ask("send")}>
+          Send
+        </Button>
+      )}
+      {(may("purge") || may("delete")) && (
+        <Menu label="More">
+          <QueueActItems name={name} acts={["purge", "delete"]} onAsk={({ act }) => ask(act)} />
+        </Menu>
+      )}
     </>
   );
 }
@@ -69,7 +96,11 @@ function Gone({ name, seen }: { name: string; seen: boolean }) {
   return (
     <Page title={name} parent={PARENT}>
       <Card>
-        <Empty icon="queue" title={seen ? `${name} was deleted` : "There is no such queue"} actions={<Button href="#/queues">Show all queues</Button>}>
+        <Empty
+          icon="queue"
+          title={seen ? `${name} was deleted` : "There is no such queue"}
+          actions={<Button href="#/queues">Show all queues</Button>}
+        >
           {!seen && "It was deleted, or this link is of another cluster or account."}
         </Empty>
       </Card>

@@ -3,7 +3,19 @@ import { useEffect, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type RunningMove } from "../../api";
 import { count, percent, plural } from "../../format";
-import { ActDialog, Button, Choice, ErrorNotice, Icon, Notice, Progress, QueueField, Text, TextField, Time } from "../../parts";
+import {
+  ActDialog,
+  Button,
+  Choice,
+  ErrorNotice,
+  Icon,
+  Notice,
+  Progress,
+  QueueField,
+  Text,
+  TextField,
+  Time,
+} from "../../parts";
 import { refreshAll, useLoad } from "../../poll";
 import { queueHref } from "../../route";
 import { nameOf, queueArn } from "../../session";
@@ -11,7 +23,10 @@ import { isFifo } from "./attributes";
 import { namesOf, useAmount, useFeeders } from "./facts";
 import { useQueueRights } from "./rights";
 
-const TARGETS = [["source", "Where they came from"], ["other", "Another queue"]] as const;
+const TARGETS = [
+  ["source", "Where they came from"],
+  ["other", "Another queue"],
+] as const;
 /** How long a redrive that has ended is still told of. */
 const TOLD_MILLIS = 3_600_000;
 
@@ -20,11 +35,18 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
   const [other, setOther] = useState("");
   const [perSecond, setPerSecond] = useState("");
   const amount = useAmount(name, "ready");
-  const sources = namesOf(useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"), "DEAD_LETTERS");
+  const sources = namesOf(
+    useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"),
+    "DEAD_LETTERS",
+  );
   // Each message names its own source, which need not be a queue that sends its dead letters here today.
   const target = to === "other" ? other.trim() || "…" : "their source";
   async function act() {
-    await call("StartMessageMoveTask", { SourceArn: queueArn(name), DestinationArn: to === "other" ? queueArn(target) : undefined, MaxNumberOfMessagesPerSecond: Number(perSecond) || undefined });
+    await call("StartMessageMoveTask", {
+      SourceArn: queueArn(name),
+      DestinationArn: to === "other" ? queueArn(target) : undefined,
+      MaxNumberOfMessagesPerSecond: Number(perSecond) || undefined,
+    });
     return `Redriving ${amount} to ${target}.`;
   }
   return (
@@ -34,14 +56,36 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
         <Choice label="Move them to" options={TARGETS} value={to} onChange={setTo} />
         {to === "source" && sources && <p class="hint">This queue takes the dead letters of {sources}.</p>}
       </div>
-      {to === "other" && <QueueField label="Queue" required fits={(each) => each !== name && isFifo(each) === isFifo(name)} value={other} onChange={setOther} />}
-      <TextField label="Messages a second" type="number" autofocus min={1} max={500} placeholder="As fast as possible" hint="1 to 500. A low rate spares a consumer that has just recovered." value={perSecond} onChange={setPerSecond} />
-      <p>They get new ids, and their receives count from 0. This moves <strong>{amount}</strong> to <strong>{target}</strong>.</p>
+      {to === "other" && (
+        <QueueField
+          label="Queue"
+          required
+          fits={(each) => each !== name && isFifo(each) === isFifo(name)}
+          value={other}
+          onChange={setOther}
+        />
+      )}
+      <TextField
+        label="Messages a second"
+        type="number"
+        autofocus
+        min={1}
+        max={500}
+        placeholder="As fast as possible"
+        hint="1 to 500. A low rate spares a consumer that has just recovered."
+        value={perSecond}
+        onChange={setPerSecond}
+      />
+      <p>
+        They get new ids, and their receives count from 0. This moves <strong>{amount}</strong> to{" "}
+        <strong>{target}</strong>.
+      </p>
     </ActDialog>
   );
 }
 
-const lastTask = async (name: string, signal?: AbortSignal) => (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
+const lastTask = async (name: string, signal?: AbortSignal) =>
+  (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
 
 export function RunningRedrive({ move: { queue, moved, toMove } }: { move: RunningMove }) {
   const may = useQueueRights(queue);
@@ -55,10 +99,18 @@ export function RunningRedrive({ move: { queue, moved, toMove } }: { move: Runni
   return (
     <>
       <div class="card row queue-redrive">
-        <p><Icon name="redrive" /> Redrive of <a href={queueHref(queue)}>{queue}</a></p>
+        <p>
+          <Icon name="redrive" /> Redrive of <a href={queueHref(queue)}>{queue}</a>
+        </p>
         <Progress label={`Redrive of ${queue}`} value={moved} max={toMove} />
-        <span class="muted">{count(moved)} of {count(toMove)} · {percent(moved, toMove)}</span>
-        {may("stop") && (<Button small busy={busy} onClick={() => run(stop)}>Stop</Button>)}
+        <span class="muted">
+          {count(moved)} of {count(toMove)} · {percent(moved, toMove)}
+        </span>
+        {may("stop") && (
+          <Button small busy={busy} onClick={() => run(stop)}>
+            Stop
+          </Button>
+        )}
       </div>
       <ErrorNotice error={error} />
     </>
@@ -75,13 +127,18 @@ export function LastRedrive({ name }: { name: string }) {
     setRunning(runs);
   }, [runs]);
   if (!task) return null;
-  const { ApproximateNumberOfMessagesMoved: moved = 0, ApproximateNumberOfMessagesToMove: toMove = 0, StartedTimestamp = 0 } = task;
+  const {
+    ApproximateNumberOfMessagesMoved: moved = 0,
+    ApproximateNumberOfMessagesToMove: toMove = 0,
+    StartedTimestamp = 0,
+  } = task;
   if (runs) return <RunningRedrive move={{ queue: name, moved, toMove }} />;
   if (Date.now() - StartedTimestamp > TOLD_MILLIS) return null;
   const ending = { FAILED: "failed after moving", CANCELLED: "was stopped after moving" }[task.Status ?? ""] ?? "moved";
   return (
     <Notice tone={task.Status === "FAILED" ? "bad" : "info"}>
-      The redrive begun <Time millis={StartedTimestamp} /> {ending} {plural(moved, "message")} to {task.DestinationArn ? nameOf(task.DestinationArn) : "their source"}. <Text>{task.FailureReason ?? ""}</Text>
+      The redrive begun <Time millis={StartedTimestamp} /> {ending} {plural(moved, "message")} to{" "}
+      {task.DestinationArn ? nameOf(task.DestinationArn) : "their source"}. <Text>{task.FailureReason ?? ""}</Text>
     </Notice>
   );
 }

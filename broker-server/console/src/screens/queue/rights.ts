@@ -3,8 +3,13 @@ import { queueArn, useMay } from "../../session";
 
 const MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"];
 const NEEDS = {
-  look: ["sqs:ReceiveMessage"], send: ["sqs:SendMessage"], purge: ["sqs:PurgeQueue"], delete: ["sqs:DeleteQueue"],
-  redrive: ["sqs:StartMessageMoveTask", ...MOVING], stop: ["sqs:CancelMessageMoveTask", ...MOVING], watch: ["sqs:ListMessageMoveTasks"],
+  look: ["sqs:ReceiveMessage"],
+  send: ["sqs:SendMessage"],
+  purge: ["sqs:PurgeQueue"],
+  delete: ["sqs:DeleteQueue"],
+  redrive: ["sqs:StartMessageMoveTask", ...MOVING],
+  stop: ["sqs:CancelMessageMoveTask", ...MOVING],
+  watch: ["sqs:ListMessageMoveTasks"],
 };
 
 export type QueueRights = ReturnType<typeof useQueueRights>;
@@ -13,4 +18,3 @@ export function useQueueRights(name: string) {
   const may = useMay(queueArn(name), [...new Set(Object.values(NEEDS).flat())]);
   return Object.assign((what: keyof typeof NEEDS) => may(...NEEDS[what]), { known: may.known });
 }
-

@@ -13,8 +13,13 @@ type Change = { attribute: Attribute; from: string; to: string };
 export function Settings({ name }: { name: string }) {
   const attributes = ATTRIBUTES.filter((each) => isFifo(name) || each.group !== "FIFO");
   // Not "All": the counts in it need the leader of the queue's partition.
-  const poll = usePoll("GetQueueAttributes", { QueueUrl: queueUrl(name), AttributeNames: attributes.map((each) => each.name) });
-  return <Loaded poll={poll}>{({ Attributes }) => <Form name={name} attributes={attributes} stored={Attributes} />}</Loaded>;
+  const poll = usePoll("GetQueueAttributes", {
+    QueueUrl: queueUrl(name),
+    AttributeNames: attributes.map((each) => each.name),
+  });
+  return (
+    <Loaded poll={poll}>{({ Attributes }) => <Form name={name} attributes={attributes} stored={Attributes} />}</Loaded>
+  );
 }
 
 function Form({ name, attributes, stored }: { name: string; attributes: Attribute[]; stored: Record<string, string> }) {
@@ -35,20 +40,37 @@ function Form({ name, attributes, stored }: { name: string; attributes: Attribut
       <form class="stack" onSubmit={review}>
         {[...new Set(attributes.map((each) => each.group))].map((group) => (
           <Card key={group} title={group} flush>
-            {rows.filter((row) => row.attribute.group === group).map(({ attribute, to }) => (
-              <Setting key={attribute.name} queue={name} attribute={attribute} disabled={disabled} value={to} onChange={(value) => setTyped({ ...typed, [attribute.name]: value })} />
-            ))}
+            {rows
+              .filter((row) => row.attribute.group === group)
+              .map(({ attribute, to }) => (
+                <Setting
+                  key={attribute.name}
+                  queue={name}
+                  attribute={attribute}
+                  disabled={disabled}
+                  value={to}
+                  onChange={(value) => setTyped({ ...typed, [attribute.name]: value })}
+                />
+              ))}
           </Card>
         ))}
         {changes.length > 0 && (
           <div class="card row floating">
             <span class="label">{plural(changes.length, "change")}</span>
             <Button onClick={() => setTyped({})}>Discard</Button>
-            <Button kind="primary" submit disabled={changes.some(({ attribute, to }) => attribute.json && flawOfPolicy(to))}>Review and save</Button>
+            <Button
+              kind="primary"
+              submit
+              disabled={changes.some(({ attribute, to }) => attribute.json && flawOfPolicy(to))}
+            >
+              Review and save
+            </Button>
           </div>
         )}
       </form>
-      {reviewing && <Review name={name} changes={changes} onSaved={() => setTyped({})} onClose={() => setReviewing(false)} />}
+      {reviewing && (
+        <Review name={name} changes={changes} onSaved={() => setTyped({})} onClose={() => setReviewing(false)} />
+      )}
     </>
   );
 }
@@ -57,10 +79,17 @@ function Setting({ queue, attribute, ...field }: Bound & { queue: string; attrib
   return (
     <div class="queue-setting">
       <div>
-        <div class="row"><h3>{attribute.label}</h3><code class="hint">{attribute.name}</code></div>
+        <div class="row">
+          <h3>{attribute.label}</h3>
+          <code class="hint">{attribute.name}</code>
+        </div>
         <p class="muted">{attribute.meaning}</p>
       </div>
-      {attribute.name === "RedrivePolicy" ? <DeadLetterFields queue={queue} {...field} /> : <AttributeField hideLabel attribute={attribute} {...field} />}
+      {attribute.name === "RedrivePolicy" ? (
+        <DeadLetterFields queue={queue} {...field} />
+      ) : (
+        <AttributeField hideLabel attribute={attribute} {...field} />
+      )}
     </div>
   );
 }
@@ -75,7 +104,14 @@ function DeadLetterFields({ queue, value, disabled, onChange }: Bound & { queue:
   const change = (name: string, after: string) => onChange(name && redrivePolicy(queueArn(name), after));
   return (
     <div class="queue-dead-letters">
-      <QueueField label="Dead-letter queue" placeholder="None" disabled={disabled} fits={(each) => each !== queue && isFifo(each) === isFifo(queue)} value={target} onChange={(name) => change(name.trim(), receives)} />
+      <QueueField
+        label="Dead-letter queue"
+        placeholder="None"
+        disabled={disabled}
+        fits={(each) => each !== queue && isFifo(each) === isFifo(queue)}
+        value={target}
+        onChange={(name) => change(name.trim(), receives)}
+      />
       <ReceivesField disabled={disabled || !target} value={receives} onChange={(after) => change(target, after)} />
     </div>
   );
@@ -87,21 +123,51 @@ function inWords({ name }: Attribute, value: string): string {
   return `${target} after ${plural(Number(receives), "receive")}`;
 }
 
-function Review({ name, changes, onSaved, onClose }: { name: string; changes: Change[]; onSaved(): void; onClose(): void }) {
+function Review({
+  name,
+  changes,
+  onSaved,
+  onClose,
+}: {
+  name: string;
+  changes: Change[];
+  onSaved(): void;
+  onClose(): void;
+}) {
   async function act() {
-    await call("SetQueueAttributes", { QueueUrl: queueUrl(name), Attributes: Object.fromEntries(changes.map(({ attribute, to }) => [attribute.name, to.trim()])) });
+    await call("SetQueueAttributes", {
+      QueueUrl: queueUrl(name),
+      Attributes: Object.fromEntries(changes.map(({ attribute, to }) => [attribute.name, to.trim()])),
+    });
     onSaved();
     return `Saved the settings of ${name}.`;
   }
   // A shorter retention can do what a purge does, so it has the same guard.
-  const shorter = changes.find(({ attribute, from, to }) => attribute.name === "MessageRetentionPeriod" && Number(to) < Number(from));
+  const shorter = changes.find(
+    ({ attribute, from, to }) => attribute.name === "MessageRetentionPeriod" && Number(to) < Number(from),
+  );
   const Guard = shorter ? TypeNameDialog : ActDialog;
   return (
-    <Guard title={`Change ${name}`} name={name} button={`Save ${plural(changes.length, "change")}`} act={act} onClose={onClose}>
+    <Guard
+      title={`Change ${name}`}
+      name={name}
+      button={`Save ${plural(changes.length, "change")}`}
+      act={act}
+      onClose={onClose}
+    >
       <Facts>
-        {changes.map(({ attribute, from, to }) => (<Fact key={attribute.name} label={attribute.name}><Text>{inWords(attribute, from)}</Text> → <strong><Text>{inWords(attribute, to)}</Text></strong></Fact>))}
+        {changes.map(({ attribute, from, to }) => (
+          <Fact key={attribute.name} label={attribute.name}>
+            <Text>{inWords(attribute, from)}</Text> →{" "}
+            <strong>
+              <Text>{inWords(attribute, to)}</Text>
+            </strong>
+          </Fact>
+        ))}
       </Facts>
-      {shorter && <Notice tone="warn">Messages older than {duration(Number(shorter.to))} are deleted at once, for good.</Notice>}
+      {shorter && (
+        <Notice tone="warn">Messages older than {duration(Number(shorter.to))} are deleted at once, for good.</Notice>
+      )}
     </Guard>
   );
 }

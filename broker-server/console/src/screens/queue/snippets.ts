@@ -2,7 +2,12 @@
 import { queueUrl, session } from "../../session";
 import { isFifo } from "./attributes";
 
-export const LANGUAGES = [["aws", "AWS CLI"], ["boto3", "boto3"], ["java", "Java"], ["tern", "tern"]] as const;
+export const LANGUAGES = [
+  ["aws", "AWS CLI"],
+  ["boto3", "boto3"],
+  ["java", "Java"],
+  ["tern", "tern"],
+] as const;
 export type Language = (typeof LANGUAGES)[number][0];
 
 export function snippet(language: Language, name: string): string {

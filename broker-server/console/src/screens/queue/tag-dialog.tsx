@@ -16,7 +16,14 @@ export function TagDialog({ names, onClose }: { names: string[]; onClose(): void
   return (
     <ActDialog title={`Tag ${what}`} button="Set tag" act={act} onClose={onClose}>
       <div class="fields">
-        <TextField label="Key" required autofocus hint="A tag with this key is replaced." value={key} onChange={setKey} />
+        <TextField
+          label="Key"
+          required
+          autofocus
+          hint="A tag with this key is replaced."
+          value={key}
+          onChange={setKey}
+        />
         <TextField label="Value" value={value} onChange={setValue} />
       </div>
     </ActDialog>

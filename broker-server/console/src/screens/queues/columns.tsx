@@ -9,15 +9,32 @@ export const known = (queue: QueueFigures, figure: Figure) => (queue.unknown ? u
 export const held = (queue: QueueFigures) => queue.visible + queue.inFlight + queue.delayed;
 
 export function Oldest({ queue, units }: { queue: QueueFigures; units: number }) {
-  return <Count value={known(queue, "oldestSeconds")} format={(seconds) => (held(queue) ? duration(seconds, units) : "–")} />;
+  return (
+    <Count value={known(queue, "oldestSeconds")} format={(seconds) => (held(queue) ? duration(seconds, units) : "–")} />
+  );
 }
 
 /** By the name under which the node sorts them. */
 export const FIGURES = {
   WAITING: { label: "Ready", kind: "number", cell: (queue) => <Count value={known(queue, "visible")} /> },
-  IN_FLIGHT: { label: "In flight", kind: "number", hide: "narrow", cell: (queue) => <Count value={known(queue, "inFlight")} /> },
-  DELAYED: { label: "Delayed", kind: "number", hide: "narrow", cell: (queue) => <Count value={known(queue, "delayed")} /> },
+  IN_FLIGHT: {
+    label: "In flight",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => <Count value={known(queue, "inFlight")} />,
+  },
+  DELAYED: {
+    label: "Delayed",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => <Count value={known(queue, "delayed")} />,
+  },
   OLDEST: { label: "Oldest", kind: "number", hide: "narrow", cell: (queue) => <Oldest queue={queue} units={1} /> },
   SENT: { label: "In", kind: "number", hide: "narrow", cell: (queue) => <Rate perMinute={known(queue, "sent")} /> },
-  DELETED: { label: "Out", kind: "number", hide: "narrow", cell: (queue) => <Rate perMinute={known(queue, "deleted")} /> },
+  DELETED: {
+    label: "Out",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => <Rate perMinute={known(queue, "deleted")} />,
+  },
 } satisfies Record<string, Column<QueueFigures>>;

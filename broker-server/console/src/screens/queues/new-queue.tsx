@@ -8,19 +8,37 @@ import { queueArn } from "../../session";
 import { AttributeField, ReceivesField } from "../queue/attribute-field";
 import { ATTRIBUTES, isFifo, LONGEST_RETENTION_SECONDS, redrivePolicy } from "../queue/attributes";
 
-const BLANK = { name: "", fifo: false, deadLetters: false, deadName: "", receives: "5", attributes: {} as Record<string, string> };
+const BLANK = {
+  name: "",
+  fifo: false,
+  deadLetters: false,
+  deadName: "",
+  receives: "5",
+  attributes: {} as Record<string, string>,
+};
 type Draft = typeof BLANK;
 
 const stem = (name: string) => name.trim().replace(/\.fifo$/, "");
-const flawOf = (name: string) => (/^[\w-]*(\.(f|fi|fif|fifo)?)?$/.test(name.trim()) && name.length <= 80 ? undefined : "Use letters, digits, - and _ only, and 80 at most.");
+const flawOf = (name: string) =>
+  /^[\w-]*(\.(f|fi|fif|fifo)?)?$/.test(name.trim()) && name.length <= 80
+    ? undefined
+    : "Use letters, digits, - and _ only, and 80 at most.";
 
 function namesOf(draft: Draft) {
   const ending = draft.fifo || isFifo(draft.name.trim()) ? ".fifo" : "";
-  return { name: stem(draft.name) + ending, deadName: (stem(draft.deadName) || `${stem(draft.name)}-dead`) + ending, fifo: !!ending };
+  return {
+    name: stem(draft.name) + ending,
+    deadName: (stem(draft.deadName) || `${stem(draft.name)}-dead`) + ending,
+    fifo: !!ending,
+  };
 }
 
 /** One who may not ask is told by CreateQueue. */
-const exists = (QueueName: string) => call("GetQueueUrl", { QueueName }).then(() => true, () => false);
+const exists = (QueueName: string) =>
+  call("GetQueueUrl", { QueueName }).then(
+    () => true,
+    () => false,
+  );
 const offered = (fifo: boolean) => ATTRIBUTES.filter((each) => each.atFirst && (fifo || each.group !== "FIFO"));
 
 async function create(draft: Draft) {
@@ -32,7 +50,11 @@ async function create(draft: Draft) {
   const FifoQueue = fifo ? "true" : undefined;
   const both = draft.deadLetters && !(await exists(deadName));
   // Dead letters keep their age, so their queue keeps messages as long as it can.
-  if (both) await call("CreateQueue", { QueueName: deadName, Attributes: { FifoQueue, MessageRetentionPeriod: String(LONGEST_RETENTION_SECONDS) } });
+  if (both)
+    await call("CreateQueue", {
+      QueueName: deadName,
+      Attributes: { FifoQueue, MessageRetentionPeriod: String(LONGEST_RETENTION_SECONDS) },
+    });
   const given = Object.fromEntries(offered(fifo).map((each) => [each.name, draft.attributes[each.name]]));
   const RedrivePolicy = draft.deadLetters ? redrivePolicy(queueArn(deadName), draft.receives) : undefined;
   await call("CreateQueue", { QueueName: name, Attributes: { ...given, FifoQueue, RedrivePolicy } }).catch((thrown) => {
@@ -45,22 +67,56 @@ async function create(draft: Draft) {
 
 function Fields({ draft, onChange, autofocus }: { draft: Draft; onChange(draft: Draft): void; autofocus?: boolean }) {
   const { deadName, fifo } = namesOf({ ...draft, name: draft.name || "orders" });
-  const bound = <K extends keyof Draft>(key: K) => ({ value: draft[key], onChange: (value: Draft[K]) => onChange({ ...draft, [key]: value }) });
+  const bound = <K extends keyof Draft>(key: K) => ({
+    value: draft[key],
+    onChange: (value: Draft[K]) => onChange({ ...draft, [key]: value }),
+  });
   return (
     <>
-      <TextField label="Name" placeholder="orders" required autofocus={autofocus} error={flawOf(draft.name)} {...bound("name")} />
-      <Checkbox label="FIFO" hint="Keeps the order within each group, and drops duplicates. Ends in .fifo." {...bound("fifo")} value={fifo} disabled={isFifo(draft.name)} />
-      <Checkbox label="Set failing messages aside" hint="What is received again and again goes to a queue for dead letters." {...bound("deadLetters")} />
+      <TextField
+        label="Name"
+        placeholder="orders"
+        required
+        autofocus={autofocus}
+        error={flawOf(draft.name)}
+        {...bound("name")}
+      />
+      <Checkbox
+        label="FIFO"
+        hint="Keeps the order within each group, and drops duplicates. Ends in .fifo."
+        {...bound("fifo")}
+        value={fifo}
+        disabled={isFifo(draft.name)}
+      />
+      <Checkbox
+        label="Set failing messages aside"
+        hint="What is received again and again goes to a queue for dead letters."
+        {...bound("deadLetters")}
+      />
       {draft.deadLetters && (
         <div class="fields">
-          <QueueField label="Dead-letter queue" placeholder={deadName} hint="It is made if it is not there." fits={(name) => isFifo(name) === fifo} error={flawOf(draft.deadName)} {...bound("deadName")} />
+          <QueueField
+            label="Dead-letter queue"
+            placeholder={deadName}
+            hint="It is made if it is not there."
+            fits={(name) => isFifo(name) === fifo}
+            error={flawOf(draft.deadName)}
+            {...bound("deadName")}
+          />
           <ReceivesField {...bound("receives")} />
         </div>
       )}
       <details onInvalidCapture={(event) => event.currentTarget.toggleAttribute("open", true)}>
         <summary>More settings</summary>
         <div class="fields">
-          {offered(fifo).map((each) => (<AttributeField key={each.name} attribute={each} value={draft.attributes[each.name] ?? each.standard} onChange={(value) => bound("attributes").onChange({ ...draft.attributes, [each.name]: value })} />))}
+          {offered(fifo).map((each) => (
+            <AttributeField
+              key={each.name}
+              attribute={each}
+              value={draft.attributes[each.name] ?? each.standard}
+              onChange={(value) => bound("attributes").onChange({ ...draft.attributes, [each.name]: value })}
+            />
+          ))}
         </div>
       </details>
     </>
@@ -69,7 +125,11 @@ function Fields({ draft, onChange, autofocus }: { draft: Draft; onChange(draft: 
 
 export function NewQueueDialog({ onClose }: { onClose(): void }) {
   const [draft, setDraft] = useState(BLANK);
-  return (<ActDialog title="New queue" button="Create queue" act={() => create(draft)} onClose={onClose}><Fields autofocus draft={draft} onChange={setDraft} /></ActDialog>);
+  return (
+    <ActDialog title="New queue" button="Create queue" act={() => create(draft)} onClose={onClose}>
+      <Fields autofocus draft={draft} onChange={setDraft} />
+    </ActDialog>
+  );
 }
 
 export function NewQueueForm() {
@@ -83,7 +143,11 @@ export function NewQueueForm() {
     <form class="stack" onSubmit={submit}>
       <Fields draft={draft} onChange={setDraft} />
       <ErrorNotice error={error} />
-      <div><Button kind="primary" submit busy={busy}>Create queue</Button></div>
+      <div>
+        <Button kind="primary" submit busy={busy}>
+          Create queue
+        </Button>
+      </div>
     </form>
   );
 }

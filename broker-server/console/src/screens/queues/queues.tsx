@@ -1,8 +1,23 @@
 // All queues, a page at a time. The node sorts and filters.
 import { useState } from "preact/hooks";
-import type { ListQueueFiguresRequestKind, ListQueueFiguresRequestSort as Sort, QueueFigures } from "../../api";
+import type { ListQueueFiguresRequestKind, QueueFigures, ListQueueFiguresRequestSort as Sort } from "../../api";
 import { count } from "../../format";
-import { Badge, Button, Card, Choice, type Column, Empty, Loaded, Menu, PAGE_ROWS, Page, Pager, SearchField, Status, Table } from "../../parts";
+import {
+  Badge,
+  Button,
+  Card,
+  Choice,
+  type Column,
+  Empty,
+  Loaded,
+  Menu,
+  PAGE_ROWS,
+  Page,
+  Pager,
+  SearchField,
+  Status,
+  Table,
+} from "../../parts";
 import { usePoll } from "../../poll";
 import { queueHref, type Route, setParams, useRoute } from "../../route";
 import { session, useMay } from "../../session";
@@ -11,7 +26,12 @@ import { FIGURES } from "./columns";
 import { NewQueueDialog } from "./new-queue";
 import { Several } from "./several";
 
-const KINDS: [ListQueueFiguresRequestKind, string][] = [["ALL", "All"], ["WITH_MESSAGES", "Waiting"], ["DEAD_LETTERS", "Dead letters"], ["FIFO", "FIFO"]];
+const KINDS: [ListQueueFiguresRequestKind, string][] = [
+  ["ALL", "All"],
+  ["WITH_MESSAGES", "Waiting"],
+  ["DEAD_LETTERS", "Dead letters"],
+  ["FIFO", "FIFO"],
+];
 const SORTS = Object.keys(FIGURES) as (keyof typeof FIGURES)[];
 
 function requestOf(params: Route["params"]) {
@@ -36,15 +56,41 @@ export function Queues() {
   const selection = { keys: chosen.map((queue) => queue.name), onChange: setSelected };
   const narrowed = !!request.contains || request.kind !== "ALL" || request.page > 0;
   return (
-    <Page title="Queues" about={poll.data && count(poll.data.matching)} actions={may("sqs:CreateQueue") && (<Button kind="primary" icon="plus" onClick={() => setParams({ new: true }, "replace")}>New queue</Button>)}>
+    <Page
+      title="Queues"
+      about={poll.data && count(poll.data.matching)}
+      actions={
+        may("sqs:CreateQueue") && (
+          <Button kind="primary" icon="plus" onClick={() => setParams({ new: true }, "replace")}>
+            New queue
+          </Button>
+        )
+      }
+    >
       <div class="row">
-        <SearchField label="Find by name" value={params.find ?? ""} onChange={(find) => setParams({ find, page: 0 }, "replace")} />
-        <Choice label="Kind" options={KINDS} value={request.kind} onChange={(kind) => setParams({ kind: kind !== "ALL" && kind.toLowerCase(), page: 0 })} />
+        <SearchField
+          label="Find by name"
+          value={params.find ?? ""}
+          onChange={(find) => setParams({ find, page: 0 }, "replace")}
+        />
+        <Choice
+          label="Kind"
+          options={KINDS}
+          value={request.kind}
+          onChange={(kind) => setParams({ kind: kind !== "ALL" && kind.toLowerCase(), page: 0 })}
+        />
       </div>
       <Loaded poll={poll}>
         {({ queues, matching }) => (
           <Card flush footer={matching > PAGE_ROWS && <Pager page={request.page} total={matching} onChange={turnTo} />}>
-            <Table label="Queues" rows={queues} rowKey={(queue) => queue.name} columns={columns(request, setAsked)} selection={session.mode === "change" ? selection : undefined} empty={<None narrowed={narrowed} />} />
+            <Table
+              label="Queues"
+              rows={queues}
+              rowKey={(queue) => queue.name}
+              columns={columns(request, setAsked)}
+              selection={session.mode === "change" ? selection : undefined}
+              empty={<None narrowed={narrowed} />}
+            />
           </Card>
         )}
       </Loaded>
@@ -61,11 +107,19 @@ function turnTo(page: number) {
 }
 
 function None({ narrowed }: { narrowed: boolean }) {
-  if (narrowed) return <Empty icon="search" title="No queue matches" actions={<Button href="#/queues">Show all queues</Button>} />;
-  return (<Empty icon="queue" title="No queues yet">A queue keeps messages until a program has received and deleted them.</Empty>);
+  if (narrowed)
+    return <Empty icon="search" title="No queue matches" actions={<Button href="#/queues">Show all queues</Button>} />;
+  return (
+    <Empty icon="queue" title="No queues yet">
+      A queue keeps messages until a program has received and deleted them.
+    </Empty>
+  );
 }
 
-function columns(now: { sort: Sort; reversed: boolean }, onAsk: (asked: Asked) => void): (Column<QueueFigures> | false)[] {
+function columns(
+  now: { sort: Sort; reversed: boolean },
+  onAsk: (asked: Asked) => void,
+): (Column<QueueFigures> | false)[] {
   const sortedBy = (sort: Sort): Partial<Column<QueueFigures>> => ({
     sorted: sort !== now.sort ? undefined : (sort === "NAME") === now.reversed ? "descending" : "ascending",
     onSort: () => setParams({ sort: sort.toLowerCase(), reversed: sort === now.sort && !now.reversed, page: 0 }),
@@ -74,21 +128,55 @@ function columns(now: { sort: Sort; reversed: boolean }, onAsk: (asked: Asked) =
     { label: "Name", kind: "fill", cell: (queue) => <Name queue={queue} />, ...sortedBy("NAME") },
     ...SORTS.map((sort) => ({ ...FIGURES[sort], ...sortedBy(sort) })),
     { label: "Dead letters go to", hide: "medium", cell: (queue) => <DeadLetters queue={queue} /> },
-    { label: "Partition", kind: "number", hide: "medium", cell: ({ partitions }) => (<span class="muted" title={partitions.join(", ")}>{partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0]}</span>) },
-    session.mode === "change" && { label: "Acts", kind: "actions", cell: (queue) => (<Menu icon="more" label={`More for ${queue.name}`}><QueueActItems name={queue.name} acts={["send", queue.takesDeadLetters && "redrive", "purge", "delete"]} onAsk={onAsk} /></Menu>) },
+    {
+      label: "Partition",
+      kind: "number",
+      hide: "medium",
+      cell: ({ partitions }) => (
+        <span class="muted" title={partitions.join(", ")}>
+          {partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0]}
+        </span>
+      ),
+    },
+    session.mode === "change" && {
+      label: "Acts",
+      kind: "actions",
+      cell: (queue) => (
+        <Menu icon="more" label={`More for ${queue.name}`}>
+          <QueueActItems
+            name={queue.name}
+            acts={["send", queue.takesDeadLetters && "redrive", "purge", "delete"]}
+            onAsk={onAsk}
+          />
+        </Menu>
+      ),
+    },
   ];
 }
 
 function Name({ queue: { name, severity, reasons } }: { queue: QueueFigures }) {
   return (
     <>
-      <a class="name" href={queueHref(name)} title={name}>{name}</a>
-      {severity !== "WELL" && (<span class="queues-reason hint" title={reasons[0]?.text}><Status severity={severity} /> <span class="hide-narrow">{reasons[0]?.text}</span></span>)}
+      <a class="name" href={queueHref(name)} title={name}>
+        {name}
+      </a>
+      {severity !== "WELL" && (
+        <span class="queues-reason hint" title={reasons[0]?.text}>
+          <Status severity={severity} /> <span class="hide-narrow">{reasons[0]?.text}</span>
+        </span>
+      )}
     </>
   );
 }
 
 function DeadLetters({ queue: { deadLetterQueue, deadLetters } }: { queue: QueueFigures }) {
   if (!deadLetterQueue) return <span class="muted">–</span>;
-  return (<span class="queues-dead"><a class="cut" href={queueHref(deadLetterQueue)}>{deadLetterQueue}</a>{deadLetters > 0 && <Badge tone="warn">{count(deadLetters)}</Badge>}</span>);
+  return (
+    <span class="queues-dead">
+      <a class="cut" href={queueHref(deadLetterQueue)}>
+        {deadLetterQueue}
+      </a>
+      {deadLetters > 0 && <Badge tone="warn">{count(deadLetters)}</Badge>}
+    </span>
+  );
 }

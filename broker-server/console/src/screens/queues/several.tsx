@@ -18,7 +18,11 @@ export function Several({ queues, onClear }: { queues: QueueFigures[]; onClear()
         <div class="card row floating">
           <span class="label">{queues.length} selected</span>
           {may("sqs:TagQueue") && <Button onClick={() => setAsked({ act: "tag", queues })}>Tag</Button>}
-          {may("sqs:DeleteQueue") && (<Button icon="trash" onClick={() => setAsked({ act: "delete", queues })}>Delete</Button>)}
+          {may("sqs:DeleteQueue") && (
+            <Button icon="trash" onClick={() => setAsked({ act: "delete", queues })}>
+              Delete
+            </Button>
+          )}
           <Button kind="quiet" icon="close" label="Select none" onClick={onClear} />
         </div>
       )}
@@ -34,7 +38,9 @@ function DeleteSeveral({ queues, onDone, onClose }: { queues: QueueFigures[]; on
   async function act() {
     for (const { name } of queues.slice(deleted.current)) {
       await call("DeleteQueue", { QueueUrl: queueUrl(name) }).catch((thrown) => {
-        throw new Error(`Deleted ${deleted.current} of ${queues.length}, and stopped at ${name}: ${asApiError(thrown).message}`);
+        throw new Error(
+          `Deleted ${deleted.current} of ${queues.length}, and stopped at ${name}: ${asApiError(thrown).message}`,
+        );
       });
       deleted.current++;
     }
@@ -44,7 +50,15 @@ function DeleteSeveral({ queues, onDone, onClose }: { queues: QueueFigures[]; on
   return (
     <TypeNameDialog title={`Delete ${what}`} name={what} button={`Delete ${what} for good`} act={act} onClose={onClose}>
       <ul>
-        {queues.map((queue) => (<li key={queue.name}>{queue.name} <span class="muted">with {queue.unknown ? "its messages" : plural(held(queue), "message")}{queue.takesDeadLetters && "; it takes dead letters of others"}</span></li>))}
+        {queues.map((queue) => (
+          <li key={queue.name}>
+            {queue.name}{" "}
+            <span class="muted">
+              with {queue.unknown ? "its messages" : plural(held(queue), "message")}
+              {queue.takesDeadLetters && "; it takes dead letters of others"}
+            </span>
+          </li>
+        ))}
       </ul>
       <Notice tone="warn">This cannot be undone. Topics and programs can no longer send there.</Notice>
     </TypeNameDialog>

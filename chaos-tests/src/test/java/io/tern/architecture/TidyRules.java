@@ -18,7 +18,7 @@ final class TidyRules {
   static final int ARCHITECTURE_LINES = 249;
 
   private static final Set<String> SOURCES =
-      Set.of("java", "c", "h", "py", "js", "mjs", "ts", "sh");
+      Set.of("java", "c", "h", "py", "js", "mjs", "ts", "tsx", "css", "sh");
 
   private static final Set<String> BANNED_NAME_PARTS =
       Set.of("Manager", "Helper", "Helpers", "Util", "Utils", "Impl", "Abstract", "Base");

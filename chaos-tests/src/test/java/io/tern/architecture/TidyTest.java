@@ -89,6 +89,7 @@ class TidyTest {
   void aLongFileIsFound() {
     assertThat(TidyRules.fileLength(new SourceFile("a/Long.java", "\n".repeat(401))))
         .containsExactly("a/Long.java has 401 lines");
+    assertThat(TidyRules.fileLength(new SourceFile("a/long.tsx", "\n".repeat(401)))).hasSize(1);
     assertThat(TidyRules.fileLength(new SourceFile("a/Long.java", "\n".repeat(400)))).isEmpty();
     assertThat(TidyRules.architectureLength(new SourceFile("ARCHITECTURE.md", "\n".repeat(250))))
         .hasSize(1);

@@ -248,6 +248,7 @@ class PackagesTest {
       assertThat(text(jar, "META-INF/services/io.grpc.LoadBalancerProvider"))
           .contains("PickFirst", "RoundRobin");
       assertThat(text(jar, "META-INF/licences/INDEX.txt")).contains("rocksdbjni", "logback");
+      assertThat(text(jar, "META-INF/licences/CONSOLE.txt")).contains("preact", "uplot", "MIT");
       assertThat(jar.stream().map(ZipEntry::getName))
           .noneMatch(name -> name.matches(".*\\.(SF|dll)|META-INF/versions/.*"))
           .filteredOn(name -> name.startsWith("librocksdbjni"))

@@ -1,0 +1,81 @@
+// The queues, topics and traffic of a small tea shop, for the tour and for the manual's pictures.
+import { failAll, send } from "./steps.mjs";
+
+const TEAS = ["sencha", "assam", "oolong", "earl-grey", "rooibos"];
+const order = (number, currency = "EUR") =>
+  JSON.stringify({
+    order: 48_210 + number,
+    amount: 12.5 + ((number * 37) % 140),
+    currency,
+    customer: { id: `c-${1000 + ((number * 613) % 9000)}`, country: currency === "EUR" ? "DE" : "CH" },
+    items: [{ tea: TEAS[number % TEAS.length], grams: 250 }],
+  });
+
+const FEEDS = {
+  "new-orders": {
+    billing: undefined,
+    warehouse: { kind: ["tea", "teaware"] },
+    "fraud-review": { amount: [{ numeric: [">", 100] }] },
+    mails: undefined,
+  },
+  shipments: { tracking: undefined, customs: { country: [{ "anything-but": ["DE"] }] } },
+  products: { "search-index": undefined, thumbnails: { changed: ["picture"] } },
+};
+const WITH_DEAD_LETTERS = ["billing", "warehouse", "mails"];
+
+/** Makes them, with 12 dead letters of billing. Gives a function that does one round of business. */
+export async function openShop({ sqs, sns }) {
+  const urls = {};
+  const topics = {};
+  async function queue(QueueName) {
+    const RedrivePolicy = WITH_DEAD_LETTERS.includes(QueueName)
+      ? JSON.stringify({ deadLetterTargetArn: await queue(`${QueueName}-dead`), maxReceiveCount: 5 })
+      : undefined;
+    urls[QueueName] = (
+      await sqs.createQueue({ QueueName, Attributes: RedrivePolicy && { RedrivePolicy }, tags: { team: "checkout" } })
+    ).QueueUrl;
+    return (await sqs.getQueueAttributes({ QueueUrl: urls[QueueName], AttributeNames: ["QueueArn"] })).Attributes
+      .QueueArn;
+  }
+  for (const [Name, queues] of Object.entries(FEEDS)) {
+    topics[Name] = (await sns.createTopic({ Name })).TopicArn;
+    await Promise.all(
+      Object.entries(queues).map(async ([name, filter]) => {
+        const Attributes = { RawMessageDelivery: "true", ...(filter && { FilterPolicy: JSON.stringify(filter) }) };
+        await sns.subscribe({ TopicArn: topics[Name], Protocol: "sqs", Endpoint: await queue(name), Attributes });
+      }),
+    );
+  }
+  await send(urls.billing, 12, (number) => order(number, "CHF"), sqs);
+  await failAll(urls.billing, sqs);
+  return { urls, trade: (round) => trade({ sqs, sns }, urls, topics, round) };
+}
+
+/** Nobody makes thumbnails. */
+async function trade({ sqs, sns }, urls, topics, round) {
+  const text = (StringValue, DataType = "String") => ({ DataType, StringValue });
+  for (const [place, TopicArn] of Object.values(topics).entries()) {
+    const PublishBatchRequestEntries = Array.from(
+      { length: Math.round(7 - place + 3 * Math.sin(round / 5 + place)) },
+      (_, at) => ({
+        Id: `${at}`,
+        Message: order(10 * round + at),
+        MessageAttributes: {
+          kind: text("tea"),
+          amount: text(`${at * 30}`, "Number"),
+          country: text(at ? "DE" : "CH"),
+          changed: text("picture"),
+        },
+      }),
+    );
+    await sns.publishBatch({ TopicArn, PublishBatchRequestEntries });
+  }
+  const served = Object.entries(urls).filter(([name]) => !/-dead|thumbnails/.test(name));
+  await Promise.all(
+    served.map(async ([, QueueUrl]) => {
+      const { Messages = [] } = await sqs.receiveMessage({ QueueUrl, MaxNumberOfMessages: 8 });
+      const Entries = Messages.map(({ ReceiptHandle }, at) => ({ Id: `${at}`, ReceiptHandle }));
+      if (Entries.length) await sqs.deleteMessageBatch({ QueueUrl, Entries });
+    }),
+  );
+}
