@@ -1,5 +1,138 @@
+// The tab of a queue's messages. It never receives one.
+import { useEffect } from "preact/hooks";
 import type { QueueFigures } from "../../api";
-import { Empty } from "../../parts";
-export function Messages({ name }: { name: string; figures?: QueueFigures }) {
-  return <Empty icon="message" title={name} />;
+import { count } from "../../format";
+import {
+  Button,
+  Card,
+  Choice,
+  classes,
+  Empty,
+  Loaded,
+  Loading,
+  PAGE_ROWS,
+  SearchField,
+  SelectField,
+} from "../../parts";
+import { useRoute } from "../../route";
+import { queueArn, queueUrl, session, useMay } from "../../session";
+import { Detail } from "./detail";
+import { List } from "./list";
+import { type Scan, useScan } from "./scan";
+import { ask, STATES, type View, viewOf } from "./view";
+
+export function Messages({ name, figures }: { name: string; figures?: QueueFigures }) {
+  const view = viewOf(name, useRoute().params);
+  const may = useMay(queueArn(name), ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:SendMessage"]);
+  if (!may.known) return <Loading />;
+  if (!may("sqs:ReceiveMessage"))
+    return (
+      <Card flush>
+        <Empty icon="lock" title="Messages are not shown">
+          {session.mode === "figures" ? (
+            <>
+              This node shows figures only. Start it with <code>--console=look</code> to see messages.
+            </>
+          ) : (
+            <>
+              Looking at them needs <code>sqs:ReceiveMessage</code> on this queue.
+            </>
+          )}
+        </Empty>
+      </Card>
+    );
+  return (
+    <Browser
+      key={name}
+      view={view}
+      figures={figures}
+      mayTake={may("sqs:DeleteMessage")}
+      maySend={may("sqs:SendMessage")}
+    />
+  );
+}
+
+function Browser({
+  view,
+  figures,
+  mayTake,
+  maySend,
+}: {
+  view: View;
+  figures?: QueueFigures;
+  mayTake: boolean;
+  maySend: boolean;
+}) {
+  const scan = useScan({
+    queueUrl: queueUrl(view.name),
+    part: view.part,
+    contains: view.search,
+    state: view.state || undefined,
+    newestFirst: view.newestFirst !== view.back,
+    beyond: view.from,
+  });
+  const page = scan.loading ? undefined : scan.data;
+  useEffect(() => {
+    if (!view.seek || !page || scan.running) return;
+    const elsewhere = page.rows.length === 0 && view.part + 1 < page.parts;
+    ask(elsewhere ? { part: view.part + 1, seek: true } : { message: page.rows[0]?.number }, "replace");
+  }, [view.seek, page, scan.running]);
+  return (
+    <div class={classes("messages", view.open > 0 && "with-detail")}>
+      <Toolbar view={view} scan={scan} />
+      <div class="stack messages-list">
+        <Loaded poll={scan}>
+          {(shown) => <List view={view} scan={scan} page={shown} mayTake={mayTake} maySend={maySend} />}
+        </Loaded>
+      </div>
+      {view.open > 0 && (
+        <Detail
+          key={`${view.part} ${view.open}`}
+          view={view}
+          listed={page?.rows.find((row) => row.number === view.open)}
+          figures={figures}
+          maySend={maySend}
+        />
+      )}
+    </div>
+  );
+}
+
+function Toolbar({ view, scan }: { view: View; scan: Scan }) {
+  const { parts = 1, newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
+  function refresh() {
+    const onThisPage = !view.newestFirst && !view.back && !next && rows.length + newer <= PAGE_ROWS;
+    if (newer && !onThisPage) ask({ order: "newest" });
+    scan.refresh();
+  }
+  return (
+    <div class="row messages-toolbar">
+      <SearchField label="Find text, or path = value" value={view.search} onChange={(q) => ask({ q }, "replace")} />
+      <Choice label="State" options={STATES} value={view.state} onChange={(state) => ask({ state })} />
+      <SelectField
+        hideLabel
+        label="Order"
+        options={[
+          ["", "Oldest first"],
+          ["newest", "Newest first"],
+        ]}
+        value={view.newestFirst ? "newest" : ""}
+        onChange={(order) => ask({ order })}
+      />
+      {parts > 1 && (
+        <SelectField
+          hideLabel
+          label="Part"
+          options={Array.from({ length: parts }, (_, part) => [String(part), `Part ${part}`])}
+          value={String(view.part)}
+          onChange={(part) => ask({ part: Number(part), message: 0 })}
+        />
+      )}
+      <span class={classes("end", newer > 0 && "messages-newer")}>
+        <Button icon="refresh" onClick={refresh}>
+          {newer ? `${count(newer)}${manyNewer ? "+" : ""} newer` : "Refresh"}
+        </Button>
+      </span>
+    </div>
+  );
 }

@@ -1,4 +1,200 @@
-import { Dialog } from "../../parts";
-export function SendDialog({ name, onClose }: { name: string; onClose(): void }) {
-  return <Dialog wide title={`Send to ${name}`} onClose={onClose} />;
+// The form that sends to a queue. It stays open with the answer, and closing it loses nothing that was not sent.
+import { useRef, useState } from "preact/hooks";
+import { useAct } from "../../act";
+import { call, type Result, type SqsMessage } from "../../api";
+import { type FieldName, fieldOf, messageBytes, newId } from "../../draft";
+import { clock, plural } from "../../format";
+import { Button, Checkbox, Choice, Dialog, ErrorNotice, Notice, TextField } from "../../parts";
+import { AttributeFields, BodyField, FifoFields } from "../../parts/message-fields";
+import { usePoll } from "../../poll";
+import { go, queueHref } from "../../route";
+import { nameOf, queueArn, queueUrl, session, useMay } from "../../session";
+import { countOf, type Draft, draftOf, MOST_SENDS, sendsOf } from "./sends";
+
+const LARGEST_BYTES = 1_048_576;
+
+interface Sent {
+  to: string;
+  count: number;
+  of: number;
+  millis: number;
+  last: Result<"SendMessage">;
+}
+
+let unsent: { key: string; draft: Draft } | undefined;
+
+function useSending(name: string, like: SqsMessage | undefined) {
+  const key = [session.account, session.name, name, like?.MessageId].join();
+  const [draft, setDraft] = useState(() => (unsent?.key === key ? unsent.draft : draftOf(like)));
+  const [sent, setSent] = useState<Sent>();
+  const newest = useRef(draft);
+  function change(part: Partial<Draft>) {
+    newest.current = { ...newest.current, ...part };
+    unsent = { key, draft: newest.current };
+    setDraft(newest.current);
+  }
+  async function send(to: string) {
+    setSent(undefined);
+    const sends = sendsOf(draft, to.endsWith(".fifo"));
+    for (const [at, each] of sends.entries()) {
+      const last = await call("SendMessage", { ...each, QueueUrl: queueUrl(to) });
+      setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last });
+    }
+    const untouched = newest.current === draft;
+    change({
+      deduplicationId: draft.deduplicationId && newId(),
+      ...(untouched && !draft.keep && { body: "", attributes: [] }),
+    });
+    if (untouched) unsent = undefined;
+  }
+  return { draft, change, sent, send };
+}
+
+/** With `like` it begins as a copy of that message, and a dead letter's copy may go to its source. */
+export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMessage; onClose(): void }) {
+  const { draft, change, sent, send } = useSending(name, like);
+  const [to, setTo] = useState(name);
+  const { run, busy, error } = useAct();
+  const source = nameOf(like?.Attributes.DeadLetterQueueSourceArn ?? "");
+  const field = fieldOf(error?.message);
+  const count = countOf(draft);
+  const footer = (
+    <>
+      <div class="message-sent" aria-live="polite" aria-busy={busy}>
+        {sent && <SentNotice sent={sent} onLook={onClose} />}
+      </div>
+      {!field && <ErrorNotice error={error} />}
+      <div class="grow">
+        <Checkbox label="Keep contents" value={draft.keep} onChange={(keep) => change({ keep })} />
+      </div>
+      <Button kind="primary" icon="send" submit busy={busy}>
+        {count > 1 ? `Send ${plural(count, "message")}` : "Send"}
+      </Button>
+    </>
+  );
+  return (
+    <Dialog wide title={`Send to ${to}`} onClose={onClose} onSubmit={() => run(() => send(to))} footer={footer}>
+      {like && <p class="muted">This sends a new message. The old one stays where it is.</p>}
+      {source && (
+        <Choice
+          label="Send to"
+          options={[
+            [name, `To ${name}`],
+            [source, `To its source, ${source}`],
+          ]}
+          value={to}
+          onChange={setTo}
+        />
+      )}
+      <Contents to={to} draft={draft} change={change} errors={field ? { [field]: error?.message } : {}} />
+    </Dialog>
+  );
+}
+
+interface FieldsProps {
+  to: string;
+  draft: Draft;
+  change(part: Partial<Draft>): void;
+  errors: Partial<Record<FieldName, string>>;
+}
+
+function Contents(props: FieldsProps) {
+  const { to, draft, change, errors } = props;
+  const may = useMay(queueArn(to), ["sqs:GetQueueAttributes"]);
+  const request = { QueueUrl: queueUrl(to), AttributeNames: ["MaximumMessageSize"] };
+  const { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : undefined, {
+    everyMillis: 0,
+  });
+  return (
+    <>
+      <div class="stack tight">
+        <BodyField
+          value={draft.body}
+          onChange={(body) => change({ body })}
+          error={errors.body}
+          bytes={messageBytes(draft.body, draft.attributes)}
+          limitBytes={Number(data?.Attributes.MaximumMessageSize ?? LARGEST_BYTES)}
+        />
+        <Checkbox label="Each line is a message" value={draft.lines} onChange={(lines) => change({ lines })} />
+      </div>
+      <AttributeFields
+        attributes={draft.attributes}
+        onChange={(attributes) => change({ attributes })}
+        error={errors.attributes}
+      />
+      <div class="message-options">
+        <Options {...props} />
+        <TextField
+          label="Times"
+          type="number"
+          min={1}
+          max={MOST_SENDS}
+          hint={`1 to ${MOST_SENDS}.`}
+          value={draft.times}
+          onChange={(times) => change({ times })}
+        />
+      </div>
+    </>
+  );
+}
+
+function Options({ to, draft, change, errors }: FieldsProps) {
+  const onGroup = (group: string) => change({ group });
+  if (to.endsWith(".fifo"))
+    return (
+      <FifoFields
+        group={draft.group}
+        onGroup={onGroup}
+        groupError={errors.group}
+        deduplicationId={draft.deduplicationId}
+        onDeduplicationId={(deduplicationId) => change({ deduplicationId })}
+        deduplicationError={errors.deduplicationId}
+      />
+    );
+  return (
+    <div class="fields">
+      <TextField
+        label="Delay in seconds"
+        type="number"
+        min={0}
+        hint="Up to 900. Empty for the queue's own."
+        error={errors.delay}
+        value={draft.delay}
+        onChange={(delay) => change({ delay })}
+      />
+      <TextField
+        label="Group"
+        hint="Optional. No group holds up the others."
+        error={errors.group}
+        value={draft.group}
+        onChange={onGroup}
+      />
+    </div>
+  );
+}
+
+function SentNotice({ sent: { to, count, of, millis, last }, onLook }: { sent: Sent; onLook(): void }) {
+  const may = useMay(queueArn(to), ["sqs:ReceiveMessage"]);
+  function look() {
+    onLook();
+    go(queueHref(to, "messages", { order: "newest", q: last.MessageId, seek: true }));
+  }
+  return (
+    <Notice
+      tone={count === of ? "ok" : "info"}
+      actions={
+        may("sqs:ReceiveMessage") && (
+          <Button small onClick={look}>
+            Look at it
+          </Button>
+        )
+      }
+    >
+      Sent {of > 1 && `${count} of ${of}, the last `}at {clock(millis)}
+      <p class="hint">
+        Id {last.MessageId}
+        {last.SequenceNumber && `, sequence number ${last.SequenceNumber}`}
+      </p>
+    </Notice>
+  );
 }

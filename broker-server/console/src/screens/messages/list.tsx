@@ -1,0 +1,209 @@
+// The table of messages, with what is selected above it and the way to other pages below.
+import { useState } from "preact/hooks";
+import type { SkippedMessage } from "../../api";
+import { bytes, clock, count, moment, plural } from "../../format";
+import { Button, type Column, Count, Empty, Notice, Table, Text, Time } from "../../parts";
+import { hrefWith } from "../../route";
+import { isUnfinished, type Page, type Row, type Scan } from "./scan";
+import { State } from "./state";
+import { Skipped, TakeOutButtons } from "./take-out";
+import { ask, type View } from "./view";
+
+function Sent({ millis }: { millis: number }) {
+  const today = moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10);
+  return <Time millis={millis}>{today ? clock(millis, "millis") : moment(millis).slice(0, 16)}</Time>;
+}
+
+const columnsOf = ({ open, name }: View): (Column<Row> | false)[] => [
+  {
+    label: "No.",
+    kind: "number",
+    cell: ({ number }) => (
+      <a class="name" id={`message-${number}`} aria-label={`Message ${number}`} href={hrefWith({ message: number })}>
+        {number}
+      </a>
+    ),
+  },
+  !open && {
+    label: "Sent",
+    hide: "narrow",
+    cell: ({ message }) => <Sent millis={Number(message.Attributes.SentTimestamp)} />,
+  },
+  {
+    label: "State",
+    cell: (row) => (
+      <div class="message-state">
+        <State row={row} />
+      </div>
+    ),
+  },
+  !open &&
+    name.endsWith(".fifo") && {
+      label: "Group",
+      hide: "medium",
+      cell: ({ message }) => <div class="cut message-group">{message.Attributes.MessageGroupId}</div>,
+    },
+  !open && {
+    label: "Receives",
+    kind: "number",
+    hide: "narrow",
+    cell: ({ message }) => <Count value={Number(message.Attributes.ApproximateReceiveCount)} />,
+  },
+  !open && { label: "Size", kind: "number", hide: "narrow", cell: (row) => bytes(row.sizeBytes) },
+  {
+    label: "Body",
+    kind: "fill",
+    cell: ({ message }) => (
+      <code>
+        <Text>{message.Body.replace(/[ \t\r\n]+/g, " ")}</Text>
+      </code>
+    ),
+  },
+];
+
+interface Shown {
+  view: View;
+  scan: Scan;
+  page: Page;
+}
+
+export function List({ mayTake, maySend, ...shown }: Shown & { mayTake: boolean; maySend: boolean }) {
+  const { view, scan, page } = shown;
+  // By id: in another part, or in a queue that was made anew, the same numbers are other messages.
+  const [ids, setIds] = useState<string[]>([]);
+  const [skipped, setSkipped] = useState<SkippedMessage[]>([]);
+  const rows = page.rows.toSorted((one, other) => (one.number - other.number) * (view.newestFirst ? -1 : 1));
+  const selected = rows.filter((row) => ids.includes(row.message.MessageId));
+  const selection = {
+    keys: selected.map((row) => row.number),
+    onChange: (keys: number[]) =>
+      setIds(rows.filter((row) => keys.includes(row.number)).map((row) => row.message.MessageId)),
+  };
+  function taken(left: SkippedMessage[]) {
+    setSkipped(left);
+    setIds([]);
+    scan.refresh();
+  }
+  return (
+    <>
+      {skipped.length > 0 && <Skipped messages={skipped} onClose={() => setSkipped([])} />}
+      {page.incomplete && (
+        <Notice tone="warn">Many deleted messages lie here. Look again later, or from the other end.</Notice>
+      )}
+      <div class="card">
+        {(page.total > 0 || rows.length > 0) && (
+          <header>
+            {selected.length > 0 ? (
+              <TakeOutButtons view={view} rows={selected} onTaken={taken} />
+            ) : (
+              <Tally {...shown} />
+            )}
+          </header>
+        )}
+        <Table
+          label="Messages"
+          columns={columnsOf(view)}
+          rows={rows}
+          rowKey={(row) => row.number}
+          current={view.open}
+          selection={mayTake ? selection : undefined}
+          empty={<Nothing {...shown} maySend={maySend} />}
+        />
+        <Pages view={view} rows={rows} more={page.next > 0 && !isUnfinished(page)} />
+      </div>
+    </>
+  );
+}
+
+function Tally({ view, scan, page }: Shown) {
+  const total = Math.max(page.total, page.lookedAt);
+  const listed = page.rows.filter((row) => row.state !== "GONE").length;
+  const some = listed < page.total ? `${count(listed)} of ` : "";
+  return (
+    <>
+      <strong>
+        {view.search || view.state
+          ? `Looked at ${count(page.lookedAt)} of ${count(total)}, found ${count(page.rows.length)}`
+          : some + plural(page.total, "message")}
+      </strong>
+      {page.parts > 1 && <span class="muted">in one of {page.parts} parts</span>}
+      {isUnfinished(page) && !scan.loading && (
+        <Button small onClick={scan.running ? scan.stop : scan.goOn}>
+          {scan.running ? "Stop" : "Go on"}
+        </Button>
+      )}
+      {!view.open && <span class="end muted hide-narrow">Looking hides nothing and counts no receive.</span>}
+    </>
+  );
+}
+
+function Nothing({ view, page, maySend }: Shown & { maySend: boolean }) {
+  if (page.next || page.incomplete) return <Empty icon="search" title="Nothing found so far" />;
+  if (view.from)
+    return (
+      <Empty icon="message" title="No more messages" actions={<Button onClick={() => ask({})}>First page</Button>} />
+    );
+  const part = (view.part + 1) % page.parts;
+  const elsewhere = page.parts > 1 && <Button onClick={() => ask({ part, message: 0 })}>Look in part {part}</Button>;
+  if (view.search || view.state)
+    return (
+      <Empty
+        icon="search"
+        title="No message matches"
+        actions={
+          <>
+            {elsewhere}
+            <Button onClick={() => ask({ q: "", state: "" })}>Show all messages</Button>
+          </>
+        }
+      >
+        {view.search && (
+          <>
+            Text is found in bodies and attributes, and <code>order.id = 17</code> in JSON. What a consumer has deleted
+            is gone.
+          </>
+        )}
+      </Empty>
+    );
+  return (
+    <Empty
+      icon="message"
+      title={elsewhere ? "No messages in this part" : "No messages"}
+      actions={
+        elsewhere ||
+        (maySend && (
+          <Button icon="send" href={hrefWith({ act: "send" })}>
+            Send a message
+          </Button>
+        ))
+      }
+    >
+      None is ready, in flight or delayed. New ones appear here until a consumer deletes them.
+    </Empty>
+  );
+}
+
+function Pages({ view, rows, more }: { view: View; rows: Row[]; more: boolean }) {
+  const [first, last] = [rows[0], rows.at(-1)];
+  if (!first || !last || !(more || view.from)) return null;
+  const [before, after] = view.back ? [more, true] : [view.from > 0, more];
+  function turn(from: number, back: boolean) {
+    ask({ from, back });
+    scrollTo(0, 0);
+  }
+  return (
+    <footer>
+      <span class="muted">
+        No. {first.number} to {last.number}
+      </span>
+      <div class="row end">
+        <Button small busy={!before} onClick={() => turn(first.number, true)}>
+          {view.newestFirst ? "Newer" : "Older"}
+        </Button>
+        <Button small busy={!after} onClick={() => turn(last.number, false)}>
+          {view.newestFirst ? "Older" : "Newer"}
+        </Button>
+      </div>
+    </footer>
+  );
+}

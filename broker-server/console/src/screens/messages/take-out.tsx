@@ -1,0 +1,147 @@
+// What can be done with selected messages. Each dialog says count and target in its last sentence and in its button.
+import { useState } from "preact/hooks";
+import { call, type SkippedMessage } from "../../api";
+import { plural } from "../../format";
+import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
+import { nameOf, queueUrl } from "../../session";
+import type { Row } from "./scan";
+import type { View } from "./view";
+
+interface Selected {
+  view: View;
+  rows: Row[];
+  onTaken(skipped: SkippedMessage[]): void;
+}
+type DialogProps = Selected & { onClose(): void };
+
+const DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog };
+const AS_NEW = "Messages arrive as new ones, with new ids and no receives. Those in flight stay here.";
+
+const sourceOf = (row: Row) => nameOf(row.message.Attributes.DeadLetterQueueSourceArn ?? "");
+
+export function TakeOutButtons(selected: Selected) {
+  const [act, setAct] = useState<keyof typeof DIALOGS>();
+  const Asking = act && DIALOGS[act];
+  return (
+    <>
+      <strong>{selected.rows.length} selected</strong>
+      <div class="row end">
+        {selected.rows.some(sourceOf) && (
+          <Button small icon="redrive" label="Redrive selected" onClick={() => setAct("redrive")}>
+            Redrive
+          </Button>
+        )}
+        <Button small icon="arrow" label="Move selected" onClick={() => setAct("move")}>
+          Move
+        </Button>
+        <Button small icon="trash" label="Delete selected" onClick={() => setAct("delete")}>
+          Delete
+        </Button>
+      </div>
+      {Asking && <Asking {...selected} onClose={() => setAct(undefined)} />}
+    </>
+  );
+}
+
+/** Tells how many went. */
+async function takeOut({ view, rows, onTaken }: Selected, to: string): Promise<string> {
+  const { taken, skipped } = await call("TakeOut", {
+    queueUrl: queueUrl(view.name),
+    part: view.part,
+    to,
+    numbers: rows.map((row) => row.number),
+    messageIds: rows.map((row) => row.message.MessageId),
+  });
+  onTaken(skipped);
+  return plural(taken.length, "message");
+}
+
+function RedriveDialog(props: DialogProps) {
+  const sources = [...new Set(props.rows.map(sourceOf).filter(Boolean))];
+  const to = sources.length === 1 ? sources[0] : plural(sources.length, "queue");
+  const many = plural(props.rows.filter(sourceOf).length, "message");
+  return (
+    <ActDialog
+      title="Redrive selected messages"
+      button={`Redrive ${many} to ${to}`}
+      onClose={props.onClose}
+      act={async () => `Moved ${await takeOut(props, "source")} back to ${to}.`}
+    >
+      <p class="muted">{AS_NEW}</p>
+      <p>
+        Each dead letter goes back to where it came from: <b>{sources.join(", ")}</b>.
+      </p>
+    </ActDialog>
+  );
+}
+
+function MoveDialog(props: DialogProps) {
+  const [to, setTo] = useState("");
+  const { name } = props.view;
+  const many = plural(props.rows.length, "message");
+  const fifo = name.endsWith(".fifo");
+  return (
+    <ActDialog
+      title="Move selected messages"
+      button={`Move ${many}${to && ` to ${to}`}`}
+      disabled={!/^[\w.-]+$/.test(to)}
+      onClose={props.onClose}
+      act={async () => `Moved ${await takeOut(props, queueUrl(to))} to ${to}.`}
+    >
+      <QueueField
+        label="To queue"
+        autofocus
+        hint={`The name of another ${fifo ? "FIFO" : "standard"} queue.`}
+        fits={(other) => other !== name && other.endsWith(".fifo") === fifo}
+        value={to}
+        onChange={(typed) => setTo(typed.trim())}
+      />
+      <p class="muted">{AS_NEW}</p>
+      <p>
+        This moves {many} from <b>{name}</b> to{" "}
+        <b>
+          <Text>{to || "the queue you name"}</Text>
+        </b>
+        .
+      </p>
+    </ActDialog>
+  );
+}
+
+function DeleteDialog(props: DialogProps) {
+  const many = plural(props.rows.length, "message");
+  return (
+    <ActDialog
+      danger
+      title="Delete selected messages"
+      button={`Delete ${many} for good`}
+      onClose={props.onClose}
+      act={async () => `Deleted ${await takeOut(props, "nowhere")}.`}
+    >
+      <p>
+        This deletes {many} of <b>{props.view.name}</b> and cannot be undone. Those in flight stay.
+      </p>
+    </ActDialog>
+  );
+}
+
+export function Skipped({ messages, onClose }: { messages: SkippedMessage[]; onClose(): void }) {
+  const numbers = (why: string) => messages.filter((each) => each.why === why).map((each) => each.number);
+  return (
+    <Notice
+      tone="warn"
+      alert
+      actions={
+        <Button small onClick={onClose}>
+          Dismiss
+        </Button>
+      }
+    >
+      {[...new Set(messages.map((each) => each.why))].map((why) => (
+        <p key={why}>
+          Skipped message {numbers(why).join(", ")}: {why}.
+        </p>
+      ))}
+    </Notice>
+  );
+}
