@@ -52,7 +52,8 @@ final class Compose implements AutoCloseable {
       text = text.replace("127.0.0.1:" + usual.get(i) + ":", "127.0.0.1:" + free.get(i) + ":");
     }
     Path file = Files.createDirectories(Path.of("target", "compose")).resolve("compose.yaml");
-    Files.writeString(file, text);
+    // Docker chooses those of the console.
+    Files.writeString(file, text.replaceAll(":93\\d5:9325", "::9325"));
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("--file", file.toAbsolutePath().toString()));
     command.addAll(List.of("--project-directory", FOLDER.toString()));
