@@ -8,34 +8,83 @@ import { usePoll } from "../../poll";
 import { useMay } from "../../session";
 import { ATTRIBUTE_TYPES, useTrial, Verdict } from "./trial";
 
-export interface Filter { policy: string; scope: string }
+export interface Filter {
+  policy: string;
+  scope: string;
+}
 
 export const NO_FILTER: Filter = { policy: "", scope: "MessageAttributes" };
-const SCOPES = [["MessageAttributes", "On attributes"], ["MessageBody", "On the body"]] as const;
+const SCOPES = [
+  ["MessageAttributes", "On attributes"],
+  ["MessageBody", "On the body"],
+] as const;
 
-export function FilterFields({ topicArn, filter, tries, onChange }: { topicArn: string; filter: Filter; tries: boolean; onChange(filter: Filter): void }) {
+export function FilterFields({
+  topicArn,
+  filter,
+  tries,
+  onChange,
+}: {
+  topicArn: string;
+  filter: Filter;
+  tries: boolean;
+  onChange(filter: Filter): void;
+}) {
   const [body, setBody] = useState("");
   const [attributes, setAttributes] = useState<Attribute[]>([]);
   const ofBody = filter.scope === "MessageBody";
   const tried = tries && filter.policy.trim() !== "";
   const mistake = ofBody ? undefined : attributeMistake(attributes);
   const message = ofBody || mistake ? { message: body } : { messageAttributes: toWire(attributes) };
-  const trial = useTrial(tried ? { topicArn, filterPolicy: filter.policy, filterPolicyScope: filter.scope, ...message } : undefined);
+  const trial = useTrial(
+    tried ? { topicArn, filterPolicy: filter.policy, filterPolicyScope: filter.scope, ...message } : undefined,
+  );
   const error = tried ? trial.error?.message.replace("Invalid parameter: ", "") : undefined;
   const ofPolicy = error?.startsWith("Filter");
   const verdict = tried && !error ? trial.data?.verdicts[0] : undefined;
   const obstacle = ofPolicy ? "Mend the policy first." : (mistake ?? error);
   return (
     <>
-      <TextField label="Filter policy" rows={4} placeholder={'{"kind": ["tea", "coffee"], "amount": [{"numeric": [">", 100]}]}'}
-        aside={<Choice label="What the filter looks at" options={SCOPES} value={filter.scope} onChange={(scope) => onChange({ ...filter, scope })} />}
-        hint={verdict ? <Text>{`Means: ${verdict.filter || "everything"}`}</Text> : "Without a policy it gets everything."}
-        error={ofPolicy ? error : undefined} value={filter.policy} onChange={(policy) => onChange({ ...filter, policy })} />
+      <TextField
+        label="Filter policy"
+        rows={4}
+        placeholder={'{"kind": ["tea", "coffee"], "amount": [{"numeric": [">", 100]}]}'}
+        aside={
+          <Choice
+            label="What the filter looks at"
+            options={SCOPES}
+            value={filter.scope}
+            onChange={(scope) => onChange({ ...filter, scope })}
+          />
+        }
+        hint={
+          verdict ? <Text>{`Means: ${verdict.filter || "everything"}`}</Text> : "Without a policy it gets everything."
+        }
+        error={ofPolicy ? error : undefined}
+        value={filter.policy}
+        onChange={(policy) => onChange({ ...filter, policy })}
+      />
       {tried && (
         <section class="topic-trial" aria-label="Dry run" aria-busy={trial.loading}>
-          <h3>Try it on a message <span class="hint">Nothing is published.</span></h3>
-          {ofBody ? <TextField label="Body" rows={3} value={body} onChange={setBody} /> : <AttributeFields attributes={attributes} onChange={setAttributes} types={ATTRIBUTE_TYPES} />}
-          {obstacle ? <p class="muted"><Text>{obstacle}</Text></p> : verdict && <ul class="topic-verdicts"><Verdict verdict={verdict} name={verdict.gets ? "It matches" : "It does not match"} /></ul>}
+          <h3>
+            Try it on a message <span class="hint">Nothing is published.</span>
+          </h3>
+          {ofBody ? (
+            <TextField label="Body" rows={3} value={body} onChange={setBody} />
+          ) : (
+            <AttributeFields attributes={attributes} onChange={setAttributes} types={ATTRIBUTE_TYPES} />
+          )}
+          {obstacle ? (
+            <p class="muted">
+              <Text>{obstacle}</Text>
+            </p>
+          ) : (
+            verdict && (
+              <ul class="topic-verdicts">
+                <Verdict verdict={verdict} name={verdict.gets ? "It matches" : "It does not match"} />
+              </ul>
+            )
+          )}
         </section>
       )}
     </>
@@ -44,7 +93,8 @@ export function FilterFields({ topicArn, filter, tries, onChange }: { topicArn: 
 
 /** SNS sets one attribute at a time, and only the scope of bodies takes a nested policy: hence the order. */
 async function save(topicArn: string, arn: string, before: Filter, { policy, scope }: Filter) {
-  const set = (AttributeName: string, AttributeValue: string) => call("SetSubscriptionAttributes", { SubscriptionArn: arn, AttributeName, AttributeValue });
+  const set = (AttributeName: string, AttributeValue: string) =>
+    call("SetSubscriptionAttributes", { SubscriptionArn: arn, AttributeName, AttributeValue });
   if (!policy.trim()) return set("FilterPolicy", "");
   // A subscription without a policy may have a scope, and does not tell it.
   if (before.policy && before.scope === scope) return set("FilterPolicy", policy);
@@ -62,11 +112,20 @@ export function FilterDialog({ arn, to, onClose }: { arn: string; to: string; on
   const topicArn = arn.slice(0, arn.lastIndexOf(":"));
   const may = useMay(topicArn, ["sns:SetSubscriptionAttributes"]);
   const { data, error } = usePoll("GetSubscriptionAttributes", { SubscriptionArn: arn }, { everyMillis: 0 });
-  const stored = { policy: data?.Attributes.FilterPolicy ?? "", scope: data?.Attributes.FilterPolicyScope ?? NO_FILTER.scope };
+  const stored = {
+    policy: data?.Attributes.FilterPolicy ?? "",
+    scope: data?.Attributes.FilterPolicyScope ?? NO_FILTER.scope,
+  };
   const [typed, setTyped] = useState<Filter>();
   const filter = typed ?? stored;
   const frame = { title: `Filter of ${to}`, wide: true, onClose };
-  const fields = data ? <FilterFields topicArn={topicArn} filter={filter} tries onChange={setTyped} /> : error ? <ErrorNotice error={error} /> : <Loading />;
+  const fields = data ? (
+    <FilterFields topicArn={topicArn} filter={filter} tries onChange={setTyped} />
+  ) : error ? (
+    <ErrorNotice error={error} />
+  ) : (
+    <Loading />
+  );
   if (!may("sns:SetSubscriptionAttributes")) return <Dialog {...frame}>{fields}</Dialog>;
   async function act() {
     await save(topicArn, arn, stored, filter);
@@ -75,7 +134,11 @@ export function FilterDialog({ arn, to, onClose }: { arn: string; to: string; on
   return (
     <ActDialog {...frame} button="Save filter" disabled={!typed} act={act}>
       {fields}
-      {stored.policy && filter.scope !== stored.scope && <p class="hint">Policy and scope are saved one after the other. A message published in between may be filtered out.</p>}
+      {stored.policy && filter.scope !== stored.scope && (
+        <p class="hint">
+          Policy and scope are saved one after the other. A message published in between may be filtered out.
+        </p>
+      )}
     </ActDialog>
   );
 }

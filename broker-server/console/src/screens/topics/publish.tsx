@@ -12,7 +12,13 @@ import { ATTRIBUTE_TYPES, Preview, useTrial } from "./trial";
 const USUAL_LIMIT_BYTES = 262_144;
 const EMPTY = { body: "", subject: "", attributes: [] as Attribute[], group: "", id: undefined as string | undefined };
 
-interface PublishProps { name: string; settings: Record<string, string>; publishes: boolean; tries: boolean; onClose(): void }
+interface PublishProps {
+  name: string;
+  settings: Record<string, string>;
+  publishes: boolean;
+  tries: boolean;
+  onClose(): void;
+}
 
 function usePublishing(name: string, byContent: boolean) {
   const [typed, setTyped] = useState(EMPTY);
@@ -20,47 +26,107 @@ function usePublishing(name: string, byContent: boolean) {
   const [receipt, setReceipt] = useState<Result<"Publish"> & { millis: number }>();
   const draft = { ...typed, id: typed.id ?? (byContent ? "" : freshId) };
   const act = useAct();
-  const publish = () => act.run(async () => {
-    setReceipt(undefined);
-    const mistake = attributeMistake(draft.attributes);
-    if (mistake) throw new Error(mistake);
-    const result = await call("Publish", {
-      TopicArn: topicArn(name), Message: draft.body, Subject: draft.subject || undefined, MessageAttributes: toWire(draft.attributes),
-      ...(name.endsWith(".fifo") && { MessageGroupId: draft.group || undefined, MessageDeduplicationId: draft.id || undefined }),
+  const publish = () =>
+    act.run(async () => {
+      setReceipt(undefined);
+      const mistake = attributeMistake(draft.attributes);
+      if (mistake) throw new Error(mistake);
+      const result = await call("Publish", {
+        TopicArn: topicArn(name),
+        Message: draft.body,
+        Subject: draft.subject || undefined,
+        MessageAttributes: toWire(draft.attributes),
+        ...(name.endsWith(".fifo") && {
+          MessageGroupId: draft.group || undefined,
+          MessageDeduplicationId: draft.id || undefined,
+        }),
+      });
+      setReceipt({ ...result, millis: Date.now() });
+      // With the same id the next message would be taken for a repeat.
+      setFreshId(newId());
+      setTyped((old) => ({ ...old, id: old.id && undefined }));
+      return `Published to ${name}.`;
     });
-    setReceipt({ ...result, millis: Date.now() });
-    // With the same id the next message would be taken for a repeat.
-    setFreshId(newId());
-    setTyped((old) => ({ ...old, id: old.id && undefined }));
-    return `Published to ${name}.`;
-  });
-  const set = <K extends keyof typeof EMPTY>(key: K) => (value: (typeof EMPTY)[K]) => setTyped((old) => ({ ...old, [key]: value }));
+  const set =
+    <K extends keyof typeof EMPTY>(key: K) =>
+    (value: (typeof EMPTY)[K]) =>
+      setTyped((old) => ({ ...old, [key]: value }));
   return { ...act, draft, set, publish, receipt };
 }
 
 const fieldOfPublish = (message: string) => (message.endsWith(": Subject") ? "subject" : fieldOf(message));
 
 export function PublishDialog({ name, settings, publishes, tries, onClose }: PublishProps) {
-  const { draft, set, publish, receipt, busy, error } = usePublishing(name, settings.ContentBasedDeduplication === "true");
+  const { draft, set, publish, receipt, busy, error } = usePublishing(
+    name,
+    settings.ContentBasedDeduplication === "true",
+  );
   const { body, attributes } = draft;
   const mistake = attributeMistake(attributes);
-  const trial = useTrial(tries && !mistake ? { topicArn: topicArn(name), message: body, messageAttributes: toWire(attributes) } : undefined);
+  const trial = useTrial(
+    tries && !mistake ? { topicArn: topicArn(name), message: body, messageAttributes: toWire(attributes) } : undefined,
+  );
   const field = error?.status === 400 ? fieldOfPublish(error.message) : undefined;
   const at = (which: typeof field) => (field === which ? error?.message : undefined);
   const footer = publishes && (
     <>
       {(!field || field === "delay") && <ErrorNotice error={error} />}
-      {receipt && <Notice tone="ok">Published at {clock(receipt.millis)} as <code>{receipt.MessageId}</code>{receipt.SequenceNumber && <>, sequence <code>{receipt.SequenceNumber}</code></>}</Notice>}
+      {receipt && (
+        <Notice tone="ok">
+          Published at {clock(receipt.millis)} as <code>{receipt.MessageId}</code>
+          {receipt.SequenceNumber && (
+            <>
+              , sequence <code>{receipt.SequenceNumber}</code>
+            </>
+          )}
+        </Notice>
+      )}
       <Button onClick={onClose}>{receipt ? "Done" : "Cancel"}</Button>
-      <Button kind="primary" submit busy={busy}>Publish</Button>
+      <Button kind="primary" submit busy={busy}>
+        Publish
+      </Button>
     </>
   );
   return (
-    <Dialog wide title={publishes ? `Publish to ${name}` : `Try a message on ${name}`} footer={footer} onSubmit={publishes ? publish : undefined} onClose={onClose}>
-      {publishes && <TextField label="Subject" placeholder="Optional" value={draft.subject} onChange={set("subject")} error={at("subject")} />}
-      <BodyField value={body} onChange={set("body")} bytes={messageBytes(body, attributes)} limitBytes={Number(settings.MaximumMessageSize ?? USUAL_LIMIT_BYTES)} error={at("body")} />
-      {publishes && name.endsWith(".fifo") && <FifoFields group={draft.group} deduplicationId={draft.id} onGroup={set("group")} onDeduplicationId={set("id")} groupError={at("group")} deduplicationError={at("deduplicationId")} />}
-      <AttributeFields attributes={attributes} onChange={set("attributes")} types={ATTRIBUTE_TYPES} error={at("attributes")} />
+    <Dialog
+      wide
+      title={publishes ? `Publish to ${name}` : `Try a message on ${name}`}
+      footer={footer}
+      onSubmit={publishes ? publish : undefined}
+      onClose={onClose}
+    >
+      {publishes && (
+        <TextField
+          label="Subject"
+          placeholder="Optional"
+          value={draft.subject}
+          onChange={set("subject")}
+          error={at("subject")}
+        />
+      )}
+      <BodyField
+        value={body}
+        onChange={set("body")}
+        bytes={messageBytes(body, attributes)}
+        limitBytes={Number(settings.MaximumMessageSize ?? USUAL_LIMIT_BYTES)}
+        error={at("body")}
+      />
+      {publishes && name.endsWith(".fifo") && (
+        <FifoFields
+          group={draft.group}
+          deduplicationId={draft.id}
+          onGroup={set("group")}
+          onDeduplicationId={set("id")}
+          groupError={at("group")}
+          deduplicationError={at("deduplicationId")}
+        />
+      )}
+      <AttributeFields
+        attributes={attributes}
+        onChange={set("attributes")}
+        types={ATTRIBUTE_TYPES}
+        error={at("attributes")}
+      />
       {tries && <Preview trial={trial} mistake={mistake} />}
     </Dialog>
   );

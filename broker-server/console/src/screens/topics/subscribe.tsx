@@ -8,8 +8,14 @@ import { FilterFields, NO_FILTER } from "./filter";
 
 /** What each kind is called, and what its endpoint is. */
 const KINDS = {
-  sqs: ["A queue", "Queue"], web: ["A web server", "URL"], email: ["Mail", "Address"], "email-json": ["Mail, as JSON", "Address"], sms: ["A phone", "Phone number"],
-  lambda: ["A function", "ARN of the function"], firehose: ["A delivery stream", "ARN of the stream"], application: ["A device", "ARN of the device"],
+  sqs: ["A queue", "Queue"],
+  web: ["A web server", "URL"],
+  email: ["Mail", "Address"],
+  "email-json": ["Mail, as JSON", "Address"],
+  sms: ["A phone", "Phone number"],
+  lambda: ["A function", "ARN of the function"],
+  firehose: ["A delivery stream", "ARN of the stream"],
+  application: ["A device", "ARN of the device"],
 } as const;
 type Kind = keyof typeof KINDS;
 const OPTIONS = Object.entries(KINDS).map(([kind, [label]]) => [kind as Kind, label] as const);
@@ -43,20 +49,40 @@ async function subscribe(name: string, { kind, raw, filter, ...form }: typeof EM
 
 export function SubscribeDialog({ name, tries, onClose }: { name: string; tries: boolean; onClose(): void }) {
   const [form, setForm] = useState(EMPTY);
-  const bound = <K extends keyof typeof EMPTY>(key: K) => ({ value: form[key], onChange: (value: (typeof EMPTY)[K]) => setForm((old) => ({ ...old, [key]: value })) });
+  const bound = <K extends keyof typeof EMPTY>(key: K) => ({
+    value: form[key],
+    onChange: (value: (typeof EMPTY)[K]) => setForm((old) => ({ ...old, [key]: value })),
+  });
   const fifo = name.endsWith(".fifo");
   const fits = (queue: string) => fifo || !queue.endsWith(".fifo");
   const endpoint = { label: KINDS[form.kind][1], required: true, autofocus: true, ...bound("to") };
   return (
-    <ActDialog wide title={`Subscribe to ${name}`} button="Subscribe" act={() => subscribe(name, form)} onClose={onClose}>
+    <ActDialog
+      wide
+      title={`Subscribe to ${name}`}
+      button="Subscribe"
+      act={() => subscribe(name, form)}
+      onClose={onClose}
+    >
       <div class="fields">
         <SelectField label="Deliver to" options={OPTIONS} disabled={fifo} {...bound("kind")} />
         {form.kind === "sqs" ? <QueueField {...endpoint} fits={fits} /> : <TextField {...endpoint} />}
       </div>
       {form.kind === "firehose" && <TextField label="ARN of the role" required {...bound("role")} />}
-      {mayBeRaw(form.kind) && <Checkbox label="Raw" hint="The message as it was published, without the JSON envelope of SNS." {...bound("raw")} />}
+      {mayBeRaw(form.kind) && (
+        <Checkbox
+          label="Raw"
+          hint="The message as it was published, without the JSON envelope of SNS."
+          {...bound("raw")}
+        />
+      )}
       <FilterFields topicArn={topicArn(name)} filter={form.filter} tries={tries} onChange={bound("filter").onChange} />
-      <QueueField label="Dead letters go to" hint="A queue for what cannot be delivered. Without one it is lost." fits={fits} {...bound("dead")} />
+      <QueueField
+        label="Dead letters go to"
+        hint="A queue for what cannot be delivered. Without one it is lost."
+        fits={fits}
+        {...bound("dead")}
+      />
     </ActDialog>
   );
 }

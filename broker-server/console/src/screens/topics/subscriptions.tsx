@@ -2,27 +2,63 @@
 import { useState } from "preact/hooks";
 import { call, type SubscriptionFigures } from "../../api";
 import { ago, plural, visible } from "../../format";
-import { ActDialog, Badge, Count, copy, Empty, Menu, MenuItem, Status, Table, Text, TextField, Time } from "../../parts";
+import {
+  ActDialog,
+  Badge,
+  Count,
+  copy,
+  Empty,
+  Menu,
+  MenuItem,
+  Status,
+  Table,
+  Text,
+  TextField,
+  Time,
+} from "../../parts";
 import { queueHref } from "../../route";
 import type { May } from "../../session";
 import { FilterDialog } from "./filter";
 import { ReplayDialog } from "./replay";
 import { ownQueue, shortName } from "./trial";
 
-export const ACTIONS = ["sns:Publish", "sns:Subscribe", "sns:Unsubscribe", "sns:DeleteTopic", "sns:GetTopicAttributes", "sns:GetSubscriptionAttributes", "sns:SetSubscriptionAttributes"] as const;
+export const ACTIONS = [
+  "sns:Publish",
+  "sns:Subscribe",
+  "sns:Unsubscribe",
+  "sns:DeleteTopic",
+  "sns:GetTopicAttributes",
+  "sns:GetSubscriptionAttributes",
+  "sns:SetSubscriptionAttributes",
+] as const;
 
 type Act = "filter" | "confirm" | "replay" | "remove";
 type Of = { row: SubscriptionFigures };
-interface Rights { may: May<(typeof ACTIONS)[number]>; archivedSince?: string }
+interface Rights {
+  may: May<(typeof ACTIONS)[number]>;
+  archivedSince?: string;
+}
 
 function Target({ row }: Of) {
   const queue = ownQueue(row.endpoint);
   return (
     <div class="topic-target">
       <Badge>{row.protocol}</Badge>
-      {queue && !row.queueGone ? <a class="name" href={queueHref(queue)}><Text>{queue}</Text></a> : <span class="name"><Text>{shortName(row.endpoint)}</Text></span>}
+      {queue && !row.queueGone ? (
+        <a class="name" href={queueHref(queue)}>
+          <Text>{queue}</Text>
+        </a>
+      ) : (
+        <span class="name">
+          <Text>{shortName(row.endpoint)}</Text>
+        </span>
+      )}
       <div class="topic-state">
-        {row.filter && <p class="hint only-narrow"><Text>{row.filter}</Text></p>}
+        {row.filter && (
+          <p class="hint only-narrow">
+            <Text>{row.filter}</Text>
+          </p>
+        )}
         <State row={row} />
       </div>
     </div>
@@ -30,16 +66,31 @@ function Target({ row }: Of) {
 }
 
 function State({ row }: Of) {
-  if (row.queueGone) return <Status severity="BAD">The queue is gone{row.denied || (row.deadLetterQueue && !row.deadLetterQueueGone) ? "" : ", so its messages are lost"}</Status>;
+  if (row.queueGone)
+    return (
+      <Status severity="BAD">
+        The queue is gone
+        {row.denied || (row.deadLetterQueue && !row.deadLetterQueueGone) ? "" : ", so its messages are lost"}
+      </Status>
+    );
   if (row.unconfirmed) return <Status severity="LOOK">Not confirmed yet, so it gets nothing</Status>;
   if (!row.lastFailure) return null;
   const words = <Text>{row.lastFailureDetail || row.lastFailure}</Text>;
   const next = row.nextTryMillis;
-  if (!row.failing) return <p class="hint">Works again. Failed <Time millis={row.lastFailureMillis} />: {words}</p>;
+  if (!row.failing)
+    return (
+      <p class="hint">
+        Works again. Failed <Time millis={row.lastFailureMillis} />: {words}
+      </p>
+    );
   return (
     <Status severity="LOOK">
       Failed <Time millis={row.lastFailureMillis} />: {words}
-      {next > 0 && <span class="topic-next muted">Next try <Time millis={next}>{next - Date.now() < 1000 ? "now" : ago(next)}</Time></span>}
+      {next > 0 && (
+        <span class="topic-next muted">
+          Next try <Time millis={next}>{next - Date.now() < 1000 ? "now" : ago(next)}</Time>
+        </span>
+      )}
     </Status>
   );
 }
@@ -48,42 +99,116 @@ const NONE = <span class="muted">–</span>;
 
 function DeadLetters({ row: { deadLetterQueue: name, deadLetterQueueGone } }: Of) {
   if (!name) return NONE;
-  if (deadLetterQueueGone) return <Status severity="BAD"><Text>{name}</Text> is gone</Status>;
-  return name.includes(":") ? <Text>{name}</Text> : <a href={queueHref(name)}><Text>{name}</Text></a>;
+  if (deadLetterQueueGone)
+    return (
+      <Status severity="BAD">
+        <Text>{name}</Text> is gone
+      </Status>
+    );
+  return name.includes(":") ? (
+    <Text>{name}</Text>
+  ) : (
+    <a href={queueHref(name)}>
+      <Text>{name}</Text>
+    </a>
+  );
 }
 
 function Acts({ row, may, archivedSince, open }: Of & Rights & { open(act: Act): void }) {
   const changes = may("sns:SetSubscriptionAttributes");
   return (
     <Menu label={`More about ${visible(shortName(row.endpoint))}`} icon="more">
-      {may("sns:GetSubscriptionAttributes") && <MenuItem icon="filter" onClick={() => open("filter")}>{changes ? "Change filter" : "Try filter"}</MenuItem>}
-      {row.unconfirmed && may("sns:Subscribe") && <MenuItem icon="refresh" onClick={() => open("confirm")}>Ask for confirmation again</MenuItem>}
-      {archivedSince && changes && <MenuItem icon="redrive" onClick={() => open("replay")}>Replay the archive</MenuItem>}
-      <MenuItem icon="copy" onClick={() => copy(row.arn)}>Copy ARN</MenuItem>
-      {!row.unconfirmed && may("sns:Unsubscribe") && <MenuItem icon="trash" danger onClick={() => open("remove")}>Unsubscribe</MenuItem>}
+      {may("sns:GetSubscriptionAttributes") && (
+        <MenuItem icon="filter" onClick={() => open("filter")}>
+          {changes ? "Change filter" : "Try filter"}
+        </MenuItem>
+      )}
+      {row.unconfirmed && may("sns:Subscribe") && (
+        <MenuItem icon="refresh" onClick={() => open("confirm")}>
+          Ask for confirmation again
+        </MenuItem>
+      )}
+      {archivedSince && changes && (
+        <MenuItem icon="redrive" onClick={() => open("replay")}>
+          Replay the archive
+        </MenuItem>
+      )}
+      <MenuItem icon="copy" onClick={() => copy(row.arn)}>
+        Copy ARN
+      </MenuItem>
+      {may("sns:Unsubscribe") && (
+        <MenuItem icon="trash" danger onClick={() => open("remove")}>
+          Unsubscribe
+        </MenuItem>
+      )}
     </Menu>
   );
 }
 
-export function Subscriptions({ topicArn, rows, ...rights }: Rights & { topicArn: string; rows: SubscriptionFigures[] }) {
+export function Subscriptions({
+  topicArn,
+  rows,
+  ...rights
+}: Rights & { topicArn: string; rows: SubscriptionFigures[] }) {
   const [chosen, setChosen] = useState<Of & { act: Act }>();
-  const dialog = chosen && { row: chosen.row, arn: chosen.row.arn, to: visible(shortName(chosen.row.endpoint)), onClose: () => setChosen(undefined) };
+  const dialog = chosen && {
+    row: chosen.row,
+    arn: chosen.row.arn,
+    to: visible(shortName(chosen.row.endpoint)),
+    onClose: () => setChosen(undefined),
+  };
   const hidden = <Count value={undefined} />;
-  const filter = (row: SubscriptionFigures) => !row.arn || !rights.may("sns:GetSubscriptionAttributes") ? <Text>{row.filter || "everything"}</Text> : ( <button type="button" class={row.filter ? "link" : "link muted"}  onClick={() => setChosen({ row, act: "filter" })}><Text>{row.filter || "everything"}</Text></button>
-  );
+  const filter = (row: SubscriptionFigures) =>
+    !row.arn || !rights.may("sns:GetSubscriptionAttributes") ? (
+      <Text>{row.filter || "everything"}</Text>
+    ) : (
+      <button
+        type="button"
+        class={row.filter ? "link" : "link muted"}
+        onClick={() => setChosen({ row, act: "filter" })}
+      >
+        <Text>{row.filter || "everything"}</Text>
+      </button>
+    );
   return (
     <div class="topic-subscriptions">
-      <Table label="Subscriptions" rows={rows} rowKey={(row) => row.arn || row.protocol + row.endpoint}
-        empty={<Empty icon="topic" title="Nobody gets this">Messages go nowhere until a queue or an endpoint subscribes.</Empty>}
+      <Table
+        label="Subscriptions"
+        rows={rows}
+        rowKey={(row) => row.arn || row.protocol + row.endpoint}
+        empty={
+          <Empty icon="topic" title="Nobody gets this">
+            Messages go nowhere until a queue or an endpoint subscribes.
+          </Empty>
+        }
         columns={[
           { label: "To", kind: "wrap", cell: (row) => <Target row={row} /> },
           { label: "Filter", kind: "wrap", hide: "narrow", cell: (row) => (row.denied ? hidden : filter(row)) },
-          { label: "Raw", hide: "medium", cell: (row) => (row.denied ? hidden : row.raw ? "yes" : <span class="muted">no</span>) },
-          { label: "Dead letters go to", kind: "wrap", hide: "narrow", cell: (row) => (row.denied ? hidden : <DeadLetters row={row} />) },
-          { label: "Waiting", kind: "number", cell: (row) => (row.protocol === "sqs" || row.unconfirmed ? NONE : <Count value={row.waiting} />) },
-          { label: "Actions", kind: "actions", cell: (row) => row.arn && <Acts row={row} {...rights} open={(act) => setChosen({ row, act })} /> },
-        ]} />
-      {dialog && {
+          {
+            label: "Raw",
+            hide: "medium",
+            cell: (row) => (row.denied ? hidden : row.raw ? "yes" : <span class="muted">no</span>),
+          },
+          {
+            label: "Dead letters go to",
+            kind: "wrap",
+            hide: "narrow",
+            cell: (row) => (row.denied ? hidden : <DeadLetters row={row} />),
+          },
+          {
+            label: "Waiting",
+            kind: "number",
+            cell: (row) => (row.protocol === "sqs" || row.unconfirmed ? NONE : <Count value={row.waiting} />),
+          },
+          {
+            label: "Actions",
+            kind: "actions",
+            cell: (row) => row.arn && <Acts row={row} {...rights} open={(act) => setChosen({ row, act })} />,
+          },
+        ]}
+      />
+      {dialog &&
+        {
           filter: <FilterDialog {...dialog} />,
           confirm: <AskAgain {...dialog} topicArn={topicArn} />,
           replay: <ReplayDialog {...dialog} since={rights.archivedSince ?? ""} />,
@@ -100,13 +225,29 @@ const HIDDEN_PASSWORD = ":****@";
 function AskAgain({ topicArn, row, to, onClose }: DialogProps & { topicArn: string }) {
   const [password, setPassword] = useState("");
   async function ask() {
-    await call("Subscribe", { TopicArn: topicArn, Protocol: row.protocol, Endpoint: row.endpoint.replace(HIDDEN_PASSWORD, () => `:${password}@`) });
+    await call("Subscribe", {
+      TopicArn: topicArn,
+      Protocol: row.protocol,
+      Endpoint: row.endpoint.replace(HIDDEN_PASSWORD, () => `:${password}@`),
+    });
     return `Asked ${to} to confirm.`;
   }
   return (
     <ActDialog title="Ask for confirmation again" button="Ask again" act={ask} onClose={onClose}>
-      <p><b>{to}</b> gets a new link to confirm with. If none arrives, the log of the node says why; a private address must be named in <code>--delivery-allow</code>.</p>
-      {row.endpoint.includes(HIDDEN_PASSWORD) && <TextField label="Password" hint="As it was written in the URL. Another one makes a second subscription." type="password" required value={password} onChange={setPassword} />}
+      <p>
+        <b>{to}</b> gets a new link to confirm with. If none arrives, the log of the node says why; a private address
+        must be named in <code>--delivery-allow</code>.
+      </p>
+      {row.endpoint.includes(HIDDEN_PASSWORD) && (
+        <TextField
+          label="Password"
+          hint="As it was written in the URL. Another one makes a second subscription."
+          type="password"
+          required
+          value={password}
+          onChange={setPassword}
+        />
+      )}
     </ActDialog>
   );
 }
@@ -118,7 +259,10 @@ function Unsubscribe({ row, to, onClose }: DialogProps) {
   }
   return (
     <ActDialog danger title="Unsubscribe" button={`Unsubscribe ${to}`} act={remove} onClose={onClose}>
-      <p><b>{to}</b> gets no more messages of this topic.{!!row.waiting && ` This drops ${plural(row.waiting, "waiting delivery", "waiting deliveries")}.`}</p>
+      <p>
+        <b>{to}</b> gets no more messages of this topic.
+        {!!row.waiting && ` This drops ${plural(row.waiting, "waiting delivery", "waiting deliveries")}.`}
+      </p>
     </ActDialog>
   );
 }

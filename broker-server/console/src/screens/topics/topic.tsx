@@ -1,7 +1,26 @@
 // One topic: who gets what, and does it arrive?
 import { call, type TopicFigures } from "../../api";
 import { count, plural } from "../../format";
-import { Badge, Button, Card, Count, copy, Empty, Loaded, Menu, MenuItem, Notice, PAGE_ROWS, Page, Pager, Rate, Stat, Stats, Status, TypeNameDialog } from "../../parts";
+import {
+  Badge,
+  Button,
+  Card,
+  Count,
+  copy,
+  Empty,
+  Loaded,
+  Menu,
+  MenuItem,
+  Notice,
+  PAGE_ROWS,
+  Page,
+  Pager,
+  Rate,
+  Stat,
+  Stats,
+  Status,
+  TypeNameDialog,
+} from "../../parts";
 import { usePoll } from "../../poll";
 import { go, setParams, topologyHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
@@ -21,36 +40,80 @@ export function Topic({ name }: { name: string }) {
   const poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page });
   const may = useMay(arn, ACTIONS);
   const topic = poll.data?.topic;
-  const attributes = usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : undefined, { everyMillis: 0 }).data?.Attributes ?? {};
+  const attributes =
+    usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : undefined, {
+      everyMillis: 0,
+    }).data?.Attributes ?? {};
   if (poll.error?.status === 404) return <Gone name={name} />;
   const [publishes, tries] = [may("sns:Publish"), may("sns:GetSubscriptionAttributes")];
   const actions = (
     <>
-      {(publishes || tries) && <Button kind="primary" icon="send" onClick={open("publish")}>{publishes ? "Publish" : "Try a message"}</Button>}
-      {may("sns:Subscribe") && <Button icon="plus" onClick={open("subscribe")}>Subscribe</Button>}
+      {(publishes || tries) && (
+        <Button kind="primary" icon="send" onClick={open("publish")}>
+          {publishes ? "Publish" : "Try a message"}
+        </Button>
+      )}
+      {may("sns:Subscribe") && (
+        <Button icon="plus" onClick={open("subscribe")}>
+          Subscribe
+        </Button>
+      )}
       <Menu label="More">
-        <MenuItem icon="topology" onClick={() => go(topologyHref(arn))}>Show in the topology</MenuItem>
-        <MenuItem icon="copy" onClick={() => copy(arn)}>Copy ARN</MenuItem>
-        {may("sns:DeleteTopic") && <MenuItem icon="trash" danger onClick={open("delete")}>Delete topic</MenuItem>}
+        <MenuItem icon="topology" onClick={() => go(topologyHref(arn))}>
+          Show in the topology
+        </MenuItem>
+        <MenuItem icon="copy" onClick={() => copy(arn)}>
+          Copy ARN
+        </MenuItem>
+        {may("sns:DeleteTopic") && (
+          <MenuItem icon="trash" danger onClick={open("delete")}>
+            Delete topic
+          </MenuItem>
+        )}
       </Menu>
     </>
   );
   const total = topic?.subscriptions ?? 0;
   return (
-    <Page title={name} parent={PARENT} about={<Badge>{name.endsWith(".fifo") ? "FIFO" : "Standard"}</Badge>} actions={actions}>
+    <Page
+      title={name}
+      parent={PARENT}
+      about={<Badge>{name.endsWith(".fifo") ? "FIFO" : "Standard"}</Badge>}
+      actions={actions}
+    >
       <Loaded poll={poll}>
         {({ subscriptions }) => (
           <>
             {topic && <Figures topic={topic} />}
-            <Card flush title="Subscriptions" about={count(total)} footer={(total > PAGE_ROWS || page > 0) && <Pager page={page} total={total} onChange={(next) => setParams({ page: next })} />}>
-              <Subscriptions topicArn={arn} rows={subscriptions} may={may} archivedSince={attributes.BeginningArchiveTime} />
+            <Card
+              flush
+              title="Subscriptions"
+              about={count(total)}
+              footer={
+                (total > PAGE_ROWS || page > 0) && (
+                  <Pager page={page} total={total} onChange={(next) => setParams({ page: next })} />
+                )
+              }
+            >
+              <Subscriptions
+                topicArn={arn}
+                rows={subscriptions}
+                may={may}
+                archivedSince={attributes.BeginningArchiveTime}
+              />
             </Card>
           </>
         )}
       </Loaded>
-      {params.act === "publish" && (publishes || tries) && <PublishDialog name={name} settings={attributes} publishes={publishes} tries={tries} onClose={close} />}
-      {params.act === "subscribe" && may("sns:Subscribe") && <SubscribeDialog name={name} tries={tries} onClose={close} />}
-      {params.act === "delete" && may("sns:DeleteTopic") && topic && <DeleteDialog topic={topic} archived={!!attributes.BeginningArchiveTime} />}
+      {params.act === "publish" && (publishes || tries) && (
+        <PublishDialog name={name} settings={attributes} publishes={publishes} tries={tries} onClose={close} />
+      )}
+      {params.act === "subscribe" && may("sns:Subscribe") && (
+        <SubscribeDialog name={name} tries={tries} onClose={close} />
+      )}
+      {params.act === "delete" && may("sns:DeleteTopic") && topic && (
+        <DeleteDialog topic={topic} archived={!!attributes.BeginningArchiveTime} />
+      )}
     </Page>
   );
 }
@@ -58,7 +121,11 @@ export function Topic({ name }: { name: string }) {
 function Gone({ name }: { name: string }) {
   return (
     <Page title={name} parent={PARENT}>
-      <Card><Empty icon="topic" title="There is no such topic" actions={<Button href={PARENT.href}>All topics</Button>}>It was deleted, or never made.</Empty></Card>
+      <Card>
+        <Empty icon="topic" title="There is no such topic" actions={<Button href={PARENT.href}>All topics</Button>}>
+          It was deleted, or never made.
+        </Empty>
+      </Card>
     </Page>
   );
 }
@@ -67,12 +134,22 @@ function Figures({ topic }: { topic: TopicFigures }) {
   const { failed, lost } = topic;
   return (
     <>
-      {topic.unknown && !topic.denied && <Notice tone="warn">The partition of this topic does not answer, so its figures are not known.</Notice>}
+      {topic.unknown && !topic.denied && (
+        <Notice tone="warn">The partition of this topic does not answer, so its figures are not known.</Notice>
+      )}
       <Stats>
-        <Stat label="Published" note={!topic.unknown && `${count(topic.published)} in the last minute`}><Rate perMinute={known(topic, topic.published)} /></Stat>
-        <Stat label="Filtered out" note="over all subscriptions"><Rate perMinute={known(topic, topic.filteredOut)} /></Stat>
-        <Stat label="Failed attempts" note="in the last minute">{failed ? <Status severity="LOOK">{count(failed)}</Status> : <Count value={known(topic, 0)} />}</Stat>
-        <Stat label="Lost" note="in the last hour">{lost ? <Status severity="BAD">{count(lost)}</Status> : <Count value={known(topic, 0)} />}</Stat>
+        <Stat label="Published" note={!topic.unknown && `${count(topic.published)} in the last minute`}>
+          <Rate perMinute={known(topic, topic.published)} />
+        </Stat>
+        <Stat label="Filtered out" note="over all subscriptions">
+          <Rate perMinute={known(topic, topic.filteredOut)} />
+        </Stat>
+        <Stat label="Failed attempts" note="in the last minute">
+          {failed ? <Status severity="LOOK">{count(failed)}</Status> : <Count value={known(topic, 0)} />}
+        </Stat>
+        <Stat label="Lost" note="in the last hour">
+          {lost ? <Status severity="BAD">{count(lost)}</Status> : <Count value={known(topic, 0)} />}
+        </Stat>
       </Stats>
     </>
   );
@@ -81,14 +158,24 @@ function Figures({ topic }: { topic: TopicFigures }) {
 function DeleteDialog({ topic: { name, arn, subscriptions }, archived }: { topic: TopicFigures; archived: boolean }) {
   async function remove() {
     // A topic with an archive refuses to be deleted.
-    if (archived) await call("SetTopicAttributes", { TopicArn: arn, AttributeName: "ArchivePolicy", AttributeValue: "{}" });
+    if (archived)
+      await call("SetTopicAttributes", { TopicArn: arn, AttributeName: "ArchivePolicy", AttributeValue: "{}" });
     await call("DeleteTopic", { TopicArn: arn });
     go(PARENT.href, "replace");
     return `Deleted the topic ${name}.`;
   }
   return (
-    <TypeNameDialog title={`Delete ${name}`} name={name} button={`Delete ${name}${subscriptions ? ` and ${plural(subscriptions, "subscription")}` : ""}`} act={remove} onClose={close}>
-      <p>Publishers will get an error, and deliveries that still wait for an endpoint are dropped. Queues keep the messages that they have. This cannot be undone.</p>
+    <TypeNameDialog
+      title={`Delete ${name}`}
+      name={name}
+      button={`Delete ${name}${subscriptions ? ` and ${plural(subscriptions, "subscription")}` : ""}`}
+      act={remove}
+      onClose={close}
+    >
+      <p>
+        Publishers will get an error, and deliveries that still wait for an endpoint are dropped. Queues keep the
+        messages that they have. This cannot be undone.
+      </p>
       {archived && <Notice tone="warn">Its archive is deleted too, with every message in it.</Notice>}
     </TypeNameDialog>
   );

@@ -1,4 +1,5 @@
 // The screens of topics are fetched together.
+
+export { FilterDialog } from "./filter";
 export { Topic } from "./topic";
 export { Topics } from "./topics";
-export { FilterDialog } from "./filter";

@@ -2,7 +2,24 @@
 import { useState } from "preact/hooks";
 import { call, type TopicFigures } from "../../api";
 import { count, plural } from "../../format";
-import { ActDialog, Button, Card, Checkbox, type Column, Count, Empty, Loaded, PAGE_ROWS, Page, Pager, Rate, SearchField, Status, Table, TextField } from "../../parts";
+import {
+  ActDialog,
+  Button,
+  Card,
+  Checkbox,
+  type Column,
+  Count,
+  Empty,
+  Loaded,
+  PAGE_ROWS,
+  Page,
+  Pager,
+  Rate,
+  SearchField,
+  Status,
+  Table,
+  TextField,
+} from "../../parts";
 import { usePoll } from "../../poll";
 import { go, setParams, topicHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
@@ -15,15 +32,37 @@ function Trouble({ topic }: { topic: TopicFigures }) {
   if (topic.unknown) return <span class="muted">Its partition does not answer</span>;
   if (topic.lost) return <Status severity="BAD">{count(topic.lost)} lost in the last hour</Status>;
   if (topic.failed) return <Status severity="LOOK">Deliveries fail</Status>;
-  if (topic.unconfirmed) return <Status severity="LOOK">{plural(topic.unconfirmed, "subscription")} not confirmed</Status>;
+  if (topic.unconfirmed)
+    return <Status severity="LOOK">{plural(topic.unconfirmed, "subscription")} not confirmed</Status>;
   return topic.subscriptions ? null : <span class="muted">Nobody gets this</span>;
 }
 
 const COLUMNS: Column<TopicFigures>[] = [
-  { label: "Name", kind: "fill", cell: (topic) => <div class="topic-named"><a class="name cut" href={topicHref(topic.name)}>{topic.name}</a><Trouble topic={topic} /></div> },
-  { label: "Subscriptions", kind: "number", hide: "narrow", cell: (topic) => <Count value={topic.denied ? undefined : topic.subscriptions} /> },
+  {
+    label: "Name",
+    kind: "fill",
+    cell: (topic) => (
+      <div class="topic-named">
+        <a class="name cut" href={topicHref(topic.name)}>
+          {topic.name}
+        </a>
+        <Trouble topic={topic} />
+      </div>
+    ),
+  },
+  {
+    label: "Subscriptions",
+    kind: "number",
+    hide: "narrow",
+    cell: (topic) => <Count value={topic.denied ? undefined : topic.subscriptions} />,
+  },
   { label: "Published", kind: "number", cell: (topic) => <Rate perMinute={known(topic, topic.published)} /> },
-  { label: "Filtered out", kind: "number", hide: "narrow", cell: (topic) => <Rate perMinute={known(topic, topic.filteredOut)} /> },
+  {
+    label: "Filtered out",
+    kind: "number",
+    hide: "narrow",
+    cell: (topic) => <Rate perMinute={known(topic, topic.filteredOut)} />,
+  },
 ];
 
 export function Topics() {
@@ -31,17 +70,43 @@ export function Topics() {
   const [find, page] = [params.find ?? "", pageOf(params.page)];
   const poll = usePoll("ListTopicFigures", { contains: find.trim(), page }, { keep: true });
   const mayCreate = useMay(topicArn("*"), ["sns:CreateTopic"])("sns:CreateTopic");
-  const empty = find || page ? <Empty icon="search" title="No topic matches" /> : (
-    <Empty icon="topic" title="No topics yet">A topic copies each message to the queues and endpoints that subscribe to it.</Empty>
-  );
+  const empty =
+    find || page ? (
+      <Empty icon="search" title="No topic matches" />
+    ) : (
+      <Empty icon="topic" title="No topics yet">
+        A topic copies each message to the queues and endpoints that subscribe to it.
+      </Empty>
+    );
   return (
-    <Page title="Topics" about={poll.data && count(poll.data.matching)} actions={mayCreate && <Button kind="primary" icon="plus" onClick={() => setParams({ act: "new" }, "replace")}>New topic</Button>}>
+    <Page
+      title="Topics"
+      about={poll.data && count(poll.data.matching)}
+      actions={
+        mayCreate && (
+          <Button kind="primary" icon="plus" onClick={() => setParams({ act: "new" }, "replace")}>
+            New topic
+          </Button>
+        )
+      }
+    >
       <div class="row">
-        <SearchField label="Find by name" value={find} onChange={(text) => setParams({ find: text, page: 0 }, "replace")} />
+        <SearchField
+          label="Find by name"
+          value={find}
+          onChange={(text) => setParams({ find: text, page: 0 }, "replace")}
+        />
       </div>
       <Loaded poll={poll}>
         {({ topics, matching }) => (
-          <Card flush footer={(matching > PAGE_ROWS || page > 0) && <Pager page={page} total={matching} onChange={(next) => setParams({ page: next })} />}>
+          <Card
+            flush
+            footer={
+              (matching > PAGE_ROWS || page > 0) && (
+                <Pager page={page} total={matching} onChange={(next) => setParams({ page: next })} />
+              )
+            }
+          >
             <Table label="Topics" columns={COLUMNS} rows={topics} rowKey={(topic) => topic.name} empty={empty} />
           </Card>
         )}
@@ -61,7 +126,10 @@ function NewTopic({ onClose }: { onClose(): void }) {
   const name = typed.trim() + (fifo && !suffixed ? ".fifo" : "");
   async function create() {
     const ArchivePolicy = days ? JSON.stringify({ MessageRetentionPeriod: days }) : undefined;
-    await call("CreateTopic", { Name: name, Attributes: fifo ? { FifoTopic: "true", ContentBasedDeduplication: String(byContent), ArchivePolicy } : {} });
+    await call("CreateTopic", {
+      Name: name,
+      Attributes: fifo ? { FifoTopic: "true", ContentBasedDeduplication: String(byContent), ArchivePolicy } : {},
+    });
     // First, so that the back button does not open the dialog again.
     onClose();
     go(topicHref(name));
@@ -70,11 +138,30 @@ function NewTopic({ onClose }: { onClose(): void }) {
   return (
     <ActDialog title="New topic" button="Create topic" act={create} onClose={onClose}>
       <TextField label="Name" hint="Letters, digits, - and _." required autofocus value={typed} onChange={setTyped} />
-      <Checkbox label="FIFO" hint="Keeps the order within each group and feeds queues only. The name ends with .fifo." value={fifo} disabled={suffixed} onChange={setOrdered} />
+      <Checkbox
+        label="FIFO"
+        hint="Keeps the order within each group and feeds queues only. The name ends with .fifo."
+        value={fifo}
+        disabled={suffixed}
+        onChange={setOrdered}
+      />
       {fifo && (
         <>
-          <Checkbox label="Deduplicate by content" hint="The same body is taken once in five minutes." value={byContent} onChange={setByContent} />
-          <TextField label="Days in the archive" hint="Archived messages can be replayed. Empty for no archive." type="number" min={1} max={365} value={days} onChange={setDays} />
+          <Checkbox
+            label="Deduplicate by content"
+            hint="The same body is taken once in five minutes."
+            value={byContent}
+            onChange={setByContent}
+          />
+          <TextField
+            label="Days in the archive"
+            hint="Archived messages can be replayed. Empty for no archive."
+            type="number"
+            min={1}
+            max={365}
+            value={days}
+            onChange={setDays}
+          />
         </>
       )}
     </ActDialog>

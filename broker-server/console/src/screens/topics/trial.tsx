@@ -32,22 +32,46 @@ export function useTrial(request: Request<"TestPublish"> | undefined): Poll<Test
 export function Verdict({ verdict: { gets, why, filter }, name }: { verdict: FilterVerdict; name: string }) {
   return (
     <li>
-      <span class={gets ? "ok" : "muted"} role="img" aria-label={gets ? "Yes" : "No"}><Icon name={gets ? "check" : "close"} /></span>
-      <b><Text>{name}</Text></b>
-      <span class="muted"><Text>{gets ? filter || "everything" : why}</Text></span>
+      <span class={gets ? "ok" : "muted"} role="img" aria-label={gets ? "Yes" : "No"}>
+        <Icon name={gets ? "check" : "close"} />
+      </span>
+      <b>
+        <Text>{name}</Text>
+      </b>
+      <span class="muted">
+        <Text>{gets ? filter || "everything" : why}</Text>
+      </span>
     </li>
   );
 }
 
 /** With a `mistake` in the message there is nothing to try. */
-export function Preview({ trial: { data, error, loading }, mistake = error?.message }: { trial: Poll<TestPublishResult>; mistake?: string }) {
+export function Preview({
+  trial: { data, error, loading },
+  mistake = error?.message,
+}: {
+  trial: Poll<TestPublishResult>;
+  mistake?: string;
+}) {
   const shown = mistake ? undefined : data;
   return (
     <section class="topic-trial" aria-label="Who gets it" aria-busy={loading} tabIndex={0}>
       <h3>{shown ? headline(shown) : "Who gets it"}</h3>
-      {mistake && <p class="muted"><Text>{mistake}</Text></p>}
-      {!!shown?.verdicts.length && <ul class="topic-verdicts">{shown.verdicts.map((verdict, at) => <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />)}</ul>}
-      {shown && shown.verdicts.length < shown.subscriptions && <p class="hint">Only the first {shown.verdicts.length} are listed.</p>}
+      {mistake && (
+        <p class="muted">
+          <Text>{mistake}</Text>
+        </p>
+      )}
+      {!!shown?.verdicts.length && (
+        <ul class="topic-verdicts">
+          {shown.verdicts.map((verdict, at) => (
+            <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />
+          ))}
+        </ul>
+      )}
+      {shown && shown.verdicts.length < shown.subscriptions && (
+        <p class="hint">Only the first {shown.verdicts.length} are listed.</p>
+      )}
     </section>
   );
 }

@@ -3,28 +3,52 @@
 import type { GetTopologyResult, Link, Place } from "../../api";
 
 /** Where dead letters go. */
-export interface Exit { label: string; place: Place }
+export interface Exit {
+  label: string;
+  place: Place;
+}
 
 /** The way of messages to one target. Without a topic they are sent to it; without a target nobody gets them. */
-export interface Way { topic?: Place; link?: Link; target?: Place; exits: Exit[] }
+export interface Way {
+  topic?: Place;
+  link?: Link;
+  target?: Place;
+  exits: Exit[];
+}
 
 /** Rows that are folded together. */
-export interface Group { key: string; ways: Way[]; needsCare: boolean }
+export interface Group {
+  key: string;
+  ways: Way[];
+  needsCare: boolean;
+}
 
 /** Which of its places a row shares with the row above. */
-export interface Joins { topic: boolean; target: boolean; exit: boolean }
+export interface Joins {
+  topic: boolean;
+  target: boolean;
+  exit: boolean;
+}
 
 const names = new Intl.Collator("en", { numeric: true });
 const byName = (a?: Place, b?: Place) => Number(!a) - Number(!b) || names.compare(a?.name ?? "", b?.name ?? "");
 const rank = (place?: Place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"];
-export const placesOf = (way: Way) => [way.topic, way.target, ...way.exits.map((exit) => exit.place)].filter((place) => place !== undefined);
+export const placesOf = (way: Way) =>
+  [way.topic, way.target, ...way.exits.map((exit) => exit.place)].filter((place) => place !== undefined);
 
 export function waysOf({ places, links }: GetTopologyResult): Way[] {
   const exits = new Map<string | number, Exit>();
   for (const { kind, subscriptionArn, from, to, label } of links)
     if (kind === "DEAD_LETTERS") exits.set(subscriptionArn || from, { label, place: places[to] as Place });
   const exitsOf = (...keys: (string | number)[]) => keys.flatMap((key) => exits.get(key) ?? []);
-  const ways: Way[] = links.filter((link) => link.kind === "SUBSCRIPTION").map((link) => ({ topic: places[link.from], link, target: places[link.to], exits: exitsOf(link.to, link.subscriptionArn) }));
+  const ways: Way[] = links
+    .filter((link) => link.kind === "SUBSCRIPTION")
+    .map((link) => ({
+      topic: places[link.from],
+      link,
+      target: places[link.to],
+      exits: exitsOf(link.to, link.subscriptionArn),
+    }));
   const drawn = new Set(ways.flatMap((way) => [way.topic, way.target]));
   for (const [at, place] of places.entries()) {
     if (drawn.has(place)) continue;
@@ -40,7 +64,14 @@ export function found(ways: Way[], text: string): Way[] {
 }
 
 /** Rows that can share a place come to lie beside each other. */
-export const sorted = (ways: Way[]) => ways.toSorted((a, b) => byName(a.exits[0]?.place, b.exits[0]?.place) || a.exits.length - b.exits.length || byName(a.target, b.target) || byName(a.topic, b.topic));
+export const sorted = (ways: Way[]) =>
+  ways.toSorted(
+    (a, b) =>
+      byName(a.exits[0]?.place, b.exits[0]?.place) ||
+      a.exits.length - b.exits.length ||
+      byName(a.target, b.target) ||
+      byName(a.topic, b.topic),
+  );
 
 /** One group for each topic, and one for the queues that none feeds; the worst first. */
 export function grouped(ways: Way[]): Group[] {
@@ -48,16 +79,21 @@ export function grouped(ways: Way[]): Group[] {
   for (const way of sorted(ways)) byTopic.set(way.topic, [...(byTopic.get(way.topic) ?? []), way]);
   // One shared queue must not make every topic look ill: it counts for its first topic only.
   const counted = new Set<Place>();
-  return [...byTopic].sort(([a], [b]) => byName(a, b)).map(([topic, own]) => {
+  return [...byTopic]
+    .sort(([a], [b]) => byName(a, b))
+    .map(([topic, own]) => {
       const fresh = own.flatMap(placesOf).filter((place) => !counted.has(place));
       for (const place of fresh) counted.add(place);
       return { key: topic?.arn ?? "", ways: own, worst: Math.max(0, ...fresh.map(rank)) };
-    }).sort((a, b) => b.worst - a.worst).map(({ worst, ...group }) => ({ ...group, needsCare: worst > 0 }));
+    })
+    .sort((a, b) => b.worst - a.worst)
+    .map(({ worst, ...group }) => ({ ...group, needsCare: worst > 0 }));
 }
 
 function joins(above: Way | undefined, way: Way | undefined): Joins {
   if (!above || !way) return { topic: false, target: false, exit: false };
-  const sameExits = above.exits.length === way.exits.length && way.exits.every((exit, at) => exit.place === above.exits[at]?.place);
+  const sameExits =
+    above.exits.length === way.exits.length && way.exits.every((exit, at) => exit.place === above.exits[at]?.place);
   return {
     topic: !!way.topic && way.topic === above.topic,
     target: !!way.target && way.target === above.target && sameExits,

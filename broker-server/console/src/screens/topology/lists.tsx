@@ -12,16 +12,25 @@ import { Figure, hrefOf, wordsOf } from "./place";
 const FEW = 6;
 
 function Name({ place, topic }: { place: Place; topic?: Place }) {
-  return <a class="name" href={hrefOf(place, topic)}><Text>{place.name}</Text></a>;
+  return (
+    <a class="name" href={hrefOf(place, topic)}>
+      <Text>{place.name}</Text>
+    </a>
+  );
 }
 
-interface Edge { from: Place; words: string; to?: Place }
+interface Edge {
+  from: Place;
+  words: string;
+  to?: Place;
+}
 
 function edgesOf(ways: Way[]): Edge[] {
   const exits = new Set<object>();
   const edges: Edge[] = [];
   for (const way of ways) {
-    if (way.topic) edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "Nobody gets this", to: way.target });
+    if (way.topic)
+      edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "Nobody gets this", to: way.target });
     for (const exit of way.exits) {
       if (way.target && !exits.has(exit)) edges.push({ from: way.target, words: exit.label, to: exit.place });
       exits.add(exit);
@@ -32,14 +41,31 @@ function edgesOf(ways: Way[]): Edge[] {
 
 export function LinkTable({ ways }: { ways: Way[] }) {
   return (
-    <Table label="Links" rows={edgesOf(ways).map((edge, at) => ({ ...edge, at }))} rowKey={(edge) => edge.at}
+    <Table
+      label="Links"
+      rows={edgesOf(ways).map((edge, at) => ({ ...edge, at }))}
+      rowKey={(edge) => edge.at}
       columns={[
-        { label: "From", kind: "wrap", cell: ({ from }) => from.kind === "ENDPOINT" ? <Text>{from.name}</Text> : <Name place={from} /> },
+        {
+          label: "From",
+          kind: "wrap",
+          cell: ({ from }) => (from.kind === "ENDPOINT" ? <Text>{from.name}</Text> : <Name place={from} />),
+        },
         { label: "What", kind: "wrap", cell: ({ words }) => <Text>{words}</Text> },
         { label: "To", kind: "wrap", cell: ({ from, to }) => to && <Name place={to} topic={from} /> },
         { label: "Waiting", kind: "number", cell: ({ to }) => to && !to.gone && <Figure place={to} /> },
-        { label: "Needs care", kind: "wrap", cell: ({ to }) => to?.note && <Status severity={to.severity}><Text>{to.note}</Text></Status> },
-      ]} />
+        {
+          label: "Needs care",
+          kind: "wrap",
+          cell: ({ to }) =>
+            to?.note && (
+              <Status severity={to.severity}>
+                <Text>{to.note}</Text>
+              </Status>
+            ),
+        },
+      ]}
+    />
   );
 }
 
@@ -48,14 +74,27 @@ export function Care({ places, ways }: { places: Place[]; ways: Way[] }) {
   const ill = needingCare(places);
   if (ill.length === 0) return null;
   return (
-    <Card flush title="Needs care" about={count(ill.length)} actions={ill.length > FEW && <Button small onClick={() => setAll(!all)}>{all ? "Show the worst" : "Show all"}</Button>}>
+    <Card
+      flush
+      title="Needs care"
+      about={count(ill.length)}
+      actions={
+        ill.length > FEW && (
+          <Button small onClick={() => setAll(!all)}>
+            {all ? "Show the worst" : "Show all"}
+          </Button>
+        )
+      }
+    >
       <ul class="topo-care">
         {(all ? ill : ill.slice(0, FEW)).map((place, at) => (
           <li key={place.arn || at}>
             <Status severity={place.severity} />
             <div>
               <Name place={place} topic={ways.find((way) => way.target === place)?.topic} />
-              <p class="hint"><Text>{place.note}</Text></p>
+              <p class="hint">
+                <Text>{place.note}</Text>
+              </p>
             </div>
           </li>
         ))}
@@ -75,8 +114,16 @@ export function Beyond({ find, shown }: { find: string; shown: number }) {
         <p>These are the first {count(shown)} places. Search for any topic or queue to see its neighbourhood.</p>
         {topics.length + queues.length > 0 && (
           <div class="row">
-            {topics.slice(0, FEW).map(({ name, arn }) => <Button key={arn} small icon="topic" href={topologyHref(arn)}>{name}</Button>)}
-            {queues.slice(0, FEW).map(({ name }) => <Button key={name} small icon="queue" href={topologyHref(queueArn(name))}>{name}</Button>)}
+            {topics.slice(0, FEW).map(({ name, arn }) => (
+              <Button key={arn} small icon="topic" href={topologyHref(arn)}>
+                {name}
+              </Button>
+            ))}
+            {queues.slice(0, FEW).map(({ name }) => (
+              <Button key={name} small icon="queue" href={topologyHref(queueArn(name))}>
+                {name}
+              </Button>
+            ))}
           </div>
         )}
       </div>

@@ -3,17 +3,33 @@ import type { ComponentChildren } from "preact";
 import type { Place } from "../../api";
 import { plural, visible } from "../../format";
 import { classes, Icon, Status, Text } from "../../parts";
-import { type Group, type Joins, rowsOf, type Way } from "./layout";
 import { session } from "../../session";
+import { type Group, type Joins, rowsOf, type Way } from "./layout";
 import { Box, wordsOf } from "./place";
 
-interface Scene { feeders: Map<Place | undefined, number>; focus?: Place; onFilter(way: Way): void }
+interface Scene {
+  feeders: Map<Place | undefined, number>;
+  focus?: Place;
+  onFilter(way: Way): void;
+}
 
 /** Whether the end of a line goes on to the row above, and to the row below. */
 type End = [up: boolean, down: boolean];
 
-function Wire({ from, to, looks, children }: { from?: End; to?: End; looks?: string | false; children?: ComponentChildren }) {
-  const end = (side: string, at?: End) => <span class={classes("topo-end", side, at?.[0] && "topo-up", at?.[1] && "topo-down")} />;
+function Wire({
+  from,
+  to,
+  looks,
+  children,
+}: {
+  from?: End;
+  to?: End;
+  looks?: string | false;
+  children?: ComponentChildren;
+}) {
+  const end = (side: string, at?: End) => (
+    <span class={classes("topo-end", side, at?.[0] && "topo-up", at?.[1] && "topo-down")} />
+  );
   return (
     <div class={classes("topo-wire", looks)}>
       {end("topo-from", from)}
@@ -27,9 +43,19 @@ function Wire({ from, to, looks, children }: { from?: End; to?: End; looks?: str
 function Filter({ way, scene }: { way: Way; scene: Scene }) {
   const { link } = way;
   if (!link) return null;
-  if (link.denied || session.mode === "figures" || !link.subscriptionArn) return <span class="topo-label"><Text>{wordsOf(link)}</Text></span>;
+  if (link.denied || session.mode === "figures" || !link.subscriptionArn)
+    return (
+      <span class="topo-label">
+        <Text>{wordsOf(link)}</Text>
+      </span>
+    );
   return (
-    <button type="button" class={classes("topo-label", link.label && "topo-filter")} title={visible(wordsOf(link))} onClick={() => scene.onFilter(way)}>
+    <button
+      type="button"
+      class={classes("topo-label", link.label && "topo-filter")}
+      title={visible(wordsOf(link))}
+      onClick={() => scene.onFilter(way)}
+    >
       <Text>{wordsOf(link)}</Text>
     </button>
   );
@@ -37,15 +63,29 @@ function Filter({ way, scene }: { way: Way; scene: Scene }) {
 
 function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene: Scene }) {
   const { topic, target, exits } = way;
-  const box = (place: Place, joined: boolean) => <Box place={place} topic={topic} joined={joined} feeders={scene.feeders.get(place)} current={place === scene.focus} />;
+  const box = (place: Place, joined: boolean) => (
+    <Box
+      place={place}
+      topic={topic}
+      joined={joined}
+      feeders={scene.feeders.get(place)}
+      current={place === scene.focus}
+    />
+  );
   return (
     <li class="topo-row">
       <div class="topo-source">{topic ? box(topic, up.topic) : <span class="topo-note">No topic</span>}</div>
       {target ? (
-        <Wire from={[up.topic, down.topic]} to={[up.target, down.target]} looks={classes(target.gone && "topo-broken", !topic && "topo-direct")}>
+        <Wire
+          from={[up.topic, down.topic]}
+          to={[up.target, down.target]}
+          looks={classes(target.gone && "topo-broken", !topic && "topo-direct")}
+        >
           <Filter way={way} scene={scene} />
         </Wire>
-      ) : <span class="topo-note">Nobody gets this</span>}
+      ) : (
+        <span class="topo-note">Nobody gets this</span>
+      )}
       <div class="topo-target">{target && box(target, up.target)}</div>
       <div class={classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through")}>
         {exits.map(({ label, place }, at) => (
@@ -68,27 +108,46 @@ function Folded({ ways, onOpen }: { ways: Way[]; onOpen(): void }) {
     <li class="topo-row topo-folded">
       <div class="topo-source">{topic ? <Box place={topic} /> : <span class="topo-note">No topic</span>}</div>
       <Wire looks={!topic && "topo-direct"}>
-        <button type="button" class="topo-label" tabIndex={-1} onClick={onOpen}>{plural(ways.length, topic ? "subscription" : "queue")}</button>
+        <button type="button" class="topo-label" tabIndex={-1} onClick={onOpen}>
+          {plural(ways.length, topic ? "subscription" : "queue")}
+        </button>
       </Wire>
       <p class="topo-note topo-names cut">
-        {ways.map(({ target }, at) => target && (
-          <span key={at}>{target.severity !== "WELL" && <Status severity={target.severity} />} <Text>{target.name}</Text></span>
-        ))}
+        {ways.map(
+          ({ target }, at) =>
+            target && (
+              <span key={at}>
+                {target.severity !== "WELL" && <Status severity={target.severity} />} <Text>{target.name}</Text>
+              </span>
+            ),
+        )}
       </p>
     </li>
   );
 }
 
-interface PictureProps extends Scene { groups: Group[]; folding?: { isOpen(group: Group): boolean; toggle(group: Group): void } }
+interface PictureProps extends Scene {
+  groups: Group[];
+  folding?: { isOpen(group: Group): boolean; toggle(group: Group): void };
+}
 
 export function Picture({ groups, folding, ...scene }: PictureProps) {
   return (
     <div class={classes("topo", folding && "topo-folds")}>
       <div class="topo-row topo-head" aria-hidden="true">
-        <span>Topic <span>Published</span></span>
+        <span>
+          Topic <span>Published</span>
+        </span>
         <span>Filter</span>
-        <span>Queue or endpoint <span>Waiting</span></span>
-        <div class="topo-exit"><span /><span>Dead letters <span>Waiting</span></span></div>
+        <span>
+          Queue or endpoint <span>Waiting</span>
+        </span>
+        <div class="topo-exit">
+          <span />
+          <span>
+            Dead letters <span>Waiting</span>
+          </span>
+        </div>
       </div>
       {groups.map((group) => {
         const name = scene.focus?.name ?? group.ways[0]?.topic?.name ?? "Queues without a topic";
@@ -98,12 +157,24 @@ export function Picture({ groups, folding, ...scene }: PictureProps) {
         return (
           <div class="topo-group" key={group.key}>
             {folds && (
-              <button type="button" class="button quiet small square topo-fold" aria-expanded={open} aria-label={`Links of ${name}`} onClick={toggle}>
+              <button
+                type="button"
+                class="button quiet small square topo-fold"
+                aria-expanded={open}
+                aria-label={`Links of ${name}`}
+                onClick={toggle}
+              >
                 <Icon name={open ? "down" : "right"} />
               </button>
             )}
             <ul aria-label={name}>
-              {open ? rowsOf(group.ways).map((row, at) => <Row key={row.way.link?.subscriptionArn || at} {...row} scene={scene} />) : <Folded ways={group.ways} onOpen={toggle} />}
+              {open ? (
+                rowsOf(group.ways).map((row, at) => (
+                  <Row key={row.way.link?.subscriptionArn || at} {...row} scene={scene} />
+                ))
+              ) : (
+                <Folded ways={group.ways} onOpen={toggle} />
+              )}
             </ul>
           </div>
         );

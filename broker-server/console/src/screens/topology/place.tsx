@@ -29,12 +29,30 @@ interface BoxProps {
 export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
   const well = place.severity === "WELL";
   return (
-    <a class={classes("topo-box", `topo-${place.kind.toLowerCase()}`, !well && TONES[place.severity], place.gone && "topo-gone", joined && "topo-joined")}
-      href={hrefOf(place, topic)} title={visible([place.name, place.note].filter(Boolean).join(": "))} aria-current={current || undefined}>
+    <a
+      class={classes(
+        "topo-box",
+        `topo-${place.kind.toLowerCase()}`,
+        !well && TONES[place.severity],
+        place.gone && "topo-gone",
+        joined && "topo-joined",
+      )}
+      href={hrefOf(place, topic)}
+      title={visible([place.name, place.note].filter(Boolean).join(": "))}
+      aria-current={current || undefined}
+    >
       {well ? <Icon name={ICONS[place.kind]} /> : <Status severity={place.severity} />}
-      <span class="topo-name"><Text>{place.name}</Text></span>
-      {feeders > 1 && <span class="topo-shared" title={`Fed from ${feeders} places`}>×{feeders}</span>}
-      <span class="topo-figure"><Figure place={place} /></span>
+      <span class="topo-name">
+        <Text>{place.name}</Text>
+      </span>
+      {feeders > 1 && (
+        <span class="topo-shared" title={`Fed from ${feeders} places`}>
+          ×{feeders}
+        </span>
+      )}
+      <span class="topo-figure">
+        <Figure place={place} />
+      </span>
     </a>
   );
 }

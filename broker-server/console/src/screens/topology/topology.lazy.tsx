@@ -21,11 +21,19 @@ export function Topology() {
   const focus = around ? poll.data?.places[0] : undefined;
   const isTopic = focus?.kind === "TOPIC";
   return (
-    <Page title={around ? nameOf(around) : "Topology"} parent={around ? { label: "Topology", href: hrefWith({ around: "", find: "" }) } : undefined}
+    <Page
+      title={around ? nameOf(around) : "Topology"}
+      parent={around ? { label: "Topology", href: hrefWith({ around: "", find: "" }) } : undefined}
       about={poll.data && sizes(poll.data)}
-      actions={focus && !focus.gone && (
-        <Button icon={isTopic ? "topic" : "queue"} href={isTopic ? topicHref(focus.name) : queueHref(focus.name)}>{isTopic ? "Open topic" : "Open queue"}</Button>
-      )}>
+      actions={
+        focus &&
+        !focus.gone && (
+          <Button icon={isTopic ? "topic" : "queue"} href={isTopic ? topicHref(focus.name) : queueHref(focus.name)}>
+            {isTopic ? "Open topic" : "Open queue"}
+          </Button>
+        )
+      }
+    >
       <Loaded poll={poll}>{(graph) => (graph.places.length ? <Graph graph={graph} /> : <Nothing />)}</Loaded>
     </Page>
   );
@@ -33,10 +41,12 @@ export function Topology() {
 
 function sizes({ places }: GetTopologyResult): string {
   const kinds: PlaceKind[] = ["TOPIC", "QUEUE", "ENDPOINT"];
-  return kinds.flatMap((kind) => {
-    const { length } = places.filter((place) => place.kind === kind && !place.gone);
-    return length ? plural(length, kind.toLowerCase()) : [];
-  }).join(" · ");
+  return kinds
+    .flatMap((kind) => {
+      const { length } = places.filter((place) => place.kind === kind && !place.gone);
+      return length ? plural(length, kind.toLowerCase()) : [];
+    })
+    .join(" · ");
 }
 
 function Nothing() {
@@ -55,7 +65,10 @@ function useFolding(all: boolean) {
   return {
     isOpen,
     toggle: (group: Group) => setChosen({ ...chosen, [group.key]: !isOpen(group) }),
-    toggleAll() { setChosen({}); setParams({ all: !all }, "replace"); },
+    toggleAll() {
+      setChosen({});
+      setParams({ all: !all }, "replace");
+    },
   };
 }
 
@@ -70,18 +83,52 @@ function Graph({ graph }: { graph: GetTopologyResult }) {
   return (
     <>
       <div class="row">
-        <SearchField label="Find a topic, queue or filter" value={find} onChange={(text) => setParams({ find: text }, "replace")} />
-        <Choice label="View" value={asList ? "list" : ""} options={[["", "Picture"], ["list", "List"]]} onChange={(chosen) => setParams({ view: chosen })} />
-        {folds && <div class="end"><Button onClick={folding.toggleAll}>{all ? "Fold what is well" : "Unfold all"}</Button></div>}
+        <SearchField
+          label="Find a topic, queue or filter"
+          value={find}
+          onChange={(text) => setParams({ find: text }, "replace")}
+        />
+        <Choice
+          label="View"
+          value={asList ? "list" : ""}
+          options={[
+            ["", "Picture"],
+            ["list", "List"],
+          ]}
+          onChange={(chosen) => setParams({ view: chosen })}
+        />
+        {folds && (
+          <div class="end">
+            <Button onClick={folding.toggleAll}>{all ? "Fold what is well" : "Unfold all"}</Button>
+          </div>
+        )}
       </div>
       {graph.cut && <Beyond find={find} shown={graph.places.length} />}
       {!find && <Care places={graph.places} ways={ways} />}
       <Card flush footer={!asList && ways.length > 0 && <Legend />}>
-        {ways.length === 0 ? <Empty icon="search" title="Nothing matches">A queue is in the picture when a topic feeds it or dead letters link it to another.</Empty>
-          : asList ? <LinkTable ways={groups.flatMap((group) => group.ways)} />
-          : <Picture groups={groups} folding={folds ? folding : undefined} feeders={around ? new Map() : feeders(graph)} focus={around ? graph.places[0] : undefined} onFilter={setEdited} />}
+        {ways.length === 0 ? (
+          <Empty icon="search" title="Nothing matches">
+            A queue is in the picture when a topic feeds it or dead letters link it to another.
+          </Empty>
+        ) : asList ? (
+          <LinkTable ways={groups.flatMap((group) => group.ways)} />
+        ) : (
+          <Picture
+            groups={groups}
+            folding={folds ? folding : undefined}
+            feeders={around ? new Map() : feeders(graph)}
+            focus={around ? graph.places[0] : undefined}
+            onFilter={setEdited}
+          />
+        )}
       </Card>
-      {edited?.link && <FilterDialog arn={edited.link.subscriptionArn} to={edited.target?.name ?? ""} onClose={() => setEdited(undefined)} />}
+      {edited?.link && (
+        <FilterDialog
+          arn={edited.link.subscriptionArn}
+          to={edited.target?.name ?? ""}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
     </>
   );
 }
@@ -89,7 +136,8 @@ function Graph({ graph }: { graph: GetTopologyResult }) {
 function Legend() {
   return (
     <p class="hint">
-      Choose a topic or queue to see its neighbourhood, or a filter to try it. <span class="topo-shared">×3</span> marks a queue that is fed from three places.
+      Choose a topic or queue to see its neighbourhood, or a filter to try it. <span class="topo-shared">×3</span> marks
+      a queue that is fed from three places.
     </p>
   );
 }

@@ -22,7 +22,8 @@ export async function subscribe(topic, to, filter, dead) {
     ...(dead && { RedrivePolicy: JSON.stringify({ deadLetterTargetArn: dead.arn }) }),
   };
   const endpoint = to.arn ? { Protocol: "sqs", Endpoint: to.arn } : { Protocol: "http", Endpoint: to };
-  return (await sns.subscribe({ TopicArn: topic.arn, ...endpoint, Attributes, ReturnSubscriptionArn: true })).SubscriptionArn;
+  return (await sns.subscribe({ TopicArn: topic.arn, ...endpoint, Attributes, ReturnSubscriptionArn: true }))
+    .SubscriptionArn;
 }
 
 /** A web server on loopback for the time of a case. It answers notifications with its `status` and `text`. */
@@ -61,9 +62,14 @@ export async function newShop() {
   const all = (names, make) => Promise.all(names.map((name, at) => make(name, at)));
   const dead = await all([...AREAS, "platform", "jobs"], (area) => newQueue(`${area}-dead`));
   const shared = await all(SHARED, (name) => newQueue(name, dead[8]));
-  const jobs = AREAS.flatMap((area) => ["export", "import", "nightly-reconciliation-with-the-old-system"].map((job) => `${area}-${job}`));
+  const jobs = AREAS.flatMap((area) =>
+    ["export", "import", "nightly-reconciliation-with-the-old-system"].map((job) => `${area}-${job}`),
+  );
   const queues = [...dead, ...shared, ...(await all(jobs, (name, at) => newQueue(name, dead[at % 3 ? 9 : at / 3])))];
-  const topics = await all(AREAS.flatMap((area) => EVENTS.map((event) => `${area}-${event}`)), newTopic);
+  const topics = await all(
+    AREAS.flatMap((area) => EVENTS.map((event) => `${area}-${event}`)),
+    newTopic,
+  );
   await all(topics, async (topic, at) => {
     for (const [n, worker] of WORKERS.entries()) {
       const queue = await newQueue(`${topic.name}-${worker}`, (at + n) % 7 ? dead[Math.floor(at / 5)] : undefined);
@@ -73,6 +79,10 @@ export async function newShop() {
     await subscribe(topic, shared[0]);
     await subscribe(topic, shared[1 + (at % 5)], FILTERS[at % 9]);
   });
-  const remove = () => Promise.all([...topics.map(({ arn }) => sns.deleteTopic({ TopicArn: arn })), ...queues.map(({ url }) => sqs.deleteQueue({ QueueUrl: url }))]);
+  const remove = () =>
+    Promise.all([
+      ...topics.map(({ arn }) => sns.deleteTopic({ TopicArn: arn })),
+      ...queues.map(({ url }) => sqs.deleteQueue({ QueueUrl: url })),
+    ]);
   return { topics, queues, remove };
 }

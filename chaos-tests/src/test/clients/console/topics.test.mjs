@@ -72,9 +72,17 @@ test("a topic is made, subscribed to, published to with a preview, and deleted",
   await assert.rejects(sns.getTopicAttributes({ TopicArn }), { name: "NotFoundException" });
 });
 
-test("a filter is tried and changed, to the body and back, and its subscription ended", async ({ page, open, tolerate }) => {
+test("a filter is tried and changed, to the body and back, and its subscription ended", async ({
+  page,
+  open,
+  tolerate,
+}) => {
   tolerate(/status of 400.*TestPublish/);
-  const [topic, queue, dialog] = [await newTopic(unique("filters")), await newQueue(unique("q")), page.getByRole("dialog")];
+  const [topic, queue, dialog] = [
+    await newTopic(unique("filters")),
+    await newQueue(unique("q")),
+    page.getByRole("dialog"),
+  ];
   const arn = await subscribe(topic, queue, FILTERS[0]);
   const stored = () => attributesOf(arn).then((all) => `${all.FilterPolicyScope} ${all.FilterPolicy}`);
   await open(`#/topics/${topic.name}`);
@@ -125,7 +133,11 @@ test("an archive is replayed, twice from the same moment", async ({ page, open, 
   await confirm(page, `Delete ${name} and 1 subscription`);
 });
 
-test("an endpoint is asked again and fails; script in its address, filter and answer stays text", async ({ t, page, open }) => {
+test("an endpoint is asked again and fails; script in its address, filter and answer stays text", async ({
+  t,
+  page,
+  open,
+}) => {
   const [topic, hook] = [await newTopic(unique("hooks")), await newHook(t)];
   t.after(() => sns.deleteTopic({ TopicArn: topic.arn }));
   const url = (password) => `${hook.url.replace("//", `//shop:${password}@`)}/'onmouseover='alert(1)'&lt;b&gt;`;
@@ -144,16 +156,31 @@ test("an endpoint is asked again and fails; script in its address, filter and an
   Object.assign(hook, { status: 503, text: SCRIPT });
   await sns.publish({ TopicArn: topic.arn, Message: "tea" });
   await until(async () => {
-    const { topic: all, subscriptions: [web] } = await figuresOf(topic);
-    return all.published === 1 && all.filteredOut === 1 && all.failed && web.waiting === 1 && web.nextTryMillis > web.lastFailureMillis + 5000;
+    const {
+      topic: all,
+      subscriptions: [web],
+    } = await figuresOf(topic);
+    return (
+      all.published === 1 &&
+      all.filteredOut === 1 &&
+      all.failed &&
+      web.waiting === 1 &&
+      web.nextTryMillis > web.lastFailureMillis + 5000
+    );
   });
   await page.keyboard.press("r");
   await see(page, `the endpoint answered 503: ${SCRIPT}`);
   await see(page, /Next try in \d+ s/);
   await axe(page);
-  for (const [route, part] of [[`topics/${topic.name}?act=publish`, "dialog"], [`topics/${topic.name}`, "table"], [`topology?around=${topic.arn}`, ".topo"], [`topology?around=${topic.arn}&view=list`, "table"]]) {
+  for (const [route, part] of [
+    [`topics/${topic.name}?act=publish`, "dialog"],
+    [`topics/${topic.name}`, "table"],
+    [`topology?around=${topic.arn}`, ".topo"],
+    [`topology?around=${topic.arn}&view=list`, "table"],
+  ]) {
     await open(`#/${route}`, nodes.at(-1));
-    for (const text of [url("****"), `kind is "${SCRIPT}" or absent`, /alert\(1\)>$/]) await see(page.locator(part), text);
+    for (const text of [url("****"), `kind is "${SCRIPT}" or absent`, /alert\(1\)>$/])
+      await see(page.locator(part), text);
     assert.equal(await page.locator("main :is(img, [onmouseover])").count(), 0);
     assert.doesNotMatch(await page.content(), /:secret@/);
   }
@@ -166,30 +193,53 @@ test("an endpoint is asked again and fails; script in its address, filter and an
   await until(async () => !(await figuresOf(topic)).subscriptions[0].failing);
 });
 
-test("the topology has each link of 3 topics and 5 filters, marks a deleted queue, and its list agrees", async ({ page, open }) => {
+test("the topology has each link of 3 topics and 5 filters, marks a deleted queue, and its list agrees", async ({
+  page,
+  open,
+}) => {
   const own = unique("map");
   const dead = await newQueue(`${own}-dead`);
   const topics = await Promise.all([0, 1, 2].map((at) => newTopic(`${own}-t${at}`)));
   const queues = await Promise.all([0, 1, 2, 3].map((at) => newQueue(`${own}-q${at}`, at === 1 && dead)));
   await Promise.all(FILTERS.map((filter, at) => subscribe(topics[at % 3], queues[at % 4], filter, at === 2 && dead)));
   await sqs.deleteQueue({ QueueUrl: queues[3].url });
-  const expected = ["q1|after 5 receives|dead", "q2|undeliverable|dead", "t0|amount > 100|q0", "t0|test is absent|q3|gone", "t1|channel is not batch nor import and tier = gold|q0", "t1|kind in tea, coffee|q1", "t2|region is like eu-*|q2"];
+  const expected = [
+    "q1|after 5 receives|dead",
+    "q2|undeliverable|dead",
+    "t0|amount > 100|q0",
+    "t0|test is absent|q3|gone",
+    "t1|channel is not batch nor import and tier = gold|q0",
+    "t1|kind in tea, coffee|q1",
+    "t2|region is like eu-*|q2",
+  ];
   const plain = (links) => links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "")).sort();
 
   await open(`#/topology?find=${own}`, nodes.at(-1));
   await page.locator(".topo-gone").waitFor();
-  const drawn = await page.locator(".topo-wire").evaluateAll((wires) => wires.map((wire) => {
-    const name = (cell) => cell.querySelector(".topo-name").textContent;
-    const dashed = getComputedStyle(wire.querySelector(".topo-line")).borderBottomStyle === "dashed";
-    return [name((wire.closest(".topo-exits") ?? wire).previousSibling), wire.textContent, name(wire.nextSibling), dashed && "gone"];
-  }));
+  const drawn = await page.locator(".topo-wire").evaluateAll((wires) =>
+    wires.map((wire) => {
+      const name = (cell) => cell.querySelector(".topo-name").textContent;
+      const dashed = getComputedStyle(wire.querySelector(".topo-line")).borderBottomStyle === "dashed";
+      return [
+        name((wire.closest(".topo-exits") ?? wire).previousSibling),
+        wire.textContent,
+        name(wire.nextSibling),
+        dashed && "gone",
+      ];
+    }),
+  );
   assert.deepEqual(plain(drawn), expected);
   await axe(page);
 
   await press(page, "List");
   await page.getByRole("table", { name: "Links" }).waitFor();
-  const listed = await page.locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
-  assert.deepEqual(plain(listed.map((cells) => [...cells.slice(0, 3), cells[4] === "the queue is gone" && "gone"])), expected);
+  const listed = await page
+    .locator("tbody tr")
+    .evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  assert.deepEqual(
+    plain(listed.map((cells) => [...cells.slice(0, 3), cells[4] === "the queue is gone" && "gone"])),
+    expected,
+  );
 
   await press(page, "Picture");
   await page.locator(".topo-box", { hasText: queues[0].name }).first().press("Enter");
@@ -197,22 +247,33 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
   await press(page, "amount > 100");
   await see(page.getByRole("dialog"), "there is no attribute amount");
   const { places } = await api("GetTopology", { around: dead.arn, hops: 1 });
-  assert.deepEqual(places.map((place) => place.name), [dead.name, topics[2].name, queues[1].name]);
+  assert.deepEqual(
+    places.map((place) => place.name),
+    [dead.name, topics[2].name, queues[1].name],
+  );
 });
 
 /** Runs in the page: how many labels are shown, and those that overlap, are cut, are small or lie outside. */
 function measureLabels() {
-  const labels = [...document.querySelectorAll(".topo :is(.topo-name, .topo-figure, .topo-shared, .topo-label, .topo-note)")]
-    .filter((label) => label.checkVisibility()).map((label) => ({ label, box: label.getBoundingClientRect().toJSON() }));
+  const labels = [
+    ...document.querySelectorAll(".topo :is(.topo-name, .topo-figure, .topo-shared, .topo-label, .topo-note)"),
+  ]
+    .filter((label) => label.checkVisibility())
+    .map((label) => ({ label, box: label.getBoundingClientRect().toJSON() }));
   const frame = document.querySelector(".topo").getBoundingClientRect();
-  const meet = (a, b) => a.left < b.right - 0.5 && b.left < a.right - 0.5 && a.top < b.bottom - 0.5 && b.top < a.bottom - 0.5;
+  const meet = (a, b) =>
+    a.left < b.right - 0.5 && b.left < a.right - 0.5 && a.top < b.bottom - 0.5 && b.top < a.bottom - 0.5;
   const isCut = (text) => text.scrollHeight > text.clientHeight + 1 || text.scrollWidth > text.clientWidth + 1;
-  const faults = labels.flatMap(({ label, box }, at) => [
+  const faults = labels.flatMap(({ label, box }, at) =>
+    [
       labels.some((other, where) => where > at && meet(box, other.box)) && "overlaps",
       Number.parseFloat(getComputedStyle(label).fontSize) < 12 && "is small",
       !label.matches(".topo-names") && [label, ...label.children].some(isCut) && "is cut",
       (box.left < frame.left || box.right > Math.min(frame.right, innerWidth)) && "lies outside",
-    ].filter(Boolean).map((fault) => `${label.textContent} ${fault}`));
+    ]
+      .filter(Boolean)
+      .map((fault) => `${label.textContent} ${fault}`),
+  );
   return { shown: labels.length, faults };
 }
 
@@ -221,7 +282,12 @@ test("with 40 topics and 200 queues no label overlaps another, is cut or shrinks
   t.after(shop.remove);
   assert.deepEqual([shop.topics.length, shop.queues.length], [40, 200]);
   const around = (name) => `?around=${shop.queues.find((queue) => queue.name === name).arn}`;
-  for (const [query, sign, least] of [["", "Unfold all", 120], ["?all=true", "Fold what is well", 1000], [around("audit"), "40 topics · 2 queues", 120], [around("platform-dead"), "undeliverable", 240]]) {
+  for (const [query, sign, least] of [
+    ["", "Unfold all", 120],
+    ["?all=true", "Fold what is well", 1000],
+    [around("audit"), "40 topics · 2 queues", 120],
+    [around("platform-dead"), "undeliverable", 240],
+  ]) {
     await open(`#/topology${query}`);
     await see(page, sign);
     for (const width of [360, 1120, 1440]) {

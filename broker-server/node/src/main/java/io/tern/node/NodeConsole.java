@@ -40,8 +40,7 @@ final class NodeConsole {
             .looks(
                 node.router(),
                 apis.gate(),
-                (_, _) ->
-                    java.util.concurrent.CompletableFuture.completedFuture(java.util.Map.of())));
+                figures::of));
 
     return table;
   }

@@ -34,7 +34,7 @@ final class FiguresOnly {
   private static Message subscriptions(ListSubscriptionFiguresResult.Builder list) {
     for (SubscriptionFigures.Builder each : list.getSubscriptionsBuilderList()) {
       each.setEndpoint(endpoint(each.getEndpoint()));
-      each.setLastFailure(each.getLastFailure().isEmpty() ? "" : "a delivery failed");
+      each.clearLastFailureDetail();
     }
     return list.build();
   }
