@@ -19,6 +19,9 @@ const SCOPES = [
   ["MessageBody", "On the body"],
 ] as const;
 
+/** Who presses Enter in the message that he tries does not mean to save the filter. */
+function withoutSubmit(event: KeyboardEvent) { if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault(); }
+
 export function FilterFields({
   topicArn,
   filter,
@@ -65,7 +68,7 @@ export function FilterFields({
         onChange={(policy) => onChange({ ...filter, policy })}
       />
       {tried && (
-        <section class="topic-trial" aria-label="Dry run" aria-busy={trial.loading}>
+        <section class="topic-trial" aria-label="Dry run" aria-busy={trial.loading} onKeyDown={withoutSubmit}>
           <h3>
             Try it on a message <span class="hint">Nothing is published.</span>
           </h3>

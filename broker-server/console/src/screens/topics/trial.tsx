@@ -64,7 +64,7 @@ export function Preview({
       )}
       {!!shown?.verdicts.length && (
         <ul class="topic-verdicts">
-          {shown.verdicts.map((verdict, at) => (
+          {shown.verdicts.toSorted((a, b) => Number(b.gets) - Number(a.gets)).map((verdict, at) => (
             <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />
           ))}
         </ul>

@@ -32,7 +32,7 @@ export interface Joins {
 
 const names = new Intl.Collator("en", { numeric: true });
 const byName = (a?: Place, b?: Place) => Number(!a) - Number(!b) || names.compare(a?.name ?? "", b?.name ?? "");
-const rank = (place?: Place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"];
+export const rank = (place?: Place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"];
 export const placesOf = (way: Way) =>
   [way.topic, way.target, ...way.exits.map((exit) => exit.place)].filter((place) => place !== undefined);
 

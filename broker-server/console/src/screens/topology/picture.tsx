@@ -4,7 +4,7 @@ import type { Place } from "../../api";
 import { plural, visible } from "../../format";
 import { classes, Icon, Status, Text } from "../../parts";
 import { session } from "../../session";
-import { type Group, type Joins, rowsOf, type Way } from "./layout";
+import { type Group, type Joins, rank, rowsOf, type Way } from "./layout";
 import { Box, wordsOf } from "./place";
 
 interface Scene {
@@ -74,7 +74,7 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
   );
   return (
     <li class="topo-row">
-      <div class="topo-source">{topic ? box(topic, up.topic) : <span class="topo-note">No topic</span>}</div>
+      <div class="topo-source">{topic ? box(topic, up.topic) : <span class="topo-note">Sent directly</span>}</div>
       {target ? (
         <Wire
           from={[up.topic, down.topic]}
@@ -91,7 +91,7 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
         {exits.map(({ label, place }, at) => (
           <div class="topo-exit" key={label}>
             <Wire from={[at > 0, at < exits.length - 1]} to={[up.exit, down.exit]} looks={place.gone && "topo-broken"}>
-              <span class="topo-label">{label}</span>
+              <span class="topo-label" title={`Dead letters: ${label}`}>{label.replace("after ", "")}</span>
             </Wire>
             <div>{box(place, up.exit)}</div>
           </div>
@@ -106,15 +106,14 @@ function Folded({ ways, onOpen }: { ways: Way[]; onOpen(): void }) {
   const topic = ways[0]?.topic;
   return (
     <li class="topo-row topo-folded">
-      <div class="topo-source">{topic ? <Box place={topic} /> : <span class="topo-note">No topic</span>}</div>
+      <div class="topo-source">{topic ? <Box place={topic} /> : <span class="topo-note">Sent directly</span>}</div>
       <Wire looks={!topic && "topo-direct"}>
         <button type="button" class="topo-label" tabIndex={-1} onClick={onOpen}>
           {plural(ways.length, topic ? "subscription" : "queue")}
         </button>
       </Wire>
       <p class="topo-note topo-names cut">
-        {ways.map(
-          ({ target }, at) =>
+        {ways.toSorted((a, b) => rank(b.target) - rank(a.target)).map(({ target }, at) =>
             target && (
               <span key={at}>
                 {target.severity !== "WELL" && <Status severity={target.severity} />} <Text>{target.name}</Text>
@@ -150,7 +149,7 @@ export function Picture({ groups, folding, ...scene }: PictureProps) {
         </div>
       </div>
       {groups.map((group) => {
-        const name = scene.focus?.name ?? group.ways[0]?.topic?.name ?? "Queues without a topic";
+        const name = scene.focus?.name ?? group.ways[0]?.topic?.name ?? "Other queues";
         const folds = folding && group.ways.length > 1;
         const open = !folds || folding.isOpen(group);
         const toggle = () => folding?.toggle(group);

@@ -1,10 +1,13 @@
 // One topic, queue or endpoint, and the words of a link.
 import type { Link, Place } from "../../api";
 import { visible } from "../../format";
-import { Count, classes, Icon, Rate, Status, Text, TONES } from "../../parts";
+import { Count, classes, Icon, Rate, Status, TONES } from "../../parts";
 import { hrefWith, topicHref } from "../../route";
 
 const ICONS = { TOPIC: "topic", QUEUE: "queue", ENDPOINT: "link" } as const;
+
+/** Where a long name may go on in the next line, beside hyphens. */
+const BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/;
 
 export const wordsOf = (link: Link) => (link.denied ? "filter not shown" : link.label || "everything");
 
@@ -43,7 +46,7 @@ export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
     >
       {well ? <Icon name={ICONS[place.kind]} /> : <Status severity={place.severity} />}
       <span class="topo-name">
-        <Text>{place.name}</Text>
+        <bdi>{visible(place.name).split(BREAKS).flatMap((piece, at) => [piece, <wbr key={at} />])}</bdi>
       </span>
       {feeders > 1 && (
         <span class="topo-shared" title={`Fed from ${feeders} places`}>

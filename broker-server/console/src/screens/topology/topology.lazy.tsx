@@ -82,8 +82,7 @@ function Graph({ graph }: { graph: GetTopologyResult }) {
   const folds = !around && !asList && ways.length > UNFOLDED_ROWS;
   return (
     <>
-      <div class="row">
-        <SearchField
+      <div class="row topo-tools"><SearchField
           label="Find a topic, queue or filter"
           value={find}
           onChange={(text) => setParams({ find: text }, "replace")}
@@ -105,7 +104,7 @@ function Graph({ graph }: { graph: GetTopologyResult }) {
       </div>
       {graph.cut && <Beyond find={find} shown={graph.places.length} />}
       {!find && <Care places={graph.places} ways={ways} />}
-      <Card flush footer={!asList && ways.length > 0 && <Legend />}>
+      <Card flush footer={!asList && !around && ways.length > 0 && <Legend />}>
         {ways.length === 0 ? (
           <Empty icon="search" title="Nothing matches">
             A queue is in the picture when a topic feeds it or dead letters link it to another.

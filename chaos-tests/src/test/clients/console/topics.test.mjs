@@ -107,7 +107,7 @@ test("a filter is tried and changed, to the body and back, and its subscription 
   assert.deepEqual(await subscriptionsOf(topic.arn), []);
 });
 
-test("an archive is replayed, twice from the same moment", async ({ page, open, tolerate }) => {
+test("an archive is replayed, twice from the same moment", { slow: true }, async ({ page, open, tolerate }) => {
   tolerate(/status of 404/);
   const [name, queue] = [`${unique("bookings")}.fifo`, await newQueue(unique("late"))];
   const topic = { arn: `arn:aws:sns:us-east-1:000000000000:${name}` };
@@ -204,7 +204,7 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
   await Promise.all(FILTERS.map((filter, at) => subscribe(topics[at % 3], queues[at % 4], filter, at === 2 && dead)));
   await sqs.deleteQueue({ QueueUrl: queues[3].url });
   const expected = [
-    "q1|after 5 receives|dead",
+    "q1|5 receives|dead",
     "q2|undeliverable|dead",
     "t0|amount > 100|q0",
     "t0|test is absent|q3|gone",
@@ -212,7 +212,7 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
     "t1|kind in tea, coffee|q1",
     "t2|region is like eu-*|q2",
   ];
-  const plain = (links) => links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "")).sort();
+  const plain = (links) => links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "").replace("after ", "")).sort();
 
   await open(`#/topology?find=${own}`, nodes.at(-1));
   await page.locator(".topo-gone").waitFor();
@@ -251,6 +251,50 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
     places.map((place) => place.name),
     [dead.name, topics[2].name, queues[1].name],
   );
+});
+
+test("without a leader the links stay and the figures are unknown", { slow: true, nodes: 3, control: true }, async ({ page, open, tolerate }) => {
+  tolerate(/status of 50\d.*GetTopicAttributes/);
+  const topic = await newTopic(unique("leaderless"));
+  await subscribe(topic, await newQueue(unique("q")), FILTERS[0]);
+  await subscriptionsOf(topic.arn);
+  await Promise.all([nodes[1].pause(), nodes[2].pause()]);
+  await open(`#/topology?around=${topic.arn}`);
+  await until(async () => (await page.locator(".topo-figure").allTextContents()).join("") === "??");
+  await see(page, "amount > 100");
+  await open(`#/topics/${topic.name}`);
+  await see(page, "The partition of this topic does not answer");
+  await see(page, "amount > 100");
+});
+
+test("the mode figures shows that an endpoint fails, but not its words", { slow: true, control: true }, async ({ t, page, open, startCluster }) => {
+  const [node] = (await startCluster(1, "--console=figures")).nodes;
+  const hook = Object.assign(await newHook(t), { status: 503, text: "private" });
+  const { TopicArn } = await node.sns.createTopic({ Name: "hooks" });
+  await node.sns.subscribe({ TopicArn, Protocol: "http", Endpoint: `${hook.url}/private` });
+  await node.sns.confirmSubscription({ TopicArn, Token: (await until(() => hook.questions.pop())).Token });
+  await node.sns.publish({ TopicArn, Message: "tea" });
+  for (const [route, sign] of [["#/topics/hooks", "Next try"], ["#/topology", "Needs care"]]) {
+    await open(route, node);
+    await see(page, sign);
+    await see(page, "the endpoint answered 503");
+    assert.doesNotMatch(await page.content(), /private/);
+    assert.equal(await page.getByRole("button", { name: /Publish|Subscribe|everything/ }).count(), 0);
+  }
+});
+
+test("of more topics than an answer holds the last is paged to, and found", { slow: true }, async ({ t, page, open }) => {
+  const own = unique("zz");
+  const topics = await Promise.all(Array.from({ length: 610 }, (_, at) => newTopic(`${own}-${1000 + at}`)));
+  t.after(() => Promise.all(topics.map(({ arn }) => sns.deleteTopic({ TopicArn: arn }))));
+  await open(`#/topics?find=${own}&page=5`);
+  await press(page, "Next");
+  await see(page, "601 to 610 of 610");
+  await see(page, `${own}-1609`);
+  await open(`#/topology?find=${own}-1609`);
+  await see(page, "These are the first 600 places");
+  await page.getByRole("link", { name: `${own}-1609` }).press("Enter");
+  await see(page, "Nobody gets this");
 });
 
 /** Runs in the page: how many labels are shown, and those that overlap, are cut, are small or lie outside. */
