@@ -238,6 +238,8 @@ spec:
           value: "10"
         - name: TERN_STOP_WITHIN_SECONDS
           value: "60"
+        - name: TERN_CLUSTER_NAME
+          value: tern/tern
         - name: TERN_CLUSTER_DNS
           value: tern-nodes.tern.svc.cluster.local
         - name: TERN_ADVERTISE
