@@ -32,7 +32,9 @@ class ConsoleModesTest {
     "arn:aws:sqs:us-east-1:000000000000:orders, arn:aws:sqs:us-east-1:000000000000:orders"
   })
   void figuresHasNoSecretOfAnEndpoint(String endpoint, String shown) {
-    assertThat(FiguresOnly.of(listOf(endpoint))).isEqualTo(listOf(shown));
+    ListSubscriptionFiguresResult.Builder whole = listOf(endpoint).toBuilder();
+    whole.getSubscriptionsBuilder(0).setLastFailureDetail("cannot read: one tea, please");
+    assertThat(FiguresOnly.of(whole.build())).isEqualTo(listOf(shown));
   }
 
   private static ListSubscriptionFiguresResult listOf(String endpoint) {
