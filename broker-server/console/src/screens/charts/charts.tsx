@@ -54,7 +54,7 @@ export function Charts({ series, charts }: { series: Series | undefined; charts:
     return (
       <Card title="Last hour">
         <p class="charts-none muted">
-          No readings yet. A node keeps them for its busiest queues, and begins anew when it starts.
+          Nothing to draw yet. Charts begin some seconds after a message, for the busiest queues of each node.
         </p>
       </Card>
     );

@@ -46,6 +46,7 @@ export function Access({ name }: { name: string }) {
       >
         <Code text={snippet(language, name)} copy="Copy code" />
       </Card>
+      {session.mode === "figures" && <p class="muted">Policy and tags are hidden: this console shows figures only.</p>}
       <div class="columns">
         {session.mode !== "figures" && <Policy name={name} mayChange={may("sqs:SetQueueAttributes")} />}
         {may("sqs:ListQueueTags") && (

@@ -30,6 +30,8 @@ const TARGETS = [
 /** How long a redrive that has ended is still told of. */
 const TOLD_MILLIS = 3_600_000;
 
+const sourceOf = (one: boolean) => (one ? "its source" : "their source");
+
 export function RedriveDialog({ name, onClose }: { name: string; onClose(): void }) {
   const [to, setTo] = useState<"source" | "other">("source");
   const [other, setOther] = useState("");
@@ -40,7 +42,7 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
     "DEAD_LETTERS",
   );
   // Each message names its own source, which need not be a queue that sends its dead letters here today.
-  const target = to === "other" ? other.trim() || "…" : "their source";
+  const target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message");
   async function act() {
     await call("StartMessageMoveTask", {
       SourceArn: queueArn(name),
@@ -138,7 +140,8 @@ export function LastRedrive({ name }: { name: string }) {
   return (
     <Notice tone={task.Status === "FAILED" ? "bad" : "info"}>
       The redrive begun <Time millis={StartedTimestamp} /> {ending} {plural(moved, "message")} to{" "}
-      {task.DestinationArn ? nameOf(task.DestinationArn) : "their source"}. <Text>{task.FailureReason ?? ""}</Text>
+      {task.DestinationArn ? nameOf(task.DestinationArn) : sourceOf(moved === 1)}.{" "}
+      <Text>{task.FailureReason ?? ""}</Text>
     </Notice>
   );
 }

@@ -4,7 +4,7 @@ import { useAct } from "../../act";
 import { asApiError, call } from "../../api";
 import { ActDialog, Button, Checkbox, ErrorNotice, QueueField, TextField } from "../../parts";
 import { go, queueHref, setParams } from "../../route";
-import { queueArn } from "../../session";
+import { nameOf, queueArn } from "../../session";
 import { AttributeField, ReceivesField } from "../queue/attribute-field";
 import { ATTRIBUTES, isFifo, LONGEST_RETENTION_SECONDS, redrivePolicy } from "../queue/attributes";
 
@@ -33,10 +33,10 @@ function namesOf(draft: Draft) {
   };
 }
 
-/** One who may not ask is told by CreateQueue. */
-const exists = (QueueName: string) =>
-  call("GetQueueUrl", { QueueName }).then(
-    () => true,
+/** Names are listed in order, so it would be the first. One who may not ask is told by CreateQueue. */
+const exists = (name: string) =>
+  call("ListQueues", { QueueNamePrefix: name, MaxResults: 1 }).then(
+    ({ QueueUrls }) => QueueUrls.map(nameOf).includes(name),
     () => false,
   );
 const offered = (fifo: boolean) => ATTRIBUTES.filter((each) => each.atFirst && (fifo || each.group !== "FIFO"));

@@ -1,0 +1,39 @@
+// Every screen and the dialogs of the frame, as they are with the shop: a name, a route, what tells that it is there, and buttons to press.
+import { button, refreshedUntil } from "./steps.mjs";
+
+export const SCREENS = [
+  ["queue", "#/queues/billing-dead", "text=Takes dead letters of"],
+  ["messages", "#/queues/billing-dead/messages?message=3", ".message-body"],
+  ["settings", "#/queues/billing/settings", "text=Largest message"],
+  ["access", "#/queues/billing/access", "text=checkout"],
+  ["topics", "#/topics", "table >> text=shipments"],
+  ["topic", "#/topics/new-orders", "table >> text=fraud-review"],
+  ["topology", "#/topology", "text=customs"],
+  ["cluster", "#/cluster", "text=catalogue"],
+  ["queues", "#/queues", "table[aria-label=Queues] >> text=billing-dead"],
+  ["overview", "#/", "table[aria-label='Needs care'] >> text=billing-dead"],
+];
+
+export const DIALOGS = [
+  ["readings", "#/", "[aria-label=Readings]", "As a table"],
+  ["palette", "#/", "dialog", "Search"],
+  ["help", "#/", "dialog", "Keys and preferences"],
+  ["new-queue", "#/queues", "dialog", "New queue"],
+  ["menu", "#/queues", "text=Delete queue", "More for billing-dead"],
+  ["send", "#/queues/billing", "dialog", "Send"],
+  ["purge", "#/queues/billing-dead", "dialog >> text=12 messages", "More", "Purge"],
+  ["delete", "#/queues/billing-dead", "dialog .notice", "More", "Delete queue"],
+  ["redrive", "#/queues/billing-dead", "dialog >> text=12 messages", "Redrive"],
+  ["publish", "#/topics/new-orders", "dialog >> text=fraud-review", "Publish"],
+  ["nowhere", "#/nowhere", "text=leads to no screen"],
+];
+
+export async function show({ page, open }, [, route, sign, ...buttons]) {
+  await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
+  await open(route);
+  for (const name of buttons) await button(page, name).click();
+  const there = page.locator(sign).first();
+  await (buttons.length ? there.waitFor() : refreshedUntil(there));
+  await page.locator(".loading").first().waitFor({ state: "detached" });
+}
