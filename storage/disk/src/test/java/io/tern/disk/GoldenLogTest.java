@@ -109,7 +109,7 @@ class GoldenLogTest {
         .flatMap(Entry::commands)
         .hasAtLeastOneElementOfType(Command.TakeOut.class);
     assertThat(machine.logic()).isEqualTo(5);
-    assertThat(machine.hash()).isEqualTo(0x5L);
+    assertThat(machine.hash()).isEqualTo(0xdc79_4f93_e7d5_4808L);
   }
 
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {
