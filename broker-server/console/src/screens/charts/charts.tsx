@@ -19,7 +19,7 @@ export interface Chart {
 const ROUND = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat();
 
 export const LEVELS: Chart = {
-  title: "Messages",
+  title: "Messages held",
   lines: [
     ["visible", "Ready"],
     ["inFlight", "In flight"],
@@ -28,7 +28,7 @@ export const LEVELS: Chart = {
   steps: ROUND,
 };
 export const RATES: Chart = {
-  title: "A second",
+  title: "Messages a second",
   lines: [
     ["sent", "Sent"],
     ["received", "Received"],

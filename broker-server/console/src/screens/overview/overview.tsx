@@ -18,7 +18,7 @@ import {
   TONES,
 } from "../../parts";
 import type { Poll } from "../../poll";
-import { queueUrl, session, useMay } from "../../session";
+import { session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
 import { RunningRedrive } from "../queue/redrive";
 import { NewQueueForm } from "../queues/new-queue";
@@ -35,6 +35,10 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
               <p class="hint">Some partitions tell no figures now, so those below are not complete.</p>
             )}
             <div class={classes("stack", overview.incomplete && "stale")}>
+              <Care queues={overview.care} total={overview.careTotal} />
+              {overview.moves.map((move) => (
+                <RunningRedrive key={move.queue} move={move} />
+              ))}
               {overview.totals && <Sums totals={overview.totals} />}
               {overview.totals?.queues ? <Traffic overview={overview} /> : !overview.incomplete && <FirstQueue />}
             </div>
@@ -48,17 +52,17 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
 function Traffic({ overview }: { overview: GetOverviewResult }) {
   return (
     <>
-      {overview.moves.map((move) => (
-        <RunningRedrive key={move.queue} move={move} />
-      ))}
-      <Care queues={overview.care} total={overview.careTotal} />
       <Charts series={overview.series} charts={[RATES, LEVELS]} />
       {overview.busiest.length > 0 && <Busiest queues={overview.busiest} />}
     </>
   );
 }
 
-function Verdict({ overview: { severity, sentence, conditions } }: { overview: GetOverviewResult }) {
+function Verdict({
+  overview: { severity, sentence, conditions, totals, incomplete },
+}: {
+  overview: GetOverviewResult;
+}) {
   // Many partitions without a leader are one trouble, with one advice.
   const names = [...new Set(conditions.map((condition) => condition.name))];
   return (
@@ -68,6 +72,11 @@ function Verdict({ overview: { severity, sentence, conditions } }: { overview: G
         <p>
           <Text>{sentence}</Text>
         </p>
+        {severity !== "WELL" && names.length === 0 && !incomplete && !!totals?.nodes && (
+          <span class="hint">
+            <Status severity="WELL" /> The cluster itself is well
+          </span>
+        )}
         {names.length > 0 && (
           <Button small href="#/cluster">
             Show the cluster
@@ -127,7 +136,7 @@ function Sums({ totals }: { totals: Totals }) {
         {count(totals.messages)}
       </Stat>
       <Stat
-        label="In"
+        label="In, last minute"
         note={
           <>
             <Rate perMinute={totals.deleted} /> out
@@ -154,15 +163,14 @@ function Sums({ totals }: { totals: Totals }) {
 }
 
 function commands(): string {
-  const keys = session.closed ? "" : "export AWS_ACCESS_KEY_ID=dummy AWS_SECRET_ACCESS_KEY=dummy\n";
-  const sqs = `aws --endpoint-url ${session.awsUrl} sqs`;
+  const keys = session.closed ? "" : "export AWS_ACCESS_KEY_ID=dummy\nexport AWS_SECRET_ACCESS_KEY=dummy\n";
   return `${keys}export AWS_DEFAULT_REGION=${session.region}
+tern=${session.awsUrl}
 
-${sqs} create-queue \\
+aws --endpoint-url $tern sqs create-queue \\
   --queue-name orders
-
-${sqs} send-message \\
-  --queue-url ${queueUrl("orders")} \\
+aws --endpoint-url $tern sqs send-message \\
+  --queue-url $tern/${session.account}/orders \\
   --message-body 'one tea, please'`;
 }
 

@@ -81,7 +81,8 @@ function Reason({ reason, look }: { reason: CareReason; look?: string }) {
         )
       }
     >
-      <strong>{sentence(reason.text)}</strong> {ADVICE[reason.rule]}
+      <strong>{sentence(reason.text)}</strong>
+      <p>{ADVICE[reason.rule]}</p>
     </Notice>
   );
 }

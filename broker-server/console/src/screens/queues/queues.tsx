@@ -162,7 +162,7 @@ function Name({ queue: { name, severity, reasons } }: { queue: QueueFigures }) {
       </a>
       {severity !== "WELL" && (
         <span class="queues-reason hint" title={reasons[0]?.text}>
-          <Status severity={severity} /> <span class="hide-narrow">{reasons[0]?.text}</span>
+          <Status severity={severity} /> <span class="hide-narrow">{reasons[0]?.rule.replaceAll("-", " ")}</span>
         </span>
       )}
     </>

@@ -8,12 +8,15 @@ export const title = (page, name) => page.getByRole("heading", { level: 1, name,
 export const said = (page, text) => page.getByRole("status").getByText(text).waitFor();
 
 /** Presses the key for a refresh until something is there, which spares waiting for the page's next poll. */
-export const refreshedUntil = (locator, state = "visible") =>
-  until(async () => {
-    await locator.page().keyboard.press("r");
-    await locator.waitFor({ state, timeout: 700 });
+export function refreshedUntil(locator) {
+  // A refresh ends the calls under way, so a slow machine is given longer each time.
+  let tries = 0;
+  return until(async () => {
+    if (tries++) await locator.page().keyboard.press("r");
+    await locator.waitFor({ timeout: 200 * tries });
     return true;
   });
+}
 
 export const attributesOf = async (QueueUrl) =>
   (await sqs.getQueueAttributes({ QueueUrl, AttributeNames: ["All"] })).Attributes;

@@ -10,7 +10,7 @@ export const SCREENS = [
   ["topic", "#/topics/new-orders", "table >> text=fraud-review"],
   ["topology", "#/topology", "text=customs"],
   ["cluster", "#/cluster", "text=catalogue"],
-  ["queues", "#/queues", "table[aria-label=Queues] >> text=billing-dead"],
+  ["queues", "#/queues", "table[aria-label=Queues] .name >> text=billing-dead"],
   ["overview", "#/", "table[aria-label='Needs care'] >> text=billing-dead"],
 ];
 
