@@ -2,7 +2,7 @@
 JDK := deploy/local/with-jdk.sh
 MVN := deploy/local/progress.sh ./mvnw -q
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes kubernetes-pages image package library warm run cluster bench
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery zone-return kubernetes kubernetes-pages image package library warm run cluster bench viewer
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -96,3 +96,6 @@ cluster: warm ## Serves three nodes in three zones on this machine.
 
 bench: warm ## Measures one node, three nodes, ElasticMQ and RabbitMQ in one run: make bench ARGS="--quick"
 	@MVN="$$PWD/mvnw" $(JDK) chaos-tests/load/bench.sh $(ARGS)
+
+viewer: build ## Measures what somebody costs who looks at 100,000 queues: make viewer ARGS="--filled 10000"
+	@$(JDK) python3 chaos-tests/load/viewer.py $(ARGS)

@@ -12,7 +12,7 @@ eventually grep -q "its first key" /var/log/tern/node.log
 run tern-cluster-root-key
 source ./output
 export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-run tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
+run tern-overview tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
 run tern-queue-create tern-queue-list tern-queue-describe tern-queue-send tern-queue-receive
 says 'one tea, please'
 run tern-queue-peek tern-queue-search

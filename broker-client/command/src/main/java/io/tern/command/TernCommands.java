@@ -1,5 +1,6 @@
 package io.tern.command;
 
+import io.tern.command.cluster.ShowOverview;
 import io.tern.command.access.ApplyAccess;
 import io.tern.command.access.ChangeMode;
 import io.tern.command.access.CheckAccess;
@@ -80,6 +81,7 @@ public final class TernCommands {
   public TernCommands(Console console, List<Branch.Leaf> first, List<Branch.Leaf> ofCluster) {
     this.console = console;
     List<Branch> all = new ArrayList<>(first);
+    all.add(Branch.Leaf.of("overview", () -> new ShowOverview(console)));
     all.add(cluster(ofCluster));
     all.add(queue());
     all.add(topic());

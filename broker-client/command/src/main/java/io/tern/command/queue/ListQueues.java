@@ -1,5 +1,7 @@
 package io.tern.command.queue;
 
+import io.tern.proto.console.ListQueueFiguresRequest;
+import org.jspecify.annotations.Nullable;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -25,13 +27,17 @@ import picocli.CommandLine;
       "Lists queues with their counts of messages: ready to be received, in flight",
       "(received and not yet deleted), and delayed. Counts are approximate, as in SQS."
     },
-    footer = {"  tern queue list --prefix order", "  tern queue list --output json"})
+    footer = {"  tern queue list --prefix order", "  tern queue list --sort waiting --limit 10", "  tern queue list --output json"})
 public final class ListQueues implements Callable<Integer> {
   private final Console console;
 
   @CommandLine.Mixin private NamePrefix prefix = new NamePrefix();
 
   @CommandLine.Mixin private ListLimit limit = new ListLimit();
+
+
+  @CommandLine.Option(names = "--sort", paramLabel = "BY", description = "By " + SortedQueues.ORDERS + ", the highest figure first. Adds ages and rates; all figures are a few seconds old.")
+  private @Nullable String sort;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -42,6 +48,10 @@ public final class ListQueues implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     int most = limit.checked();
+    if (sort != null) {
+      ListQueueFiguresRequest.Sort order = SortedQueues.order(sort);
+      return client.ask(console, session -> SortedQueues.list(session, order, prefix.text(), most));
+    }
     return client.ask(console, session -> list(session, most));
   }
 

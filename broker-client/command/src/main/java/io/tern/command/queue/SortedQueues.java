@@ -1,0 +1,83 @@
+package io.tern.command.queue;
+
+import java.util.Collection;
+import io.tern.command.output.CommandFailure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.tern.command.values.ListLimit;
+import io.tern.proto.console.ListQueueFiguresRequest;
+import io.tern.proto.console.ListQueueFiguresResult;
+import java.util.Map;
+import io.tern.proto.console.QueueFigures;
+import java.util.stream.Stream;
+import io.tern.command.output.Answer;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.Session;
+import io.tern.proto.console.ListQueueFiguresRequest.Sort;
+/** What {@code tern queue list --sort} shows: pages that the node has sorted. */
+final class SortedQueues {
+  static final String ORDERS = "name, waiting, in-flight, delayed, oldest, sent or deleted";
+
+  private static final List<String> HEADINGS =
+      List.of("QUEUE", "READY", "IN FLIGHT", "DELAYED", "OLDEST (S)", "SENT/MIN", "DELETED/MIN");
+
+  private SortedQueues() {}
+
+  /**
+   * The order of that name.
+   *
+   * @throws CommandFailure when there is none
+   */
+  static Sort order(String word) {
+    return Stream.of(Sort.values())
+        .filter(sort -> sort != Sort.UNRECOGNIZED && sort.name().replace('_', '-').equalsIgnoreCase(word))
+        .findFirst()
+        .orElseThrow(() -> CommandFailure.usage("--sort is " + ORDERS));
+  }
+
+  static Answer list(Session session, Sort order, String prefix, int most) {
+    Collection<QueueFigures> found = fetch(session, order, prefix, most);
+    boolean more = found.size() > most;
+    List<QueueFigures> shown = found.stream().limit(most).toList();
+    Answer answer =
+        Answer.of(
+            new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()),
+            "no queues",
+            Value.fields().with("queues", shown.stream().map(SortedQueues::value).toList()).with("more", more));
+    return more ? answer.andLine(ListLimit.MORE) : answer;
+  }
+
+  /** Figures may change between two pages; no queue is shown twice for that. */
+  private static Collection<QueueFigures> fetch(Session session, Sort order, String prefix, int most) {
+    Map<String, QueueFigures> found = new LinkedHashMap<>();
+    ListQueueFiguresRequest.Builder request = ListQueueFiguresRequest.newBuilder().setSort(order).setContains(prefix);
+    long seen = 0;
+    ListQueueFiguresResult page;
+    do {
+      page = session.console().listQueueFigures(request.build());
+      page.getQueuesList().stream()
+          .filter(queue -> queue.getName().startsWith(prefix))
+          .forEach(queue -> found.putIfAbsent(queue.getName(), queue));
+      seen += page.getQueuesCount();
+      request.setPage(request.getPage() + 1);
+    } while (found.size() <= most && page.getQueuesCount() > 0 && seen < page.getMatching());
+    return found.values();
+  }
+
+  private static List<String> row(QueueFigures queue) {
+    Stream<String> figures =
+        Stream.of(queue.getVisible(), queue.getInFlight(), queue.getDelayed(), queue.getOldestSeconds(), queue.getSent(), queue.getDeleted())
+            .map(figure -> queue.getUnknown() ? "?" : figure.toString());
+    return Stream.concat(Stream.of(queue.getName()), figures).toList();
+  }
+
+  private static Value value(QueueFigures queue) {
+    Value.Fields named = Value.fields().with("name", queue.getName());
+    return queue.getUnknown() ? named : named
+        .with("messages", new Counts(queue.getVisible(), queue.getInFlight(), queue.getDelayed()).fields())
+        .with("oldestSeconds", queue.getOldestSeconds())
+        .with("sent", queue.getSent())
+        .with("deleted", queue.getDeleted());
+  }
+}

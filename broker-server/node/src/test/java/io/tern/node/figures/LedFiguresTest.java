@@ -1,0 +1,138 @@
+package io.tern.node.figures;
+
+import io.tern.node.catalogue.CatalogueMirror;
+import java.util.List;
+import java.util.Map;
+import io.tern.proto.readings.NodeReport;
+import java.util.Optional;
+import io.tern.proto.readings.PartReading;
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.PeerId;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.node.metrics.QueueFlow;
+import io.tern.state.queue.QueueGauge;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
+import io.tern.proto.readings.Reading;
+import io.tern.proto.readings.RecallQuestion;
+import io.tern.proto.readings.Recollection;
+import io.tern.proto.console.Series;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import io.tern.node.config.WallClock;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.UUID;
+/** What readings make of queues over time, and that it stays within its room. */
+class LedFiguresTest {
+  private long millis;
+  private final WallClock clock =
+      new WallClock() {
+        @Override
+        public long wallMillis() {
+          return millis;
+        }
+
+        @Override
+        public long monotonicNanos() {
+          return millis * 1_000_000;
+        }
+      };
+  private final LedFigures led = new LedFigures(new QueueEnds(_ -> Optional.empty(), _ -> false, clock), new FigureRoom(3, 2), clock);
+
+  @Test
+  void aQueueTakesRoomForAnHourAfterItsLastMessage() {
+    assertThat(read(0, 0).getPartsList()).isEmpty();
+    read(7, 0);
+    read(0, 0);
+    assertThat(visible(0)).containsExactly(0L, 7L, 0L);
+    for (int i = 0; i < 718; i++) {
+      read(0, 0);
+    }
+    assertThat(visible(0)).hasSize(720).startsWith(7L, 0L);
+    read(0, 0);
+    read(0, 0);
+    assertThat(led.heldBytes()).isZero();
+  }
+
+  @Test
+  void theHeaviestAndTheWatchedHaveAHistory() {
+    read(1, 20, 30);
+    assertThat(visible(0)).isEmpty();
+    read(1, 20, 30);
+    assertThat(visible(0)).containsExactly(1L);
+    assertThat(visible(1)).isEmpty();
+    assertThat(visible(2)).containsExactly(30L, 30L);
+  }
+
+  @Test
+  void whatFindsNoRoomIsUnknownAndNotEmpty() {
+    Reading whole = read(1, 3, 2, 0);
+    assertThat(table(whole).row(queue(3)).known()).isTrue();
+    Reading sent = ReadingService.fitting(whole, 1);
+    assertThat(sent.getPartsList()).extracting(PartReading::getVisible).containsExactly(3L);
+    assertThat(table(sent).row(queue(0)).known()).isFalse();
+    Reading full = read(1, 3, 2, 4);
+    assertThat(full.getPartsList()).hasSize(3);
+    assertThat(table(full).row(queue(3)).known()).isFalse();
+    assertThat(table(full).isIncomplete()).isTrue();
+  }
+
+  @Test
+  void thePastsOfNodesAreAddedFromTheirEnd() {
+    History former = new History(0);
+    former.add(new float[] {5, 0, 9, 60, 0, 0}, 3);
+    former.add(new float[6], 1);
+    History present = new History(0);
+    present.add(new float[] {6, 0, 10, 120, 0, 0}, 1);
+    Series series = Pasts.series(List.of(present.past(6), former.past(6)), 2, 50_000);
+    assertThat(series.getVisibleList()).containsExactly(5L, 6L);
+    assertThat(series.getSentList()).containsExactly(60L, 90L);
+    assertThat(series.getFirstMillis()).isEqualTo(40_000);
+  }
+
+  @Test
+  void aTrendKnowsItsLastMinuteAndSinceWhenItFallsBehind() {
+    Trend trend = new Trend(0);
+    PartReading.Builder told = PartReading.newBuilder();
+    for (long now = 5_000; now <= 600_000; now += 5_000) {
+      trend.note(gauge(0, now), new QueueFlow(3, 0, 0, now <= 300_000 ? 2 : 0, 0, 2), now);
+      trend.foundFirst(1, now / 2);
+      trend.tell(told, gauge(0, now), now);
+    }
+    assertThat(List.of(told.getSent(), told.getDeleted(), told.getOldestSeconds(), told.getUnaskedSeconds(), told.getBehindSeconds()))
+        .containsExactly(36, 24, 300, 300, 600);
+    trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99), 605_000);
+    trend.tell(told, gauge(0, 1), 605_000);
+    assertThat(told.getUnaskedSeconds() + told.getBehindSeconds()).isZero();
+  }
+
+  private static QueueTable table(Reading reading) {
+    NodeReport report = NodeReport.newBuilder().setReading(reading).addPartitions(1).build();
+    return new QueueTable(QueueTable.Origin.of(0, List.of(report)),
+        new Survey(Map.of(), Map.of(new PeerId("n1"), report), Map.of(), 0),
+        new CatalogueFacts(new CatalogueMirror(_ -> number -> new UUID(0, number))), null);
+  }
+
+  private List<Long> visible(int queue) {
+    Recollection past = led.recall(RecallQuestion.newBuilder().addQueues(queue).build());
+    return Pasts.ofQueue(List.of(past), new QueueId(queue), 720, millis).getVisibleList();
+  }
+
+  private Reading read(long... visible) {
+    millis += 5_000;
+    led.begin();
+    for (int number = 0; number < visible.length; number++) {
+      led.saw(queue(number), queue(number).part(0), gauge(number, visible[number]), QueueFlow.NONE);
+    }
+    led.sawAll();
+    return led.published().orElseThrow().reading();
+  }
+
+  private static QueueDefinition queue(int number) {
+    return new QueueDefinition(new QueueId(number), new QueueName("a", "q" + number), 1, List.of(new PartitionId(1)), new TreeMap<>(), new TreeMap<>(), 0, 0);
+  }
+
+  private static QueueGauge gauge(int queue, long visible) {
+    return new QueueGauge(new QueueId(queue), 1, visible, 0, 0, Long.MAX_VALUE, 0, 0, false, 0, 0, List.of());
+  }
+}

@@ -1,0 +1,173 @@
+// The overview and the cluster's map while nodes fail, leave and join.
+import assert from "node:assert/strict";
+import { api, axe, cluster, nodes, picture, sqs, test, unique, until } from "./harness.mjs";
+
+const THREE = { nodes: 3, control: true };
+const card = (page, id) => page.getByRole("region", { name: id, exact: true });
+const map = (page) => page.getByRole("table", { name: "Replicas" });
+const conditions = async (node = nodes[0]) =>
+  ((await node.api("GetOverview")).conditions ?? []).map(({ name }) => name);
+
+/** Chooses an act of a node by the keyboard, and types the node's name. */
+async function confirm(page, id, item) {
+  await page.getByRole("button", { name: `More for ${id}` }).press("Enter");
+  await page.getByRole("button", { name: item, exact: true }).press("Enter");
+  const button = page.getByRole("dialog").getByRole("button", { name: id });
+  assert.ok(await button.isDisabled());
+  await page.getByLabel("to confirm").fill(id);
+  await button.press("Enter");
+}
+
+test("the map shows all nodes and changes settings", async ({ page, open, tolerate }) => {
+  await open("#/cluster");
+  for (const { id } of nodes) await card(page, id).getByText("Ready", { exact: true }).waitFor();
+  await page
+    .getByText(nodes.length > 1 ? "May be restarted" : "A second copy needs more nodes")
+    .first()
+    .waitFor();
+  await picture(page, `cluster-of-${nodes.length}`);
+  await page.getByRole("button", { name: "Settings" }).press("Enter");
+  await page.getByLabel("Partitions").fill("5000");
+  tolerate(/status of 400/);
+  await page.keyboard.press("Enter");
+  await page.getByRole("alert").getByText("Add nodes first").waitFor();
+  await axe(page);
+});
+
+test(
+  "17, 18: a paused node is shown as away, and no other may be drained",
+  THREE,
+  async ({ t, page, open, tolerate }) => {
+    await open("#/cluster");
+    await card(page, "n2").getByText("May be restarted").waitFor();
+    nodes[2].pause();
+    let slowest = 0;
+    await until(async () => {
+      const began = Date.now();
+      const names = await conditions().finally(() => {
+        slowest = Math.max(slowest, Date.now() - began);
+      });
+      return names.includes("TernNodeAway") && !names.includes("TernNoLeader");
+    });
+    t.diagnostic(`the slowest overview took ${slowest} ms`);
+    await card(page, "n3").getByText("Away", { exact: true }).waitFor();
+    await card(page, "n2").getByText("Do not restart").waitFor();
+    await map(page).getByText("One more loss stops it").first().waitFor();
+    await axe(page);
+    await picture(page, "cluster-node-away");
+    tolerate(/status of 503/);
+    await confirm(page, "n2", "Drain and stop");
+    await page.getByRole("alert").getByText("is away or not ready").waitFor();
+  },
+);
+
+test("16: the overview tells of killed leaders, and recovers without a reload", { ...THREE, slow: true }, async ({
+  t,
+  page,
+  open,
+  startCluster,
+}) => {
+  const own = await startCluster(3);
+  const { QueueUrl } = await own.nodes[0].sqs.createQueue({ QueueName: "orders" });
+  await own.nodes[0].sqs.sendMessage({ QueueUrl, MessageBody: "tea" });
+  const leader = await until(async () => {
+    const { leaders } = await own.nodes[0].api("GetSeries", { queueUrl: QueueUrl });
+    return own.nodes.find(({ id }) => id === leaders[0]);
+  });
+  const [viewed, other] = own.nodes.filter((node) => node !== leader);
+  await open("#/", viewed);
+  await page.locator("a.health.ok").waitFor();
+  // The others elect within seconds, so the page may never see the partition without a leader.
+  for (const [node, sign] of [
+    [leader, "a.health:is(.warn, .bad)"],
+    [other, '.verdict:has-text("4 partitions have no leader")'],
+  ]) {
+    await node.kill();
+    const began = Date.now();
+    await page.locator(sign).waitFor();
+    await page.getByText(`Node ${node.id} does not answer`).first().waitFor();
+    t.diagnostic(`the end of ${node.id} was shown after ${Date.now() - began} ms`);
+  }
+  await page.locator("a.health.bad").waitFor();
+  await page.locator(".stale").first().waitFor({ state: "attached" });
+  assert.deepEqual(
+    (await viewed.api("ListQueueFigures")).queues.map(({ name, unknown }) => [name, unknown]),
+    [["orders", true]],
+  );
+  await picture(page, "overview-without-leaders");
+  await own.mend();
+  await page.locator("a.health.ok").waitFor();
+  await page.locator(".stale").first().waitFor({ state: "detached" });
+  assert.equal((await viewed.api("GetOverview")).totals.messages, 1);
+});
+
+test("18: a node is drained from the map, and no send fails", { ...THREE, slow: true }, async ({ t, page, open }) => {
+  await open("#/cluster");
+  const leadIn = async (label) => {
+    await page.getByRole("button", { name: "Settings" }).click();
+    await page.getByLabel("Leader zone").selectOption({ label });
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.getByText(`led in ${label}`).waitFor();
+  };
+  const { QueueUrl } = await sqs.createQueue({ QueueName: unique("steady") });
+  const leader = async () => (await api("GetSeries", { queueUrl: QueueUrl })).leaders[0];
+  await leadIn(nodes[1].zone);
+  await until(async () => (await leader()) === "n2");
+  await card(page, "n2").getByText("May be restarted").waitFor();
+  const attempts = [];
+  let enough = false;
+  t.after(() => {
+    enough = true;
+  });
+  const sending = until(async () => {
+    attempts.push(
+      await sqs.sendMessage({ QueueUrl, MessageBody: "tea" }).then(({ $metadata }) => $metadata.attempts, String),
+    );
+    return enough;
+  }, Infinity);
+  await confirm(page, "n2", "Drain and stop");
+  await page
+    .getByRole("status")
+    .getByText(/n2 has handed over [1-9]/)
+    .waitFor();
+  await nodes[1].ended();
+  await card(page, "n2").getByText("Away", { exact: true }).waitFor();
+  assert.match(await leader(), /n[13]/);
+  await leadIn("Any zone");
+  await cluster.mend();
+  await card(page, "n2").getByText("Ready", { exact: true }).waitFor();
+  enough = true;
+  await sending;
+  assert.deepEqual([...new Set(attempts)], [1]);
+  t.diagnostic(`${attempts.length} sends`);
+  await sqs.deleteQueue({ QueueUrl });
+});
+
+test("19: a node joins in a fourth zone, and is removed", { ...THREE, slow: true }, async ({
+  page,
+  open,
+  startCluster,
+}) => {
+  const own = await startCluster(3);
+  await open("#/cluster", own.nodes[0]);
+  await own.join("zone-d");
+  await map(page)
+    .getByText(/Moves to n4: \d+ %/)
+    .first()
+    .waitFor();
+  await picture(page, "cluster-move");
+  await card(page, "n4").getByText("zone-d").waitFor();
+  await map(page)
+    .locator("td:nth-child(5)")
+    .getByText(/Follows|Leads/)
+    .first()
+    .waitFor();
+  await confirm(page, "n4", "Remove for now");
+  await card(page, "n4").getByText("Removed for now").waitFor();
+  await page.getByRole("button", { name: "More for n4" }).click();
+  await page.getByRole("button", { name: "Add again" }).click();
+  await page.getByRole("button", { name: "Add n4 again" }).click();
+  await card(page, "n4").getByText("Ready", { exact: true }).waitFor();
+  await confirm(page, "n4", "Remove for good");
+  await card(page, "n4").waitFor({ state: "detached" });
+});
