@@ -1,13 +1,13 @@
 // What all cases share: one Chromium, a fresh page for each case, and what no page may do. A case fails on an error in the
 // browser's console, a violation of the policy or a request to another origin, and leaves a picture in target/console.
 // CONSOLE_SLOW=1 runs the slow cases too; CONSOLE_TRACE=1 keeps Playwright's trace of a case that fails.
-import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
-import { after, test as plainTest } from 'node:test';
-import { setTimeout as pause } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
-import { Cluster, cluster, controlled } from './nodes.mjs';
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { after, test as plainTest } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { chromium } from "playwright-core";
+import { Cluster, cluster, controlled } from "./nodes.mjs";
 
 export { cluster };
 export const { nodes } = cluster;
@@ -15,7 +15,7 @@ export const { sqs, sns, api } = nodes[0];
 
 const { CONSOLE_SLOW, CONSOLE_TRACE, CONSOLE_PICTURES, CONSOLE_WAIT_MILLIS } = process.env;
 const WAIT_MILLIS = Number(CONSOLE_WAIT_MILLIS ?? 60_000);
-const PICTURES = CONSOLE_PICTURES ?? fileURLToPath(new URL('../../../../target/console', import.meta.url));
+const PICTURES = CONSOLE_PICTURES ?? fileURLToPath(new URL("../../../../target/console", import.meta.url));
 
 let browser;
 after(() => browser?.close());
@@ -23,14 +23,14 @@ after(() => browser?.close());
 /** Names below .example lead to this machine, and no other name leads anywhere. */
 const launch = () =>
   chromium.launch({
-    executablePath: '/usr/bin/chromium',
+    executablePath: "/usr/bin/chromium",
     args: [
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-      '--disable-gpu',
-      '--no-proxy-server',
-      '--host-resolver-rules=MAP *.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--disable-sync",
+      "--disable-gpu",
+      "--no-proxy-server",
+      "--host-resolver-rules=MAP *.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
     ],
   });
 
@@ -54,9 +54,12 @@ export async function until(question, millis = WAIT_MILLIS) {
 /** Fails if axe finds anything on the page as it is. */
 export async function axe(page) {
   // The policy refuses a script tag.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate((await import('axe-core')).default.source);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate((await import("axe-core")).default.source);
   const violations = await page.evaluate(async () => (await window.axe.run({ preload: false })).violations);
-  assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map((at) => `${id} at ${at.target}: ${at.failureSummary}`)), []);
+  assert.deepEqual(
+    violations.flatMap(({ id, nodes }) => nodes.map((at) => `${id} at ${at.target}: ${at.failureSummary}`)),
+    [],
+  );
 }
 
 export const picture = (page, name, options) => page.screenshot({ path: `${PICTURES}/${name}.png`, ...options });
@@ -64,15 +67,18 @@ export const picture = (page, name, options) => page.screenshot({ path: `${PICTU
 /** Collects what no page may do. */
 async function watch(context, origins) {
   const faults = [];
-  context.on('console', (line) => line.type() === 'error' && faults.push(`${line.text()} ${line.location().url}`));
-  context.on('weberror', (thrown) => faults.push(`uncaught: ${thrown.error().stack}`));
-  context.on('request', (request) => origins.has(new URL(request.url()).origin) || faults.push(`asked ${request.url()}`));
-  context.on('dialog', (dialog) => {
+  context.on("console", (line) => line.type() === "error" && faults.push(`${line.text()} ${line.location().url}`));
+  context.on("weberror", (thrown) => faults.push(`uncaught: ${thrown.error().stack}`));
+  context.on(
+    "request",
+    (request) => origins.has(new URL(request.url()).origin) || faults.push(`asked ${request.url()}`),
+  );
+  context.on("dialog", (dialog) => {
     faults.push(`a script opened a dialog: ${dialog.message()}`);
     return dialog.dismiss();
   });
   await context.addInitScript(() =>
-    addEventListener('securitypolicyviolation', (event) => console.error(`violates ${event.violatedDirective}`)),
+    addEventListener("securitypolicyviolation", (event) => console.error(`violates ${event.violatedDirective}`)),
   );
   return faults;
 }
@@ -81,7 +87,7 @@ async function watch(context, origins) {
 function tools(t, page, origins, tolerated) {
   const own = async (verb, words) => {
     const made = await new Cluster().tell(verb, ...words);
-    t.after(() => made.tell('close'));
+    t.after(() => made.tell("close"));
     return made;
   };
   return {
@@ -89,7 +95,7 @@ function tools(t, page, origins, tolerated) {
     page,
     context: page.context(),
     /** Goes to a route, as '#/queues', of a node or of the console at a URL. */
-    open(route = '', at = nodes[0]) {
+    open(route = "", at = nodes[0]) {
       const url = new URL(route, at.console ?? at);
       origins.add(url.origin);
       return page.goto(url.href);
@@ -97,21 +103,26 @@ function tools(t, page, origins, tolerated) {
     /** Errors that the case provokes. Chromium writes one for each call that fails. */
     tolerate: (...patterns) => tolerated.push(...patterns),
     /** So many nodes with these options, for this case alone. */
-    startCluster: (count, ...flags) => own('found', [count, ...flags]),
+    startCluster: (count, ...flags) => own("found", [count, ...flags]),
     /** The same, not started. */
-    prepareCluster: (count, ...flags) => own('prepare', [count, ...flags]),
+    prepareCluster: (count, ...flags) => own("prepare", [count, ...flags]),
   };
 }
 
 async function inBrowser(t, settings, body) {
   browser ??= await launch();
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US', reducedMotion: 'reduce', ...settings });
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 },
+    locale: "en-US",
+    reducedMotion: "reduce",
+    ...settings,
+  });
   context.setDefaultTimeout(WAIT_MILLIS);
   const origins = new Set();
   const tolerated = [];
   const faults = await watch(context, origins);
   const unexpected = () => faults.filter((fault) => !tolerated.some((pattern) => pattern.test(fault)));
-  const name = `${t.name.replace(/\W+/g, '-').slice(0, 80)}-on-${nodes.length}`;
+  const name = `${t.name.replace(/\W+/g, "-").slice(0, 80)}-on-${nodes.length}`;
   if (CONSOLE_TRACE) await context.tracing.start({ snapshots: true });
   const page = await context.newPage();
   try {
@@ -136,8 +147,8 @@ export function test(name, ...rest) {
   const body = rest.pop();
   const [options = {}] = rest;
   const skip =
-    (options.slow && !CONSOLE_SLOW && 'slow') ||
+    (options.slow && !CONSOLE_SLOW && "slow") ||
     (options.nodes > nodes.length && `needs ${options.nodes} nodes`) ||
-    (options.control && !controlled && 'needs ConsoleTest');
+    (options.control && !controlled && "needs ConsoleTest");
   return plainTest(name, { skip }, (t) => inBrowser(t, options.context, body));
 }

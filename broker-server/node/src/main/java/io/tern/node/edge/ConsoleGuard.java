@@ -29,8 +29,6 @@ final class ConsoleGuard {
           "nosniff",
           "Referrer-Policy",
           "same-origin",
-          "Cross-Origin-Opener-Policy",
-          "same-origin",
           "Cross-Origin-Resource-Policy",
           "same-origin",
           "Cache-Control",
@@ -50,6 +48,11 @@ final class ConsoleGuard {
   /** Gives the answer the headers that all have. */
   static void protect(HttpServerRequest request) {
     HEADERS.forEach(request.response()::putHeader);
+    // A browser that does not trust the connection says no site, and takes this header for an
+    // error.
+    if (!header(request, "sec-fetch-site").isEmpty()) {
+      request.response().putHeader("Cross-Origin-Opener-Policy", "same-origin");
+    }
   }
 
   /**
