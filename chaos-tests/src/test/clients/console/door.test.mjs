@@ -79,10 +79,15 @@ async function tour(page, name, atEach) {
 }
 
 async function noActIsOffered(page, name) {
-  const act = /^(New |Send|Publish|Subscribe|Purge|Delete|Redrive|Drain|Remove|Add|Change|Save|Edit)/;
+  const act = /^(New |Send|Publish|Subscribe|Unsubscribe|Purge|Delete|Redrive|Drain|Remove|Add|Change|Save|Edit)/;
   await tour(page, name, async (route) => {
     const offered = page.getByRole("button", { name: act }).or(page.getByRole("link", { name: act }));
     assert.deepEqual(await offered.allTextContents(), [], route);
+    for (const menu of (await page.locator("main [popovertarget]").all()).slice(0, 2)) {
+      await menu.click();
+      assert.deepEqual(await offered.allTextContents(), [], `a menu of ${route}`);
+      await page.keyboard.press("Escape");
+    }
   });
 }
 
