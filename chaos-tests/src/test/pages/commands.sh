@@ -12,12 +12,23 @@ eventually grep -q "its first key" /var/log/tern/node.log
 run tern-cluster-root-key
 source ./output
 export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-run tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
+run tern-overview tern-cluster-nodes tern-cluster-partitions tern-cluster-certificates
 run tern-queue-create tern-queue-list tern-queue-describe tern-queue-send tern-queue-receive
 says 'one tea, please'
-run tern-queue-peek tern-queue-purge tern-queue-redrive
+run tern-queue-peek tern-queue-search
+says 'looked at'
+tern queue create flaky --dead-letter-queue failed --max-receives 1 --visibility-timeout 0
+seq 4 | tern queue send flaky
+eventually sh -c 'tern queue receive flaky --max 4 && tern queue search failed | grep "found 4"'
+run tern-queue-take-out
+says 'moved 2 of 2'
+run tern-queue-purge tern-queue-redrive
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
 run tern-subscription-list tern-subscription-describe
+says billing
+run tern-topic-test
+says 'kind tea is not coffee'
+run tern-topology
 says billing
 run tern-subscription-delete tern-topic-delete
 run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check

@@ -24,6 +24,7 @@ import io.tern.node.connections.Connections;
 import io.tern.node.delivery.Deliveries;
 import io.tern.node.edge.AwsEndpoint;
 import io.tern.node.edge.HealthPages;
+import io.tern.node.edge.WaitingPort;
 import io.tern.node.encryption.KeyKeeper;
 import io.tern.node.encryption.NodeKeys;
 import io.tern.node.grpc.BackupCalls;
@@ -65,7 +66,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,15 +131,13 @@ public final class TernNode {
     this.clock = clock;
     NodeKeys keys = new NodeKeys(options, mirror, clock);
     this.folder = NodeFolder.open(options);
-    this.config = Discovery.complete(options, folder, clock);
-    this.rocks =
-        new RocksSettings(
-            RocksBudget.beside(Runtime.getRuntime().maxMemory()),
-            connections.shares().databaseFiles(),
-            config.security().masterKey().isGiven());
-    this.enrolment = Joining.of(config, folder, keys::adopt, clock);
+    this.vertx = NodePorts.vertx(options, connections, EventLoops.count());
+    try (WaitingPort waiting = new WaitingPort(vertx, options, metrics.requests(), clock)) {
+      this.config = Discovery.complete(options, folder, waiting::tell, clock);
+      this.enrolment = Joining.of(config, folder, keys::adopt, waiting::tell, clock);
+    }
+    this.rocks = rocks();
     String self = enrolment.peer();
-    this.vertx = NodePorts.vertx(config, connections, EventLoops.count());
     this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
@@ -156,11 +154,11 @@ public final class TernNode {
             RaftSettings.of(config), self, Peer.members(config, self), List.of(), raftPorts());
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
+    this.readings = new NodeReadings(config, metrics, mirror, router, peers, this::health, clock);
     this.tenants = tenants(keys);
     this.keeper =
         new KeyKeeper(
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-    this.readings = new NodeReadings(config.dataDirectory(), metrics);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
@@ -172,6 +170,13 @@ public final class TernNode {
             vertx, config, access.pages(), metrics, timer, clock, this::health, raft::statuses);
   }
 
+  private RocksSettings rocks() {
+    return new RocksSettings(
+        RocksBudget.beside(Runtime.getRuntime().maxMemory()),
+        connections.shares().databaseFiles(),
+        config.security().masterKey().isGiven());
+  }
+
   private Deliveries deliveries() throws IOException {
     return new Deliveries(
         config.delivery(),
@@ -181,6 +186,7 @@ public final class TernNode {
         mirror,
         routes,
         topics.notifications(),
+        topics.traffic(),
         metrics,
         command -> router.send(PartitionId.CATALOGUE, command));
   }
@@ -195,6 +201,7 @@ public final class TernNode {
             preparer(),
             members.orders()),
         members.admission(),
+        readings.service(),
         new DepartureService(departure));
   }
 
@@ -234,12 +241,16 @@ public final class TernNode {
         "looking after the first key",
         1_000,
         access.first(router, this::leadsCatalogue)::round);
-    Bytes sealingKey = await(mirror.sealingKey());
+    Bytes sealingKey = NodePorts.await(mirror.sealingKey());
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
-    readings.start(mirror, router, raft, tenants);
+    var parts =
+        new NodeConsole.Parts(config, router, queues, topics, members, readings, threads, clock);
+    apis.operations().and(NodeConsole.operations(parts, apis));
+    readings.start(raft, tenants);
     ports.openAws(EventLoops.count(), apis.operations(), access.verifier(), topics::certificate);
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
+    ports.openConsole(apis, access.signIns(sealingKey));
     catchUp.begin();
     nodeHealth.serving();
     signingKeys.serving();
@@ -280,7 +291,7 @@ public final class TernNode {
       peerServer.shutdownNow();
       peers.close();
       ports.closeAdmin();
-      await(vertx.close().toCompletionStage().toCompletableFuture());
+      NodePorts.await(vertx.close().toCompletionStage().toCompletableFuture());
       timer.shutdownNow();
       topics.close();
       threads.diskReads().shutdownNow();
@@ -315,7 +326,8 @@ public final class TernNode {
             new CatalogueTenant(() -> keys.founding(enrolment.dataPartitions())),
             signingKeys,
             members::join,
-            new QueueTenant(queues, mirror, routes, topics.notifications(), oldest, metrics),
+            new QueueTenant(
+                queues, mirror, routes, topics.notifications(), oldest, readings.queues(), metrics),
             topics.tenant(),
             deliveries));
   }
@@ -379,13 +391,5 @@ public final class TernNode {
 
   private CheckpointPreparer preparer() {
     return new CheckpointPreparer(router, raft);
-  }
-
-  private static <T> T await(CompletableFuture<T> future) throws IOException, InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException failure) {
-      throw new IOException(String.valueOf(failure.getCause()), failure.getCause());
-    }
   }
 }

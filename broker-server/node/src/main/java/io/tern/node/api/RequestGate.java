@@ -114,6 +114,26 @@ public final class RequestGate {
     return PASSED;
   }
 
+  /** Whether anybody is refused anything. */
+  public boolean isClosed() {
+    return access.mode() == AccessMode.CLOSED;
+  }
+
+  /** Whether the caller would be let pass. Nothing is logged or counted: for what a list shows. */
+  public boolean allows(Caller caller, Wish wish) {
+    return access.mode() != AccessMode.CLOSED || gate.wouldAllow(caller.identity(), wish);
+  }
+
+  /** The same about the caller's account as a whole, or about the cluster. */
+  public boolean allows(Caller caller, String action) {
+    return allows(caller, things.everything(caller, action));
+  }
+
+  /** The same about what an ARN names, as far as this node knows it. */
+  public boolean allows(Caller caller, String action, String arn) {
+    return allows(caller, things.named(action, caller, arn));
+  }
+
   /** Whether a closed cluster would give the caller that role, whatever the mode is. */
   public boolean wouldTrust(Needs needs, Caller caller, Message request, RoleSession role) {
     return needs.rights().stream()

@@ -23,16 +23,19 @@ public final class QueueTenant implements Tenant {
       QueueRoutes routes,
       NotificationRendering rendering,
       OldestMessages oldest,
+      QueueObserver observer,
       NodeMetrics metrics) {
     this.router = queues.partitions();
-    this.ports = new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic());
+    this.ports =
+        new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
     this.readings =
         new QueueReadings(
             mirror,
             partition -> router.term(partition).map(QueueDuty::of),
             ports.traffic(),
             oldest,
-            metrics.queues());
+            metrics.queues(),
+            observer);
     metrics.gauge(MeterName.PARKED_POLLS, () -> queues.parkedPolls() + parkedAtLeaders());
   }
 
