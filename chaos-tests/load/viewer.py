@@ -120,7 +120,7 @@ def look(options):
 
 
 def repeat(options):
-    """As many answers as a viewer gets in an hour; after them the code is compiled."""
+    """As many answers as a viewer gets in an hour; after them most of the code is compiled."""
     connection = admin(options)
     for operation, request in VIEW:
         tell(f"{operation}, repeated", [ask(connection, operation, request) for _ in range(720)])

@@ -1,5 +1,6 @@
 package io.tern.node.figures;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
 import io.tern.state.Arn;
@@ -32,6 +33,7 @@ final class CatalogueFacts {
   private final Map<QueueName, TopicDefinition> deadLetterTopics = new HashMap<>();
   private final Map<Home, Long> topics = new HashMap<>();
   private final LinkedHashMap<Search, List<QueueDefinition>> searches = new LinkedHashMap<>();
+  private final Map<String, Roster> rosters = new ConcurrentHashMap<>();
   private long topicChanges = -1;
   private long changes = -1;
 
@@ -54,6 +56,7 @@ final class CatalogueFacts {
     if (ofAll != changes) {
       changes = ofAll;
       searches.clear();
+ rosters.clear();
     }
     return changes;
   }
@@ -71,6 +74,11 @@ final class CatalogueFacts {
       }
     }
   }
+
+  /** On any thread. */
+  long heldBytes() {
+ return rosters.values().stream().mapToLong(Roster::heldBytes).sum();
+ }
 
   long topics(String region, String account) {
     return topics.getOrDefault(new Home(region, account), 0L);
@@ -101,11 +109,9 @@ final class CatalogueFacts {
     Search search = new Search(account, contains, kind);
     List<QueueDefinition> found = searches.get(search);
     if (found == null) {
-      found = new ArrayList<>();
-      for (Map.Entry<QueueName, QueueDefinition> queue : mirror.ofAccount(account).entrySet()) {
-        if (matches(queue.getKey(), contains, kind)) {
-          found.add(queue.getValue());
-        }
+      found = rosters.computeIfAbsent(account, _ -> new Roster(mirror.ofAccount(account).values())).containing(contains);
+      if (kind != Kind.ALL) {
+        found = found.stream().filter(queue -> matches(queue.name(), "", kind)).toList();
       }
     }
     searches.putLast(search, found);

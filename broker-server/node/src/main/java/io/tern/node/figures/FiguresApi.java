@@ -211,6 +211,6 @@ public final class FiguresApi {
   public long heldBytes() {
     Shared known = shared;
     QueueTable table = known == null ? null : known.table;
-    return table == null ? 0 : (long) table.size() * FigureLimits.PART_BYTES;
+    return known == null || table == null ? 0 : (long) table.size() * FigureLimits.PART_BYTES + known.definitions.heldBytes();
   }
 }

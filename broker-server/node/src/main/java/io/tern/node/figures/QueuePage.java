@@ -1,5 +1,6 @@
 package io.tern.node.figures;
 
+import java.util.Comparator;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
@@ -21,15 +22,13 @@ import java.util.Set;
 
 /**
  * One page of an account's queues. Those with a figure above zero are sorted; the others follow by
- * name as the mirror has them, so that a page of idle queues goes through no more than it skips.
+ * name as the mirror has them, so that no page goes through all idle queues.
  */
 final class QueuePage {
   private record Ranked(long figure, QueueDefinition queue) implements Comparable<Ranked> {
     @Override
     public int compareTo(Ranked other) {
-      return figure != other.figure
-          ? Long.compare(other.figure, figure)
-          : queue.name().name().compareTo(other.queue.name().name());
+      return Long.compare(other.figure, figure);
     }
   }
 
@@ -69,14 +68,16 @@ final class QueuePage {
   private List<Ranked> ranked() {
     List<Ranked> ranked = new ArrayList<>();
     boolean withMessages = request.getKind() == Kind.WITH_MESSAGES;
+    boolean takesAll = contains.isEmpty() && request.getKind() == Kind.ALL;
     if (withMessages || request.getSort() != ListQueueFiguresRequest.Sort.NAME) {
       for (QueueRow row : viewer.rows()) {
         long figure = figure(row.reading());
         if ((withMessages ? PartReadings.messages(row.reading()) : figure) > 0
-            && viewer.definitions().matches(row.queue().name(), contains, request.getKind())) {
+            && (takesAll || viewer.definitions().matches(row.queue().name(), contains, request.getKind()))) {
           ranked.add(new Ranked(figure, row.queue()));
         }
       }
+      // Equal ones stay as the table has them: by name.
       Collections.sort(ranked);
     }
     return ranked;
@@ -101,7 +102,7 @@ final class QueuePage {
       page.setMatching(ranked);
       return List.of();
     }
-    if (request.getKind() == Kind.ALL && contains.isEmpty()) {
+    if (request.getKind() == Kind.ALL && contains.isEmpty() && toSkip == 0) {
       CatalogueMirror mirror = viewer.definitions().mirror();
       page.setMatching(mirror.queuesOf(account));
       NavigableMap<QueueName, QueueDefinition> all = mirror.ofAccount(account);
@@ -127,12 +128,26 @@ final class QueuePage {
     }
     Set<QueueId> placed = new HashSet<>();
     ranked.forEach(each -> placed.add(each.queue().queue()));
-    for (Iterator<QueueDefinition> left = all.iterator(); left.hasNext() && hasRoom(); ) {
+    Iterator<QueueDefinition> left = toSkip > 0 && all instanceof List<QueueDefinition> list ? list.listIterator(skip(list, ranked)) : all.iterator();
+    while (left.hasNext() && hasRoom()) {
       QueueDefinition queue = left.next();
       if (!placed.contains(queue.queue())) {
         offer(queue);
       }
     }
+  }
+
+  /** Where in the list the page begins: one further on for each ranked queue before that place. */
+  private int skip(List<QueueDefinition> all, List<Ranked> ranked) {
+    Comparator<String> order = request.getReversed() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    int at = (int) Math.min(toSkip, all.size());
+    for (String name : ranked.stream().map(each -> each.queue().name().name()).sorted(order).toList()) {
+      if (at < all.size() && order.compare(name, all.get(at).name().name()) <= 0) {
+        at++;
+      }
+    }
+    toSkip = Math.max(0, toSkip - (all.size() - ranked.size()));
+    return at;
   }
 
   private boolean hasRoom() {

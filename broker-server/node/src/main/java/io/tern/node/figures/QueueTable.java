@@ -63,7 +63,7 @@ final class QueueTable {
   private final Origin origin;
   private final CatalogueFacts definitions;
   private final Set<Integer> cut = new HashSet<>();
-  private final Map<Long, QueueRow> rows = new HashMap<>();
+  private final Map<Long, QueueRow> rows;
   private final Map<String, List<QueueRow>> ofAccounts = new HashMap<>();
   private final long readMillis;
 
@@ -76,7 +76,9 @@ final class QueueTable {
       Origin origin, Survey survey, CatalogueFacts definitions, @Nullable QueueTable before) {
     this.origin = origin;
     this.definitions = definitions;
-    Map<Long, Sum> sums = new LinkedHashMap<>();
+    int expected = before == null ? 0 : before.size();
+    this.rows = HashMap.newHashMap(expected);
+    Map<Long, Sum> sums = LinkedHashMap.newLinkedHashMap(expected);
     long oldest = survey.wallMillis();
     for (NodeReport report : survey.reports().values()) {
       Reading reading = report.getReading();
@@ -93,9 +95,14 @@ final class QueueTable {
             ? before.rows
             : Map.of();
     sums.forEach((queue, sum) -> addSum(sum, former.get(queue)));
+ int read = rows.size();
     for (QueueName name :
         definitions.mirror().withoutDeadLetterQueue(FigureLimits.ORPHANED_QUEUES)) {
       definitions.mirror().find(name).ifPresent(queue -> add(row(queue)));
+    }
+    // A node's own reading is in order already.
+    if (survey.reports().size() > 1 || rows.size() > read) {
+      ofAccounts.values().forEach(all -> all.sort(Comparator.comparing(row -> row.queue().name().name())));
     }
   }
 
@@ -163,7 +170,7 @@ final class QueueTable {
     return !cut.isEmpty();
   }
 
-  /** Those that have anything to tell, or had within the hour. */
+  /** Those that have anything to tell, or had within the hour, by name. */
   List<QueueRow> rows(String account) {
     return ofAccounts.getOrDefault(account, List.of());
   }

@@ -27,7 +27,7 @@ public record QueueReading(
     return messages() + flow.sent() + flow.received();
   }
 
-  long messages() {
+  public long messages() {
     return visible + notVisible + delayed;
   }
 

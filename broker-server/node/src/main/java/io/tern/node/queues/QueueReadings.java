@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import org.jspecify.annotations.Nullable;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.metrics.GroupsReading;
 import io.tern.node.metrics.QueueFlow;
@@ -50,7 +51,7 @@ final class QueueReadings {
   /** What one reading gathers. */
   private static final class Round {
     private final List<QueueReading> readings = new ArrayList<>();
-    private final Map<QueueReading.Name, List<QueuePart>> led = new HashMap<>();
+    private final Map<QueueReading.Name, List<QueuePart>> filled = new HashMap<>();
     private final Set<QueueId> parts = new HashSet<>();
 
     /** For each partition one queue of which its leader does not know how it is by now. */
@@ -66,7 +67,7 @@ final class QueueReadings {
     meters.show(
         round.readings,
         name ->
-            round.led.getOrDefault(name, List.of()).stream()
+            round.filled.getOrDefault(name, List.of()).stream()
                 .mapToDouble(part -> ageSeconds(part, name.isFifo()))
                 .max()
                 .orElse(0));
@@ -97,11 +98,17 @@ final class QueueReadings {
       QueuePart part = queue.part(index);
       Optional<QueueDuty> duty = duties.apply(part.partition());
       if (duty.isPresent()) {
-        QueueReading reading = read(name, part, duty.get(), round);
-        observer.saw(queue, part, duty.get().gauge(part.queue()).orElse(null), reading.flow());
+        QueueGauge gauge = duty.get().gauge(part.queue()).orElse(null);
+        if (gauge == null || gauge.nextVisibleAtMillis() <= duty.get().queueMillis()) {
+          round.stale.putIfAbsent(part.partition(), part.queue());
+        }
+        QueueReading reading = read(name, gauge, duty.get(), traffic.take(part.queue()));
+        observer.saw(queue, part, gauge, reading.flow());
         sum = sum == null ? reading : sum.plus(reading);
         round.parts.add(part.queue());
-        round.led.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
+        if (reading.messages() > 0) {
+          round.filled.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
+        }
       } else {
         observer.saw(queue, part, null, QueueFlow.NONE);
       }
@@ -111,19 +118,11 @@ final class QueueReadings {
     }
   }
 
-  private QueueReading read(QueueReading.Name name, QueuePart part, QueueDuty duty, Round round) {
-    Optional<QueueGauge> gauge = duty.gauge(part.queue());
-    if (gauge.isEmpty() || gauge.get().nextVisibleAtMillis() <= duty.queueMillis()) {
-      round.stale.putIfAbsent(part.partition(), part.queue());
+  private QueueReading read(QueueReading.Name name, @Nullable QueueGauge gauge, QueueDuty duty, QueueFlow flow) {
+    if (gauge == null) {
+      return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
     }
-    return new QueueReading(
-        name,
-        gauge.map(QueueGauge::visible).orElse(0L),
-        gauge.map(QueueGauge::inFlight).orElse(0L),
-        gauge.map(QueueGauge::delayed).orElse(0L),
-        gauge
-            .map(known -> groups.read(known, name.isFifo(), duty::inspectQuiet))
-            .orElse(GroupsReading.NONE),
-        traffic.take(part.queue()));
+    GroupsReading ofGroups = groups.read(gauge, name.isFifo(), duty::inspectQuiet);
+    return new QueueReading(name, gauge.visible(), gauge.inFlight(), gauge.delayed(), ofGroups, flow);
   }
 }
