@@ -62,8 +62,8 @@ export function NodeDialog({ act: kind, node, cluster, onClose }: Props & { act:
     <TypeNameDialog {...dialog} name={node.id}>
       <p>{says}</p>
       <Facts>
-        <Fact label="Lose this replica">{names(held)}</Fact>
-        <Fact label="Get a new leader">{names(held.filter(({ leader }) => leader === node.id))}</Fact>
+        <Fact label="Partitions it holds">{names(held)}</Fact>
+        <Fact label="Partitions it leads">{names(held.filter(({ leader }) => leader === node.id))}</Fact>
       </Facts>
       {stopped.length > 0 && <Notice tone="bad">These partitions stop until it is back: {names(stopped)}.</Notice>}
       {kind !== "rest" && node.id === cluster.nodeId && (

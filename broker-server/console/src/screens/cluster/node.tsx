@@ -79,7 +79,7 @@ function Restart({ node, cluster }: Props) {
   if (node.awaySinceMillis)
     return (
       <p class="muted">
-        Last heard of <Time millis={node.awaySinceMillis} />
+        Last answered <Time millis={node.awaySinceMillis} />
       </p>
     );
   if (node.reason)

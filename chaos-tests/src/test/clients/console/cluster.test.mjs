@@ -8,6 +8,15 @@ const map = (page) => page.getByRole("table", { name: "Replicas" });
 const conditions = async (node = nodes[0]) =>
   ((await node.api("GetOverview")).conditions ?? []).map(({ name }) => name);
 
+async function pictures(page, name) {
+  for (const [colorScheme, width] of [["dark", 360], ["light", 1280]]) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 800 });
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await picture(page, `${name}-${width}`, { fullPage: true });
+  }
+}
+
 /** Chooses an act of a node by the keyboard, and types the node's name. */
 async function confirm(page, id, item) {
   await page.getByRole("button", { name: `More for ${id}` }).press("Enter");
@@ -25,7 +34,7 @@ test("the map shows all nodes and changes settings", async ({ page, open, tolera
     .getByText(nodes.length > 1 ? "May be restarted" : "A second copy needs more nodes")
     .first()
     .waitFor();
-  await picture(page, `cluster-of-${nodes.length}`);
+  await pictures(page, `cluster-of-${nodes.length}`);
   await page.getByRole("button", { name: "Settings" }).press("Enter");
   await page.getByLabel("Partitions").fill("5000");
   tolerate(/status of 400/);
@@ -54,7 +63,7 @@ test(
     await card(page, "n2").getByText("Do not restart").waitFor();
     await map(page).getByText("One more loss stops it").first().waitFor();
     await axe(page);
-    await picture(page, "cluster-node-away");
+    await pictures(page, "cluster-node-away");
     tolerate(/status of 503/);
     await confirm(page, "n2", "Drain and stop");
     await page.getByRole("alert").getByText("is away or not ready").waitFor();
@@ -155,7 +164,9 @@ test("19: a node joins in a fourth zone, and is removed", { ...THREE, slow: true
     .getByText(/Moves to n4: \d+ %/)
     .first()
     .waitFor();
-  await picture(page, "cluster-move");
+  await page.emulateMedia({ colorScheme: "dark" });
+await picture(page, "cluster-move");
+await axe(page);
   await card(page, "n4").getByText("zone-d").waitFor();
   await map(page)
     .locator("td:nth-child(5)")

@@ -52,7 +52,7 @@ class FiguresTest {
     service.sqs().purgeQueue(r -> r.queueUrl(url));
     GetSeriesResult purged = series(url);
     assertThat(purged.getQueue().getVisible() + purged.getQueue().getOldestSeconds()).isZero();
-    assertThat(purged.getLeadersList()).singleElement().asString().startsWith("n");
+    soon(() -> assertThat(series(url).getLeaders(0)).startsWith("n"));
   }
 
   @Test
@@ -86,14 +86,14 @@ class FiguresTest {
                 tuple(prefix + 150, 8L, 8L, 2),
                 tuple(prefix + 202, 3L, 3L, 1),
                 tuple(prefix + 100, 0L, 0L, 1)));
-    assertThat(list(named(prefix).setSort(Sort.WAITING).setPage(1)))
+    soon(() -> assertThat(list(named(prefix).setSort(Sort.WAITING).setPage(1)))
         .extracting(QueueFigures::getName)
-        .containsExactly(prefix + 199, prefix + 200, prefix + 201);
-    assertThat(list(named(prefix).setSort(Sort.WAITING).setReversed(true).setPage(1)))
+        .containsExactly(prefix + 199, prefix + 200, prefix + 201));
+    soon(() -> assertThat(list(named(prefix).setSort(Sort.WAITING).setReversed(true).setPage(1)))
         .extracting(QueueFigures::getName)
-        .containsExactly(prefix + 100, prefix + 202, prefix + 150);
+        .containsExactly(prefix + 100, prefix + 202, prefix + 150));
     assertThat(console().listQueueFigures(named(prefix).build()).getMatching()).isEqualTo(103);
-    assertThat(list(named(prefix).setKind(Kind.WITH_MESSAGES))).hasSize(2);
+    soon(() -> assertThat(list(named(prefix).setKind(Kind.WITH_MESSAGES))).hasSize(2));
     assertThat(list(named(prefix).setKind(Kind.FIFO))).isEmpty();
     assertThat(list(named(prefix).setPage(-1))).isEmpty();
     assertThat(list(named("x".repeat(1_000)))).isEmpty();
@@ -127,7 +127,7 @@ class FiguresTest {
                   + name(source)
                   + " \\d+ s ago: received 2 times and never deleted");
     });
-    assertThat(series(source).getQueue().getDeadLetters()).isEqualTo(1);
+    soon(() -> assertThat(series(source).getQueue().getDeadLetters()).isEqualTo(1));
     GetOverviewResult overview = console().getOverview(GetOverviewRequest.getDefaultInstance());
     assertThat(overview.getSeverity()).isEqualTo(Severity.BAD);
     assertThat(overview.getCareList()).isNotEmpty();

@@ -130,15 +130,16 @@ public final class FiguresApi {
   /** Counts are asked of the queue's leaders; where one is late, the last reading stands in. */
   private CompletableFuture<GetSeriesResult> seriesOf(Viewer viewer, QueueDefinition queue) {
     CompletableFuture<Optional<QueueCounts>> counts = ports.queues().inspect(queue);
+    QueueRow read = viewer.table().row(queue);
+    long millis = read.known() ? FigureLimits.COUNTS_MILLIS : FigureLimits.PATIENCE_MILLIS;
     RecallQuestion question = RecallQuestion.newBuilder().addQueues(queue.queue().number()).build();
     return shared()
         .surveys
         .recall(viewer.survey(), question)
         .thenCombineAsync(
-            Surveys.briefly(counts),
+            Surveys.within(millis, counts),
             (past, _) -> {
               counts.cancel(false);
-              QueueRow read = viewer.table().row(queue);
               Optional<QueueCounts> now =
                   counts.state() == Future.State.SUCCESS ? counts.resultNow() : Optional.empty();
               QueueFigures.Builder figures =

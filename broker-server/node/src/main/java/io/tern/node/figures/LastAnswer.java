@@ -35,6 +35,10 @@ final class LastAnswer<T> {
     return asked;
   }
 
+  boolean isOwed() {
+    return !asked.isDone();
+  }
+
   /** The last answer; empty after a failure; what is given when nothing came for long. */
   Optional<T> orElse(Supplier<Optional<T>> other) {
     Outcome<T> known = last;

@@ -34,6 +34,7 @@ final class Surveys {
   private final Executor thread;
   private final Map<PeerId, Asked> nodes = new TreeMap<>();
   private @Nullable CompletableFuture<Survey> last;
+  private final Set<PeerId> late = new TreeSet<>();
   private long askedNanos;
 
   /** Replicas are asked for by a call of their own, which every version answers. */
@@ -44,11 +45,15 @@ final class Surveys {
     this.thread = thread;
   }
 
-  /** The same future, which ends without a value when it fails or takes too long. */
+  /** Ends when all have ended, however that was, or have taken too long. */
   static CompletableFuture<Void> briefly(CompletableFuture<?>... all) {
+    return within(FigureLimits.PATIENCE_MILLIS, all);
+  }
+
+  static CompletableFuture<Void> within(long millis, CompletableFuture<?>... all) {
     return CompletableFuture.allOf(all)
         .exceptionally(_ -> null)
-        .completeOnTimeout(null, FigureLimits.PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        .completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
   }
 
   CompletableFuture<Survey> recent() {
@@ -94,7 +99,11 @@ final class Surveys {
   private Survey gathered() {
     Survey survey =
         new Survey(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), ports.clock().wallMillis());
+    late.clear();
     nodes.forEach((peer, node) -> {
+ if (node.report().isOwed()) {
+ late.add(peer);
+ }
       Optional<List<ReplicaStatus>> replicas =
           node.replicas().orElse(() -> ports.reach().replicas(peer));
       if (replicas.isPresent()) {
@@ -107,10 +116,13 @@ final class Surveys {
     return survey;
   }
 
-  /** What the nodes of a survey recall in time. */
+  /** What the nodes of a survey recall in time. One that was late is not waited for twice. */
   CompletableFuture<List<Recollection>> recall(Survey survey, RecallQuestion question) {
     List<CompletableFuture<Recollection>> asked = new ArrayList<>();
     for (PeerId peer : survey.reports().keySet()) {
+      if (late.contains(peer)) {
+ continue;
+ }
       asked.add(
           peer.equals(ports.self())
               ? CompletableFuture.completedFuture(ports.here().ownPast(question))

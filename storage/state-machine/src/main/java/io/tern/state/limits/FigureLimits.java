@@ -40,6 +40,9 @@ public final class FigureLimits {
   /** How long an answer waits for other nodes, in each of its two steps. */
   public static final long PATIENCE_MILLIS = 350;
 
+  /** How long it waits for the counts of one queue, from leaders that were just heard of. */
+  public static final long COUNTS_MILLIS = 2_000;
+
   /** For how long all who look share what the nodes said. */
   public static final long SHARED_MILLIS = 1_000;
 
