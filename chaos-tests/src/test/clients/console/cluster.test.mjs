@@ -9,7 +9,10 @@ const conditions = async (node = nodes[0]) =>
   ((await node.api("GetOverview")).conditions ?? []).map(({ name }) => name);
 
 async function pictures(page, name) {
-  for (const [colorScheme, width] of [["dark", 360], ["light", 1280]]) {
+  for (const [colorScheme, width] of [
+    ["dark", 360],
+    ["light", 1280],
+  ]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 800 });
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
@@ -165,8 +168,8 @@ test("19: a node joins in a fourth zone, and is removed", { ...THREE, slow: true
     .first()
     .waitFor();
   await page.emulateMedia({ colorScheme: "dark" });
-await picture(page, "cluster-move");
-await axe(page);
+  await picture(page, "cluster-move");
+  await axe(page);
   await card(page, "n4").getByText("zone-d").waitFor();
   await map(page)
     .locator("td:nth-child(5)")

@@ -1,12 +1,14 @@
 package io.tern.access;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.tern.proto.console.ConsoleGrpc;
-import org.junit.jupiter.api.extension.ExtendWith;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 /** Figures tell nobody more than the operations of SQS would; the owner's commands tell all. */
 @ExtendWith(SharedNode.class)
 class FigureRightsTest {
@@ -23,27 +25,41 @@ class FigureRightsTest {
     plain.get("filled-queue");
     secret.get("dead-letters");
     secret.call("sqs SendMessage QueueUrl={filled-queue} MessageBody=more").done();
-    Visitor reader = node.user(ClosedNode.A, "figurer", "*", List.of("sqs:ListQueues", "sqs:GetQueueAttributes"));
-    await().atMost(ClosedNode.WITHIN).untilAsserted(() -> assertThat(overview(reader)).contains("figured-secret", "2 dead letters"));
+    Visitor reader =
+        node.user(
+            ClosedNode.A, "figurer", "*", List.of("sqs:ListQueues", "sqs:GetQueueAttributes"));
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .untilAsserted(
+            () -> assertThat(overview(reader)).contains("figured-secret", "2 dead letters"));
     assertThat(overview(reader)).containsPattern("series \\{[^}]*visible");
 
-    secret.queuePolicy(ClosedNode.policy("Deny", "sqs:GetQueueAttributes", "{'AWS':'arn:aws:iam::" + ClosedNode.A + ":user/figurer'}"));
+    secret.queuePolicy(
+        ClosedNode.policy(
+            "Deny",
+            "sqs:GetQueueAttributes",
+            "{'AWS':'arn:aws:iam::" + ClosedNode.A + ":user/figurer'}"));
 
-    assertThat(overview(reader)).doesNotContain("name: \"figured-secret\"", "nodes:", "topics:", "conditions")
+    assertThat(overview(reader))
+        .doesNotContain("name: \"figured-secret\"", "nodes:", "topics:", "conditions")
         .doesNotContainPattern("series \\{[^}]*visible");
     assertThat(list(reader, "sort: WAITING"))
-        .containsSubsequence("figured-plain", "{ name: \"figured-secret\" unknown: true denied: true }")
+        .containsSubsequence(
+            "figured-plain", "{ name: \"figured-secret\" unknown: true denied: true }")
         .doesNotContain("dead_letters: 2");
     assertThat(list(reader, "kind: WITH_MESSAGES")).doesNotContain("figured-secret");
     assertThat(list(reader, "kind: DEAD_LETTERS")).doesNotContain("figured-secret");
     Visitor foreign = node.user(ClosedNode.B, "far_figurer", "*", List.of("*"));
-    assertThat(overview(foreign) + list(foreign, "sort: WAITING")).doesNotContain("figured", "nodes:");
+    assertThat(overview(foreign) + list(foreign, "sort: WAITING"))
+        .doesNotContain("figured", "nodes:");
 
     assertThat(node.tern("overview")).containsPattern("figured-secret +bad +2 +2 dead letters");
     assertThat(node.tern("overview", "--output", "json")).contains("\"dead-letters\"");
-    assertThat(node.tern("queue", "list", "--sort", "waiting", "--prefix", "figured", "--limit", "2"))
+    assertThat(
+            node.tern("queue", "list", "--sort", "waiting", "--prefix", "figured", "--limit", "2"))
         .containsPattern("figured-secret +2 .*\nfigured-plain +1 .*\nthere are more");
-    assertThat(node.tern("queue", "list", "--sort", "name", "--prefix", "igured")).contains("no queues");
+    assertThat(node.tern("queue", "list", "--sort", "name", "--prefix", "igured"))
+        .contains("no queues");
     assertThat(node.tern("queue", "list", "--sort", "size")).contains("--sort is name, waiting");
   }
 
@@ -56,7 +72,7 @@ class FigureRightsTest {
   }
 
   private static String text(Told told) {
- told.done();
- return told.text().replaceAll("\\s+", " ");
- }
+    told.done();
+    return told.text().replaceAll("\\s+", " ");
+  }
 }

@@ -1,6 +1,5 @@
 package io.tern.command;
 
-import io.tern.command.cluster.ShowOverview;
 import io.tern.command.access.ApplyAccess;
 import io.tern.command.access.ChangeMode;
 import io.tern.command.access.CheckAccess;
@@ -24,6 +23,7 @@ import io.tern.command.cluster.DrainNode;
 import io.tern.command.cluster.EncryptionStatus;
 import io.tern.command.cluster.RemoveNode;
 import io.tern.command.cluster.RotateDataKey;
+import io.tern.command.cluster.ShowOverview;
 import io.tern.command.imports.ImportCommand;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;

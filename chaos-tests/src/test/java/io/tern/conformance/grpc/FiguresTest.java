@@ -86,12 +86,14 @@ class FiguresTest {
                 tuple(prefix + 150, 8L, 8L, 2),
                 tuple(prefix + 202, 3L, 3L, 1),
                 tuple(prefix + 100, 0L, 0L, 1)));
-    soon(() -> assertThat(list(named(prefix).setSort(Sort.WAITING).setPage(1)))
-        .extracting(QueueFigures::getName)
-        .containsExactly(prefix + 199, prefix + 200, prefix + 201));
-    soon(() -> assertThat(list(named(prefix).setSort(Sort.WAITING).setReversed(true).setPage(1)))
-        .extracting(QueueFigures::getName)
-        .containsExactly(prefix + 100, prefix + 202, prefix + 150));
+    soon(() ->
+        assertThat(list(named(prefix).setSort(Sort.WAITING).setPage(1)))
+            .extracting(QueueFigures::getName)
+            .containsExactly(prefix + 199, prefix + 200, prefix + 201));
+    soon(() ->
+        assertThat(list(named(prefix).setSort(Sort.WAITING).setReversed(true).setPage(1)))
+            .extracting(QueueFigures::getName)
+            .containsExactly(prefix + 100, prefix + 202, prefix + 150));
     assertThat(console().listQueueFigures(named(prefix).build()).getMatching()).isEqualTo(103);
     soon(() -> assertThat(list(named(prefix).setKind(Kind.WITH_MESSAGES))).hasSize(2));
     assertThat(list(named(prefix).setKind(Kind.FIFO))).isEmpty();

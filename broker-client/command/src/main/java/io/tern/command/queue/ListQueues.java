@@ -1,7 +1,5 @@
 package io.tern.command.queue;
 
-import io.tern.proto.console.ListQueueFiguresRequest;
-import org.jspecify.annotations.Nullable;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -11,6 +9,7 @@ import io.tern.command.rpc.QueueNames;
 import io.tern.command.rpc.Session;
 import io.tern.command.values.ListLimit;
 import io.tern.command.values.NamePrefix;
+import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.GetQueueAttributesResult;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code tern queue list}. */
@@ -27,7 +27,11 @@ import picocli.CommandLine;
       "Lists queues with their counts of messages: ready to be received, in flight",
       "(received and not yet deleted), and delayed. Counts are approximate, as in SQS."
     },
-    footer = {"  tern queue list --prefix order", "  tern queue list --sort waiting --limit 10", "  tern queue list --output json"})
+    footer = {
+      "  tern queue list --prefix order",
+      "  tern queue list --sort waiting --limit 10",
+      "  tern queue list --output json"
+    })
 public final class ListQueues implements Callable<Integer> {
   private final Console console;
 
@@ -35,8 +39,13 @@ public final class ListQueues implements Callable<Integer> {
 
   @CommandLine.Mixin private ListLimit limit = new ListLimit();
 
-
-  @CommandLine.Option(names = "--sort", paramLabel = "BY", description = "By " + SortedQueues.ORDERS + ", the highest figure first. Adds ages and rates; all figures are a few seconds old.")
+  @CommandLine.Option(
+      names = "--sort",
+      paramLabel = "BY",
+      description =
+          "By "
+              + SortedQueues.ORDERS
+              + ", the highest figure first. Adds ages and rates; all figures are a few seconds old.")
   private @Nullable String sort;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();

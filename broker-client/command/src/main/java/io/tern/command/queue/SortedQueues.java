@@ -1,20 +1,21 @@
 package io.tern.command.queue;
 
-import java.util.Collection;
-import io.tern.command.output.CommandFailure;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.tern.command.values.ListLimit;
-import io.tern.proto.console.ListQueueFiguresRequest;
-import io.tern.proto.console.ListQueueFiguresResult;
-import java.util.Map;
-import io.tern.proto.console.QueueFigures;
-import java.util.stream.Stream;
 import io.tern.command.output.Answer;
+import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.Session;
+import io.tern.command.values.ListLimit;
+import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.ListQueueFiguresRequest.Sort;
+import io.tern.proto.console.ListQueueFiguresResult;
+import io.tern.proto.console.QueueFigures;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /** What {@code tern queue list --sort} shows: pages that the node has sorted. */
 final class SortedQueues {
   static final String ORDERS = "name, waiting, in-flight, delayed, oldest, sent or deleted";
@@ -31,7 +32,8 @@ final class SortedQueues {
    */
   static Sort order(String word) {
     return Stream.of(Sort.values())
-        .filter(sort -> sort != Sort.UNRECOGNIZED && sort.name().replace('_', '-').equalsIgnoreCase(word))
+        .filter(sort ->
+            sort != Sort.UNRECOGNIZED && sort.name().replace('_', '-').equalsIgnoreCase(word))
         .findFirst()
         .orElseThrow(() -> CommandFailure.usage("--sort is " + ORDERS));
   }
@@ -44,14 +46,18 @@ final class SortedQueues {
         Answer.of(
             new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()),
             "no queues",
-            Value.fields().with("queues", shown.stream().map(SortedQueues::value).toList()).with("more", more));
+            Value.fields()
+                .with("queues", shown.stream().map(SortedQueues::value).toList())
+                .with("more", more));
     return more ? answer.andLine(ListLimit.MORE) : answer;
   }
 
   /** Figures may change between two pages; no queue is shown twice for that. */
-  private static Collection<QueueFigures> fetch(Session session, Sort order, String prefix, int most) {
+  private static Collection<QueueFigures> fetch(
+      Session session, Sort order, String prefix, int most) {
     Map<String, QueueFigures> found = new LinkedHashMap<>();
-    ListQueueFiguresRequest.Builder request = ListQueueFiguresRequest.newBuilder().setSort(order).setContains(prefix);
+    ListQueueFiguresRequest.Builder request =
+        ListQueueFiguresRequest.newBuilder().setSort(order).setContains(prefix);
     long seen = 0;
     ListQueueFiguresResult page;
     do {
@@ -67,17 +73,27 @@ final class SortedQueues {
 
   private static List<String> row(QueueFigures queue) {
     Stream<String> figures =
-        Stream.of(queue.getVisible(), queue.getInFlight(), queue.getDelayed(), queue.getOldestSeconds(), queue.getSent(), queue.getDeleted())
+        Stream.of(
+                queue.getVisible(),
+                queue.getInFlight(),
+                queue.getDelayed(),
+                queue.getOldestSeconds(),
+                queue.getSent(),
+                queue.getDeleted())
             .map(figure -> queue.getUnknown() ? "?" : figure.toString());
     return Stream.concat(Stream.of(queue.getName()), figures).toList();
   }
 
   private static Value value(QueueFigures queue) {
     Value.Fields named = Value.fields().with("name", queue.getName());
-    return queue.getUnknown() ? named : named
-        .with("messages", new Counts(queue.getVisible(), queue.getInFlight(), queue.getDelayed()).fields())
-        .with("oldestSeconds", queue.getOldestSeconds())
-        .with("sent", queue.getSent())
-        .with("deleted", queue.getDeleted());
+    return queue.getUnknown()
+        ? named
+        : named
+            .with(
+                "messages",
+                new Counts(queue.getVisible(), queue.getInFlight(), queue.getDelayed()).fields())
+            .with("oldestSeconds", queue.getOldestSeconds())
+            .with("sent", queue.getSent())
+            .with("deleted", queue.getDeleted());
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.node.figures;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
 import io.tern.state.Arn;
@@ -12,13 +11,13 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.FigureLimits;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.topics.policy.SubscriptionAttributeChecks;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What figures need of the catalogue and would take long to find for each answer. One thread uses
@@ -56,7 +55,7 @@ final class CatalogueFacts {
     if (ofAll != changes) {
       changes = ofAll;
       searches.clear();
- rosters.clear();
+      rosters.clear();
     }
     return changes;
   }
@@ -77,8 +76,8 @@ final class CatalogueFacts {
 
   /** On any thread. */
   long heldBytes() {
- return rosters.values().stream().mapToLong(Roster::heldBytes).sum();
- }
+    return rosters.values().stream().mapToLong(Roster::heldBytes).sum();
+  }
 
   long topics(String region, String account) {
     return topics.getOrDefault(new Home(region, account), 0L);
@@ -109,7 +108,10 @@ final class CatalogueFacts {
     Search search = new Search(account, contains, kind);
     List<QueueDefinition> found = searches.get(search);
     if (found == null) {
-      found = rosters.computeIfAbsent(account, _ -> new Roster(mirror.ofAccount(account).values())).containing(contains);
+      found =
+          rosters
+              .computeIfAbsent(account, _ -> new Roster(mirror.ofAccount(account).values()))
+              .containing(contains);
       if (kind != Kind.ALL) {
         found = found.stream().filter(queue -> matches(queue.name(), "", kind)).toList();
       }

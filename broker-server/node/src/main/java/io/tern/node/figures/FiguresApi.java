@@ -212,6 +212,8 @@ public final class FiguresApi {
   public long heldBytes() {
     Shared known = shared;
     QueueTable table = known == null ? null : known.table;
-    return known == null || table == null ? 0 : (long) table.size() * FigureLimits.PART_BYTES + known.definitions.heldBytes();
+    return known == null || table == null
+        ? 0
+        : (long) table.size() * FigureLimits.PART_BYTES + known.definitions.heldBytes();
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.node.figures;
 
-import java.util.Comparator;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
@@ -13,6 +12,7 @@ import io.tern.state.limits.FigureLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -73,7 +73,8 @@ final class QueuePage {
       for (QueueRow row : viewer.rows()) {
         long figure = figure(row.reading());
         if ((withMessages ? PartReadings.messages(row.reading()) : figure) > 0
-            && (takesAll || viewer.definitions().matches(row.queue().name(), contains, request.getKind()))) {
+            && (takesAll
+                || viewer.definitions().matches(row.queue().name(), contains, request.getKind()))) {
           ranked.add(new Ranked(figure, row.queue()));
         }
       }
@@ -128,7 +129,10 @@ final class QueuePage {
     }
     Set<QueueId> placed = new HashSet<>();
     ranked.forEach(each -> placed.add(each.queue().queue()));
-    Iterator<QueueDefinition> left = toSkip > 0 && all instanceof List<QueueDefinition> list ? list.listIterator(skip(list, ranked)) : all.iterator();
+    Iterator<QueueDefinition> left =
+        toSkip > 0 && all instanceof List<QueueDefinition> list
+            ? list.listIterator(skip(list, ranked))
+            : all.iterator();
     while (left.hasNext() && hasRoom()) {
       QueueDefinition queue = left.next();
       if (!placed.contains(queue.queue())) {
@@ -139,9 +143,11 @@ final class QueuePage {
 
   /** Where in the list the page begins: one further on for each ranked queue before that place. */
   private int skip(List<QueueDefinition> all, List<Ranked> ranked) {
-    Comparator<String> order = request.getReversed() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    Comparator<String> order =
+        request.getReversed() ? Comparator.reverseOrder() : Comparator.naturalOrder();
     int at = (int) Math.min(toSkip, all.size());
-    for (String name : ranked.stream().map(each -> each.queue().name().name()).sorted(order).toList()) {
+    for (String name :
+        ranked.stream().map(each -> each.queue().name().name()).sorted(order).toList()) {
       if (at < all.size() && order.compare(name, all.get(at).name().name()) <= 0) {
         at++;
       }

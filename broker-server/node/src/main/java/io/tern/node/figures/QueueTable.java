@@ -95,14 +95,16 @@ final class QueueTable {
             ? before.rows
             : Map.of();
     sums.forEach((queue, sum) -> addSum(sum, former.get(queue)));
- int read = rows.size();
+    int read = rows.size();
     for (QueueName name :
         definitions.mirror().withoutDeadLetterQueue(FigureLimits.ORPHANED_QUEUES)) {
       definitions.mirror().find(name).ifPresent(queue -> add(row(queue)));
     }
     // A node's own reading is in order already.
     if (survey.reports().size() > 1 || rows.size() > read) {
-      ofAccounts.values().forEach(all -> all.sort(Comparator.comparing(row -> row.queue().name().name())));
+      ofAccounts
+          .values()
+          .forEach(all -> all.sort(Comparator.comparing(row -> row.queue().name().name())));
     }
   }
 

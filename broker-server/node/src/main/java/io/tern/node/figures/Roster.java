@@ -1,11 +1,12 @@
 package io.tern.node.figures;
 
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.FigureLimits;
 import java.util.ArrayList;
 import java.util.Collection;
-import io.tern.state.limits.FigureLimits;
 import java.util.List;
 import java.util.Locale;
-import io.tern.state.catalogue.QueueDefinition;
+
 /**
  * The queues of an account at one moment, for searches and far pages. All names are one text: going
  * through the mirror's own objects takes many times as long.

@@ -101,9 +101,9 @@ final class Surveys {
         new Survey(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), ports.clock().wallMillis());
     late.clear();
     nodes.forEach((peer, node) -> {
- if (node.report().isOwed()) {
- late.add(peer);
- }
+      if (node.report().isOwed()) {
+        late.add(peer);
+      }
       Optional<List<ReplicaStatus>> replicas =
           node.replicas().orElse(() -> ports.reach().replicas(peer));
       if (replicas.isPresent()) {
@@ -121,8 +121,8 @@ final class Surveys {
     List<CompletableFuture<Recollection>> asked = new ArrayList<>();
     for (PeerId peer : survey.reports().keySet()) {
       if (late.contains(peer)) {
- continue;
- }
+        continue;
+      }
       asked.add(
           peer.equals(ports.self())
               ? CompletableFuture.completedFuture(ports.here().ownPast(question))

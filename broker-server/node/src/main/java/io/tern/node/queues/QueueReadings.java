@@ -1,6 +1,5 @@
 package io.tern.node.queues;
 
-import org.jspecify.annotations.Nullable;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.metrics.GroupsReading;
 import io.tern.node.metrics.QueueFlow;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all queues that this node leads, from what their leaders publish anyway: the apply threads
@@ -118,11 +118,13 @@ final class QueueReadings {
     }
   }
 
-  private QueueReading read(QueueReading.Name name, @Nullable QueueGauge gauge, QueueDuty duty, QueueFlow flow) {
+  private QueueReading read(
+      QueueReading.Name name, @Nullable QueueGauge gauge, QueueDuty duty, QueueFlow flow) {
     if (gauge == null) {
       return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
     }
     GroupsReading ofGroups = groups.read(gauge, name.isFifo(), duty::inspectQuiet);
-    return new QueueReading(name, gauge.visible(), gauge.inFlight(), gauge.delayed(), ofGroups, flow);
+    return new QueueReading(
+        name, gauge.visible(), gauge.inFlight(), gauge.delayed(), ofGroups, flow);
   }
 }

@@ -1,16 +1,18 @@
 package io.tern.node.figures;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
 import io.tern.proto.console.GetOverviewResult;
+import io.tern.proto.console.Severity;
+import io.tern.proto.readings.PartReading;
 import java.io.IOException;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.tern.proto.readings.PartReading;
-import io.tern.proto.console.Severity;
-import static org.assertj.core.api.Assertions.assertThat;
-import com.google.protobuf.TextFormat;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The table of cases of the care rules. All queues keep messages for four days. */
 class CareRuleTest {
   private static final Map<String, QueueFacts> QUEUES =
@@ -22,41 +24,51 @@ class CareRuleTest {
 
   /** Parts of a spread queue have a plus between them. */
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      plain    | visible: 0 | WELL |
-      plain    | visible: 1 oldest_seconds: 172800 | WELL |
-      plain    | visible: 1 oldest_seconds: 172801 | LOOK | needs care: the oldest message is 2 d old, and is kept for 4 d
-      plain    | visible: 1 + in_flight: 1 oldest_seconds: 313200 | BAD | loses messages in 9 h: the oldest is 3 d 15 h old, and is kept for 4 d
-      plain    | visible: 1 oldest_seconds: 345601 | BAD | loses messages now: the oldest is 4 d old, and is kept for 4 d
-      dead     | deleted: 5 grown_seconds: 1 | WELL |
-      dead     | visible: 1200 grown_seconds: 3600 unasked_seconds: 3600 | LOOK | has 1,200 dead letters, the last 1 h ago
-      dead     | visible: 2 grown_seconds: 4000 dead_letter_source: 'a' + visible: 10 grown_seconds: 120 dead_letter_source: 'b' dead_letter_receives: 5 | BAD | has 12 dead letters, the last from b 2 min ago: received 5 times and never deleted
-      dead     | visible: 1 oldest_seconds: 200000 grown_seconds: 0 | BAD | has 1 dead letter 0 s ago
-      of topic | visible: 2 grown_seconds: 9 | BAD | has 2 dead letters, the last 9 s ago: it takes what the topic news cannot deliver
-      plain    | visible: 1 unasked_seconds: 299 | WELL |
-      plain    | visible: 1 unasked_seconds: 300 + visible: 0 | LOOK | needs care: messages wait, and nobody has received for 5 min
-      plain    | visible: 1 unasked_seconds: 300 + received: 1 | WELL |
-      plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 599 | WELL |
-      plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 600 | LOOK | falls behind: 7,200 in and 4,800 out a minute
-      plain    | visible: 9 sent: 2 behind_seconds: 600 + deleted: 3 | WELL |
-      plain    | in_flight: 100000 + in_flight: 100000 | WELL |
-      plain    | in_flight: 108001 crowded: true | LOOK | has 108,001 messages in flight, near the limit at which receives stop
-      orphan   | visible: 0 | LOOK | needs care: its dead-letter queue old is gone
-      plain    | visible: 1 move { failure: 'AWS.SimpleQueueService.NonExistentQueue' } | LOOK | needs care: its redrive failed: the queue to move to is gone
-      plain    | move { failure: 'CouldNotDetermineMessageSource' } | WELL |
-      """)
-  void theFirstSentenceTellsTheWorstReason(String queue, String parts, Severity severity, @Nullable String words) throws IOException {
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          plain    | visible: 0 | WELL |
+          plain    | visible: 1 oldest_seconds: 172800 | WELL |
+          plain    | visible: 1 oldest_seconds: 172801 | LOOK | needs care: the oldest message is 2 d old, and is kept for 4 d
+          plain    | visible: 1 + in_flight: 1 oldest_seconds: 313200 | BAD | loses messages in 9 h: the oldest is 3 d 15 h old, and is kept for 4 d
+          plain    | visible: 1 oldest_seconds: 345601 | BAD | loses messages now: the oldest is 4 d old, and is kept for 4 d
+          dead     | deleted: 5 grown_seconds: 1 | WELL |
+          dead     | visible: 1200 grown_seconds: 3600 unasked_seconds: 3600 | LOOK | has 1,200 dead letters, the last 1 h ago
+          dead     | visible: 2 grown_seconds: 4000 dead_letter_source: 'a' + visible: 10 grown_seconds: 120 dead_letter_source: 'b' dead_letter_receives: 5 | BAD | has 12 dead letters, the last from b 2 min ago: received 5 times and never deleted
+          dead     | visible: 1 oldest_seconds: 200000 grown_seconds: 0 | BAD | has 1 dead letter 0 s ago
+          of topic | visible: 2 grown_seconds: 9 | BAD | has 2 dead letters, the last 9 s ago: it takes what the topic news cannot deliver
+          plain    | visible: 1 unasked_seconds: 299 | WELL |
+          plain    | visible: 1 unasked_seconds: 300 + visible: 0 | LOOK | needs care: messages wait, and nobody has received for 5 min
+          plain    | visible: 1 unasked_seconds: 300 + received: 1 | WELL |
+          plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 599 | WELL |
+          plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 600 | LOOK | falls behind: 7,200 in and 4,800 out a minute
+          plain    | visible: 9 sent: 2 behind_seconds: 600 + deleted: 3 | WELL |
+          plain    | in_flight: 100000 + in_flight: 100000 | WELL |
+          plain    | in_flight: 108001 crowded: true | LOOK | has 108,001 messages in flight, near the limit at which receives stop
+          orphan   | visible: 0 | LOOK | needs care: its dead-letter queue old is gone
+          plain    | visible: 1 move { failure: 'AWS.SimpleQueueService.NonExistentQueue' } | LOOK | needs care: its redrive failed: the queue to move to is gone
+          plain    | move { failure: 'CouldNotDetermineMessageSource' } | WELL |
+          """)
+  void theFirstSentenceTellsTheWorstReason(
+      String queue, String parts, Severity severity, @Nullable String words) throws IOException {
     PartReading reading = PartReadings.NONE;
     for (String part : parts.split("\\+", -1)) {
       reading = PartReadings.plus(reading, TextFormat.parse(part, PartReading.class));
     }
     QueueFacts facts = Objects.requireNonNull(QUEUES.get(queue));
     GetOverviewResult.Builder overview = GetOverviewResult.newBuilder();
-    overview.addCareBuilder().setName("q").setSeverity(CareRule.worst(facts, reading)).addAllReasons(CareRule.reasons(facts, reading));
+    overview
+        .addCareBuilder()
+        .setName("q")
+        .setSeverity(CareRule.worst(facts, reading))
+        .addAllReasons(CareRule.reasons(facts, reading));
 
     GetOverviewResult judged = Overview.judged(overview);
 
     assertThat(judged.getSeverity()).isEqualTo(severity);
-    assertThat(judged.getSentence()).isEqualTo(words == null ? "Your queues are well." : "q " + words + ".");
+    assertThat(judged.getSentence())
+        .isEqualTo(words == null ? "Your queues are well." : "q " + words + ".");
   }
 }

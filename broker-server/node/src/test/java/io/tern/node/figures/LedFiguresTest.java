@@ -1,27 +1,29 @@
 package io.tern.node.figures;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tern.node.catalogue.CatalogueMirror;
-import java.util.List;
-import java.util.Map;
-import io.tern.proto.readings.NodeReport;
-import java.util.Optional;
-import io.tern.proto.readings.PartReading;
-import io.tern.state.PartitionId;
-import io.tern.state.catalogue.PeerId;
-import io.tern.state.catalogue.QueueDefinition;
+import io.tern.node.config.WallClock;
 import io.tern.node.metrics.QueueFlow;
-import io.tern.state.queue.QueueGauge;
-import io.tern.state.QueueId;
-import io.tern.state.QueueName;
+import io.tern.proto.console.Series;
+import io.tern.proto.readings.NodeReport;
+import io.tern.proto.readings.PartReading;
 import io.tern.proto.readings.Reading;
 import io.tern.proto.readings.RecallQuestion;
 import io.tern.proto.readings.Recollection;
-import io.tern.proto.console.Series;
-import org.junit.jupiter.api.Test;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
+import io.tern.state.catalogue.PeerId;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.queue.QueueGauge;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import io.tern.node.config.WallClock;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
 /** What readings make of queues over time, and that it stays within its room. */
 class LedFiguresTest {
   private long millis;
@@ -37,7 +39,9 @@ class LedFiguresTest {
           return millis * 1_000_000;
         }
       };
-  private final LedFigures led = new LedFigures(new QueueEnds(_ -> Optional.empty(), _ -> false, clock), new FigureRoom(3, 2), clock);
+  private final LedFigures led =
+      new LedFigures(
+          new QueueEnds(_ -> Optional.empty(), _ -> false, clock), new FigureRoom(3, 2), clock);
 
   @Test
   void aQueueTakesRoomForAnHourAfterItsLastMessage() {
@@ -99,7 +103,13 @@ class LedFiguresTest {
       trend.foundFirst(1, now / 2);
       trend.tell(told, gauge(0, now), now);
     }
-    assertThat(List.of(told.getSent(), told.getDeleted(), told.getOldestSeconds(), told.getUnaskedSeconds(), told.getBehindSeconds()))
+    assertThat(
+            List.of(
+                told.getSent(),
+                told.getDeleted(),
+                told.getOldestSeconds(),
+                told.getUnaskedSeconds(),
+                told.getBehindSeconds()))
         .containsExactly(36, 24, 300, 300, 600);
     trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99), 605_000);
     trend.tell(told, gauge(0, 1), 605_000);
@@ -108,9 +118,11 @@ class LedFiguresTest {
 
   private static QueueTable table(Reading reading) {
     NodeReport report = NodeReport.newBuilder().setReading(reading).addPartitions(1).build();
-    return new QueueTable(QueueTable.Origin.of(0, List.of(report)),
+    return new QueueTable(
+        QueueTable.Origin.of(0, List.of(report)),
         new Survey(Map.of(), Map.of(new PeerId("n1"), report), Map.of(), 0),
-        new CatalogueFacts(new CatalogueMirror(_ -> number -> new UUID(0, number))), null);
+        new CatalogueFacts(new CatalogueMirror(_ -> number -> new UUID(0, number))),
+        null);
   }
 
   private List<Long> visible(int queue) {
@@ -129,10 +141,19 @@ class LedFiguresTest {
   }
 
   private static QueueDefinition queue(int number) {
-    return new QueueDefinition(new QueueId(number), new QueueName("a", "q" + number), 1, List.of(new PartitionId(1)), new TreeMap<>(), new TreeMap<>(), 0, 0);
+    return new QueueDefinition(
+        new QueueId(number),
+        new QueueName("a", "q" + number),
+        1,
+        List.of(new PartitionId(1)),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        0,
+        0);
   }
 
   private static QueueGauge gauge(int queue, long visible) {
-    return new QueueGauge(new QueueId(queue), 1, visible, 0, 0, Long.MAX_VALUE, 0, 0, false, 0, 0, List.of());
+    return new QueueGauge(
+        new QueueId(queue), 1, visible, 0, 0, Long.MAX_VALUE, 0, 0, false, 0, 0, List.of());
   }
 }
