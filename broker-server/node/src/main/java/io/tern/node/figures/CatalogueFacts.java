@@ -11,13 +11,13 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.FigureLimits;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.topics.policy.SubscriptionAttributeChecks;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What figures need of the catalogue and would take long to find for each answer. One thread uses
@@ -32,6 +32,7 @@ final class CatalogueFacts {
   private final Map<QueueName, TopicDefinition> deadLetterTopics = new HashMap<>();
   private final Map<Home, Long> topics = new HashMap<>();
   private final LinkedHashMap<Search, List<QueueDefinition>> searches = new LinkedHashMap<>();
+  private final Map<String, Roster> rosters = new ConcurrentHashMap<>();
   private long topicChanges = -1;
   private long changes = -1;
 
@@ -54,6 +55,7 @@ final class CatalogueFacts {
     if (ofAll != changes) {
       changes = ofAll;
       searches.clear();
+      rosters.clear();
     }
     return changes;
   }
@@ -70,6 +72,11 @@ final class CatalogueFacts {
         }
       }
     }
+  }
+
+  /** On any thread. */
+  long heldBytes() {
+    return rosters.values().stream().mapToLong(Roster::heldBytes).sum();
   }
 
   long topics(String region, String account) {
@@ -101,11 +108,12 @@ final class CatalogueFacts {
     Search search = new Search(account, contains, kind);
     List<QueueDefinition> found = searches.get(search);
     if (found == null) {
-      found = new ArrayList<>();
-      for (Map.Entry<QueueName, QueueDefinition> queue : mirror.ofAccount(account).entrySet()) {
-        if (matches(queue.getKey(), contains, kind)) {
-          found.add(queue.getValue());
-        }
+      found =
+          rosters
+              .computeIfAbsent(account, _ -> new Roster(mirror.ofAccount(account).values()))
+              .containing(contains);
+      if (kind != Kind.ALL) {
+        found = found.stream().filter(queue -> matches(queue.name(), "", kind)).toList();
       }
     }
     searches.putLast(search, found);
