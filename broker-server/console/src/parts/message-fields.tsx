@@ -35,7 +35,7 @@ export function BodyField({
     <TextField
       label={label}
       aside={aside}
-      rows={8}
+      rows={6}
       autofocus
       error={error}
       value={asTyped(value)}

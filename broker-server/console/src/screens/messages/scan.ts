@@ -146,7 +146,8 @@ export function useScan(question: Question) {
     return nothingToPush && renewed.newer ? run() : note({ page: renewed });
   }
   const heavy = page && page.rows.reduce((sum, row) => sum + row.sizeBytes, 0) > HEAVY_BYTES;
-  const poll = useLoad(running ? undefined : key, keepFresh, { everyMillis: heavy ? 60_000 : undefined });
+  const refused = error && error.status >= 400 && error.status < 429;
+  const poll = useLoad(running || refused ? undefined : key, keepFresh, { everyMillis: heavy ? 60_000 : undefined });
   function stop() {
     scan.current.stopper.abort();
     note({ running: false });

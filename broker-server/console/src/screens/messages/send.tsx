@@ -1,5 +1,5 @@
 // The form that sends to a queue. It stays open with the answer, and closing it loses nothing that was not sent.
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type Result, type SqsMessage } from "../../api";
 import { type FieldName, fieldOf, messageBytes, newId } from "../../draft";
@@ -55,7 +55,10 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
   const { draft, change, sent, send } = useSending(name, like);
   const [to, setTo] = useState(name);
   const { run, busy, error } = useAct();
-  const source = nameOf(like?.Attributes.DeadLetterQueueSourceArn ?? "");
+  // The field that is wrong may be out of sight.
+  useLayoutEffect(() => {
+    document.querySelector(":modal [role=alert]")?.scrollIntoView({ block: "center" });
+  }, [error]);
   const field = fieldOf(error?.message);
   const count = countOf(draft);
   const footer = (
@@ -74,7 +77,26 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
   );
   return (
     <Dialog wide title={`Send to ${to}`} onClose={onClose} onSubmit={() => run(() => send(to))} footer={footer}>
-      {like && <p class="muted">This sends a new message. The old one stays where it is.</p>}
+      {like && <Copying name={name} like={like} to={to} onChange={setTo} />}
+      <Contents to={to} draft={draft} change={change} errors={field ? { [field]: error?.message } : {}} />
+    </Dialog>
+  );
+}
+
+function Copying({
+  name,
+  like,
+  to,
+  onChange,
+}: {
+  name: string;
+  like: SqsMessage;
+  to: string;
+  onChange(to: string): void;
+}) {
+  const source = nameOf(like.Attributes.DeadLetterQueueSourceArn ?? "");
+  return (
+    <div class="row">
       {source && (
         <Choice
           label="Send to"
@@ -83,11 +105,11 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
             [source, `To its source, ${source}`],
           ]}
           value={to}
-          onChange={setTo}
+          onChange={onChange}
         />
       )}
-      <Contents to={to} draft={draft} change={change} errors={field ? { [field]: error?.message } : {}} />
-    </Dialog>
+      <p class="hint">This sends a new message. The old one stays where it is.</p>
+    </div>
   );
 }
 

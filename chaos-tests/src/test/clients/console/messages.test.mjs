@@ -141,9 +141,14 @@ test("script in a body, an attribute, a subject, a tag and an error is text", as
   await send(page);
   await isText("[role=alert]", "error");
 
-  await sqs.tagQueue({ QueueUrl: work.QueueUrl, Tags: { note: script("tag") } });
+  // The node takes no such tag, and the page does not rely on that.
+  const Tags = { note: script("tag") };
+  await assert.rejects(sqs.tagQueue({ QueueUrl: work.QueueUrl, Tags }), /can only include/);
+  await page.route("**/api/ListQueueTags", (route) => route.fulfill({ json: { Tags } }));
   await open(`#/queues/${work.name}/access`);
   await isText("main", "tag");
+  await open(`#/queues/${encodeURIComponent(script("name"))}/messages`);
+  await isText("main", "name");
 });
 
 async function largeBodies({ t, page, open }, count) {
