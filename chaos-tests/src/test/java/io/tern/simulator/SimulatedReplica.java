@@ -24,8 +24,8 @@ final class SimulatedReplica {
   /** An image with its rows and the number of entries it holds; none at the beginning. */
   record Snapshot(int entries, @Nullable MachineImage image, SimulatedRows rows) {}
 
-  /** Rows double when they grow, and give back what is worth it. */
-  private static final long GROWN_BYTES = 2_000;
+  /** Rows double when they grow: spare room for 128 sent times alone is 2,048 bytes. */
+  private static final long GROWN_BYTES = 4_000;
 
   private final PartitionId partition;
   private final PlantedBug bug;
