@@ -19,7 +19,7 @@ export interface Chart {
 const ROUND = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat();
 
 export const LEVELS: Chart = {
-  title: "Messages",
+  title: "Messages held",
   lines: [
     ["visible", "Ready"],
     ["inFlight", "In flight"],
@@ -28,7 +28,7 @@ export const LEVELS: Chart = {
   steps: ROUND,
 };
 export const RATES: Chart = {
-  title: "A second",
+  title: "Messages a second",
   lines: [
     ["sent", "Sent"],
     ["received", "Received"],
@@ -54,7 +54,7 @@ export function Charts({ series, charts }: { series: Series | undefined; charts:
     return (
       <Card title="Last hour">
         <p class="charts-none muted">
-          No readings yet. A node keeps them for its busiest queues, and begins anew when it starts.
+          Nothing to draw yet. Charts begin some seconds after a message, for the busiest queues of each node.
         </p>
       </Card>
     );
