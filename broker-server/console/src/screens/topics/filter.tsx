@@ -20,7 +20,9 @@ const SCOPES = [
 ] as const;
 
 /** Who presses Enter in the message that he tries does not mean to save the filter. */
-function withoutSubmit(event: KeyboardEvent) { if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault(); }
+function withoutSubmit(event: KeyboardEvent) {
+  if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault();
+}
 
 export function FilterFields({
   topicArn,

@@ -35,7 +35,9 @@ export function ReplayDialog({ arn, to, since, onClose }: { arn: string; to: str
         onChange={setFrom}
       />
       <TextField label="Until" hint="Empty for all up to now." value={until} onChange={setUntil} />
-      {until.trim() && <Notice tone="warn">With an end, {to} gets no new messages until you replay again without one.</Notice>}
+      {until.trim() && (
+        <Notice tone="warn">With an end, {to} gets no new messages until you replay again without one.</Notice>
+      )}
     </ActDialog>
   );
 }

@@ -64,9 +64,11 @@ export function Preview({
       )}
       {!!shown?.verdicts.length && (
         <ul class="topic-verdicts">
-          {shown.verdicts.toSorted((a, b) => Number(b.gets) - Number(a.gets)).map((verdict, at) => (
-            <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />
-          ))}
+          {shown.verdicts
+            .toSorted((a, b) => Number(b.gets) - Number(a.gets))
+            .map((verdict, at) => (
+              <Verdict key={at} verdict={verdict} name={shortName(verdict.endpoint)} />
+            ))}
         </ul>
       )}
       {shown && shown.verdicts.length < shown.subscriptions && (

@@ -91,7 +91,9 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
         {exits.map(({ label, place }, at) => (
           <div class="topo-exit" key={label}>
             <Wire from={[at > 0, at < exits.length - 1]} to={[up.exit, down.exit]} looks={place.gone && "topo-broken"}>
-              <span class="topo-label" title={`Dead letters: ${label}`}>{label.replace("after ", "")}</span>
+              <span class="topo-label" title={`Dead letters: ${label}`}>
+                {label.replace("after ", "")}
+              </span>
             </Wire>
             <div>{box(place, up.exit)}</div>
           </div>
@@ -113,13 +115,16 @@ function Folded({ ways, onOpen }: { ways: Way[]; onOpen(): void }) {
         </button>
       </Wire>
       <p class="topo-note topo-names cut">
-        {ways.toSorted((a, b) => rank(b.target) - rank(a.target)).map(({ target }, at) =>
-            target && (
-              <span key={at}>
-                {target.severity !== "WELL" && <Status severity={target.severity} />} <Text>{target.name}</Text>
-              </span>
-            ),
-        )}
+        {ways
+          .toSorted((a, b) => rank(b.target) - rank(a.target))
+          .map(
+            ({ target }, at) =>
+              target && (
+                <span key={at}>
+                  {target.severity !== "WELL" && <Status severity={target.severity} />} <Text>{target.name}</Text>
+                </span>
+              ),
+          )}
       </p>
     </li>
   );

@@ -46,7 +46,11 @@ export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
     >
       {well ? <Icon name={ICONS[place.kind]} /> : <Status severity={place.severity} />}
       <span class="topo-name">
-        <bdi>{visible(place.name).split(BREAKS).flatMap((piece, at) => [piece, <wbr key={at} />])}</bdi>
+        <bdi>
+          {visible(place.name)
+            .split(BREAKS)
+            .flatMap((piece, at) => [piece, <wbr key={at} />])}
+        </bdi>
       </span>
       {feeders > 1 && (
         <span class="topo-shared" title={`Fed from ${feeders} places`}>

@@ -82,7 +82,8 @@ function Graph({ graph }: { graph: GetTopologyResult }) {
   const folds = !around && !asList && ways.length > UNFOLDED_ROWS;
   return (
     <>
-      <div class="row topo-tools"><SearchField
+      <div class="row topo-tools">
+        <SearchField
           label="Find a topic, queue or filter"
           value={find}
           onChange={(text) => setParams({ find: text }, "replace")}

@@ -212,7 +212,8 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
     "t1|kind in tea, coffee|q1",
     "t2|region is like eu-*|q2",
   ];
-  const plain = (links) => links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "").replace("after ", "")).sort();
+  const plain = (links) =>
+    links.map((link) => link.filter(Boolean).join("|").replaceAll(`${own}-`, "").replace("after ", "")).sort();
 
   await open(`#/topology?find=${own}`, nodes.at(-1));
   await page.locator(".topo-gone").waitFor();
@@ -253,7 +254,11 @@ test("the topology has each link of 3 topics and 5 filters, marks a deleted queu
   );
 });
 
-test("without a leader the links stay and the figures are unknown", { slow: true, nodes: 3, control: true }, async ({ page, open, tolerate }) => {
+test("without a leader the links stay and the figures are unknown", { slow: true, nodes: 3, control: true }, async ({
+  page,
+  open,
+  tolerate,
+}) => {
   tolerate(/status of 50\d.*GetTopicAttributes/);
   const topic = await newTopic(unique("leaderless"));
   await subscribe(topic, await newQueue(unique("q")), FILTERS[0]);
@@ -267,14 +272,22 @@ test("without a leader the links stay and the figures are unknown", { slow: true
   await see(page, "amount > 100");
 });
 
-test("the mode figures shows that an endpoint fails, but not its words", { slow: true, control: true }, async ({ t, page, open, startCluster }) => {
+test("the mode figures shows that an endpoint fails, but not its words", { slow: true, control: true }, async ({
+  t,
+  page,
+  open,
+  startCluster,
+}) => {
   const [node] = (await startCluster(1, "--console=figures")).nodes;
   const hook = Object.assign(await newHook(t), { status: 503, text: "private" });
   const { TopicArn } = await node.sns.createTopic({ Name: "hooks" });
   await node.sns.subscribe({ TopicArn, Protocol: "http", Endpoint: `${hook.url}/private` });
   await node.sns.confirmSubscription({ TopicArn, Token: (await until(() => hook.questions.pop())).Token });
   await node.sns.publish({ TopicArn, Message: "tea" });
-  for (const [route, sign] of [["#/topics/hooks", "Next try"], ["#/topology", "Needs care"]]) {
+  for (const [route, sign] of [
+    ["#/topics/hooks", "Next try"],
+    ["#/topology", "Needs care"],
+  ]) {
     await open(route, node);
     await see(page, sign);
     await see(page, "the endpoint answered 503");
@@ -283,7 +296,11 @@ test("the mode figures shows that an endpoint fails, but not its words", { slow:
   }
 });
 
-test("of more topics than an answer holds the last is paged to, and found", { slow: true }, async ({ t, page, open }) => {
+test("of more topics than an answer holds the last is paged to, and found", { slow: true }, async ({
+  t,
+  page,
+  open,
+}) => {
   const own = unique("zz");
   const topics = await Promise.all(Array.from({ length: 610 }, (_, at) => newTopic(`${own}-${1000 + at}`)));
   t.after(() => Promise.all(topics.map(({ arn }) => sns.deleteTopic({ TopicArn: arn }))));

@@ -1,14 +1,14 @@
 package io.tern.access;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static io.tern.access.ClosedNode.A;
 import static io.tern.access.ClosedNode.B;
 import static io.tern.access.ClosedNode.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.proto.console.ConsoleGrpc;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Figures of topics, dry runs and the topology tell nothing that SQS and SNS would refuse. */
 @ExtendWith(SharedNode.class)
@@ -18,7 +18,9 @@ class TopicLooksTest {
 
   private final ClosedNode node;
 
-  TopicLooksTest(ClosedNode node) { this.node = node; }
+  TopicLooksTest(ClosedNode node) {
+    this.node = node;
+  }
 
   @Test
   void whoMayOnlyListSeesNeitherFiltersNorDeadLettersNorFigures() {
@@ -30,9 +32,13 @@ class TopicLooksTest {
     String topic = ours.fill("topic_arn: '{topic}'");
 
     assertThat(around(node.owner, ours.get("topic"))).contains("oolong", "unlisted-dead");
-    assertThat(around(lister, ours.get("topic"))).contains(ours.get("queue-arn"), "denied").doesNotContain("oolong", "unlisted-dead", "count:");
+    assertThat(around(lister, ours.get("topic")))
+        .contains(ours.get("queue-arn"), "denied")
+        .doesNotContain("oolong", "unlisted-dead", "count:");
     assertThat(around(lister, dead.get("dead-letters"))).doesNotContain("links");
-    assertThat(lister.grpc(ConsoleGrpc.getListSubscriptionFiguresMethod(), topic).text()).contains(ours.get("queue-arn"), "denied").doesNotContain("oolong", "unlisted-dead");
+    assertThat(lister.grpc(ConsoleGrpc.getListSubscriptionFiguresMethod(), topic).text())
+        .contains(ours.get("queue-arn"), "denied")
+        .doesNotContain("oolong", "unlisted-dead");
     lister.grpc(ConsoleGrpc.getTestPublishMethod(), topic).refused();
   }
 
@@ -40,7 +46,11 @@ class TopicLooksTest {
   void aDenyOnOneQueueHidesItsLinkAndItsCount() {
     Things source = new Things(node.owner, "veiled");
     Things dead = new Things(node.owner, "veiled-dead");
-    source.call("sqs SetQueueAttributes QueueUrl={queue} Attribute.1.Name=RedrivePolicy Attribute.1.Value=" + dead.get("redrive")).done();
+    source
+        .call(
+            "sqs SetQueueAttributes QueueUrl={queue} Attribute.1.Name=RedrivePolicy Attribute.1.Value="
+                + dead.get("redrive"))
+        .done();
     Visitor reader = node.user(A, "veiled-reader", "*", List.of("sqs:*", "sns:*"));
     assertThat(around(reader, source.get("queue-arn"))).contains("after 1 receive");
 
@@ -55,7 +65,11 @@ class TopicLooksTest {
     var _ = ours.get("subscription");
     ours.queuePolicy(policy("Deny", "sqs:SendMessage", "'*'"));
 
-    assertThat(node.owner.grpc(ConsoleGrpc.getTestPublishMethod(), ours.fill("topic_arn: '{topic}'")).text()).contains("policy does not let the topic send");
+    assertThat(
+            node.owner
+                .grpc(ConsoleGrpc.getTestPublishMethod(), ours.fill("topic_arn: '{topic}'"))
+                .text())
+        .contains("policy does not let the topic send");
   }
 
   @Test
@@ -66,7 +80,9 @@ class TopicLooksTest {
     var _ = new Things(other, "his-alone").get("subscription");
 
     assertThat(around(other, "")).contains("his-alone").doesNotContain("ours-alone");
-    assertThat(other.grpc(ConsoleGrpc.getListTopicFiguresMethod(), "contains: 'ALONE'").text()).contains("his-alone").doesNotContain("ours-alone");
+    assertThat(other.grpc(ConsoleGrpc.getListTopicFiguresMethod(), "contains: 'ALONE'").text())
+        .contains("his-alone")
+        .doesNotContain("ours-alone");
     for (String request : List.of("around: '{topic}'", "around: '{queue-arn}'")) {
       other.grpc(ConsoleGrpc.getGetTopologyMethod(), ours.fill(request)).is("InvalidParameter");
     }

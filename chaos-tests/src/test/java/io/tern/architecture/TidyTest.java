@@ -68,6 +68,7 @@ class TidyTest {
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "TextLimits.java"), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "AccessLimits.java"), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "ConnectionLimits.java"), files)).isEmpty();
+    assertThat(TidyRules.constantsAreUsed(file(LIMITS + "TopologyLimits.java"), files)).isEmpty();
   }
 
   @Test

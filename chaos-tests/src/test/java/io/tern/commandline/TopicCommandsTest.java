@@ -1,6 +1,5 @@
 package io.tern.commandline;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,36 +36,58 @@ class TopicCommandsTest {
   }
 
   @Test
-void aDryRunAndTheTopologyTellWhoGetsWhat() {
-String topic = sns.createTopic(r -> r.name("tried")).topicArn();
-for (String queue : List.of("all", "dear", "small", "gone")) {
-sqs.createQueue(r -> r.queueName(queue).attributesWithStrings(queue.equals("small") ? Map.of("MaximumMessageSize", "1024") : Map.of()));
-String filter = queue.equals("dear") ? "{\"amount\":[{\"numeric\":[\">\",100]}]}" : "{}";
-sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(topic.replace(":sns:", ":sqs:").replace("tried", queue)).attributes(Map.of("FilterPolicy", filter)));
-}
-sqs.deleteQueue(r -> r.queueUrl(sqs.getQueueUrl(q -> q.queueName("gone")).queueUrl()));
+  void aDryRunAndTheTopologyTellWhoGetsWhat() {
+    String topic = sns.createTopic(r -> r.name("tried")).topicArn();
+    for (String queue : List.of("all", "dear", "small", "gone")) {
+      sqs.createQueue(r ->
+          r.queueName(queue)
+              .attributesWithStrings(
+                  queue.equals("small") ? Map.of("MaximumMessageSize", "1024") : Map.of()));
+      String filter = queue.equals("dear") ? "{\"amount\":[{\"numeric\":[\">\",100]}]}" : "{}";
+      sns.subscribe(r ->
+          r.topicArn(topic)
+              .protocol("sqs")
+              .endpoint(topic.replace(":sns:", ":sqs:").replace("tried", queue))
+              .attributes(Map.of("FilterPolicy", filter)));
+    }
+    sqs.deleteQueue(r -> r.queueUrl(sqs.getQueueUrl(q -> q.queueName("gone")).queueUrl()));
 
-assertThat(tern.run("topic", "test", "tried", "tea".repeat(400), "--attribute", "amount:Number=3").done().out())
-.containsPattern("yes .*:all\n").containsPattern("no .*:dear +amount 3 is not > 100").containsPattern("no .*:small +it exceeds").containsPattern("no .*:gone +the queue is gone").endsWith("1 of 4 would get it\n");
-assertThat(tern.run("topic", "test", "tried", "{\"a\":2}", "--filter={\"a\":[1]}", "--filter-body").done().out()).isEqualTo("it does not match: a 2 is not 1\n");
-assertThat(tern.run("topic", "test", "tried", "--filter={").err()).contains("FilterPolicy");
-String url = sqs.getQueueUrl(q -> q.queueName("all")).queueUrl();
-assertThat(sqs.receiveMessage(r -> r.queueUrl(url)).messages()).isEmpty();
+    assertThat(
+            tern.run("topic", "test", "tried", "tea".repeat(400), "--attribute", "amount:Number=3")
+                .done()
+                .out())
+        .containsPattern("yes .*:all\n")
+        .containsPattern("no .*:dear +amount 3 is not > 100")
+        .containsPattern("no .*:small +it exceeds")
+        .containsPattern("no .*:gone +the queue is gone")
+        .endsWith("1 of 4 would get it\n");
+    assertThat(
+            tern.run("topic", "test", "tried", "{\"a\":2}", "--filter={\"a\":[1]}", "--filter-body")
+                .done()
+                .out())
+        .isEqualTo("it does not match: a 2 is not 1\n");
+    assertThat(tern.run("topic", "test", "tried", "--filter={").err()).contains("FilterPolicy");
+    String url = sqs.getQueueUrl(q -> q.queueName("all")).queueUrl();
+    assertThat(sqs.receiveMessage(r -> r.queueUrl(url)).messages()).isEmpty();
 
-assertThat(tern.run("topology", "--topic", "tried").done().out()).containsPattern("topic tried +amount > 100 +dear").containsPattern("topic tried +everything +gone +- +the queue is gone");
-assertThat(tern.run("topology", "--hops", "11").err()).contains("at most 10");
-sns.publish(r -> r.topicArn(topic).message("tea"));
-await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-JsonNode around = tern.run("topology", "--queue=all", "--output=json").json();
-assertThat(around.findValuesAsText("count")).containsExactly("1", "1");
-assertThat(around.findValuesAsText("note")).containsExactly("1 lost in the last hour");
-});
-sns.deleteTopic(r -> r.topicArn(topic));
-assertThat(tern.run("topology", "--queue=all").done().out()).startsWith("no subscriptions");
-}
+    assertThat(tern.run("topology", "--topic", "tried").done().out())
+        .containsPattern("topic tried +amount > 100 +dear")
+        .containsPattern("topic tried +everything +gone +- +the queue is gone");
+    assertThat(tern.run("topology", "--hops", "11").err()).contains("at most 10");
+    sns.publish(r -> r.topicArn(topic).message("tea"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> {
+          JsonNode around = tern.run("topology", "--queue=all", "--output=json").json();
+          assertThat(around.findValuesAsText("count")).containsExactly("1", "1");
+          assertThat(around.findValuesAsText("note")).containsExactly("1 lost in the last hour");
+        });
+    sns.deleteTopic(r -> r.topicArn(topic));
+    assertThat(tern.run("topology", "--queue=all").done().out()).startsWith("no subscriptions");
+  }
 
-@Test
-void createListDescribeAndDelete() {
+  @Test
+  void createListDescribeAndDelete() {
     tern.run("topic", "describe", "absent").failed(1, "topic \"absent\" does not exist");
     assertThat(
             tern.run("topic", "create", "make-me", "--display-name", "Tea", "--tag", "a=b")

@@ -35,12 +35,7 @@ final class NodeConsole {
     apis.sqs().addBrowsingTo(table, node.queues(), apis.directory(), apis.gate());
 
     // Topics, and what feeds what.
-    table.and(
-        node.topics()
-            .looks(
-                node.router(),
-                apis.gate(),
-                figures::of));
+    table.and(node.topics().looks(node.router(), apis.gate(), figures::of));
 
     return table;
   }

@@ -1,12 +1,13 @@
 package io.tern.node.topics;
 
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import io.tern.state.TopicId;
-import io.tern.proto.peer.TopicReading;
-import io.tern.state.limits.TopologyLimits;
-import io.tern.node.config.WallClock;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.peer.TopicReading;
+import io.tern.state.TopicId;
+import io.tern.state.limits.TopologyLimits;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 /** Counts slide with the time, and their number is bounded. */
 class TopicTrafficTest implements WallClock {
@@ -16,10 +17,14 @@ class TopicTrafficTest implements WallClock {
   private final TopicTraffic traffic = new TopicTraffic(this);
 
   @Override
-  public long wallMillis() { return 0; }
+  public long wallMillis() {
+    return 0;
+  }
 
   @Override
-  public long monotonicNanos() { return TimeUnit.SECONDS.toNanos(seconds); }
+  public long monotonicNanos() {
+    return TimeUnit.SECONDS.toNanos(seconds);
+  }
 
   @Test
   void aSteadyRateReadsTheSameAtEveryMoment() {
@@ -54,5 +59,7 @@ class TopicTrafficTest implements WallClock {
     assertThat(read().getPublished()).isEqualTo(1);
   }
 
-  private TopicReading read() { return traffic.read(TOPIC).orElseThrow(); }
+  private TopicReading read() {
+    return traffic.read(TOPIC).orElseThrow();
+  }
 }
