@@ -21,7 +21,7 @@ const link = (icon: IconName, label: string, note: string, to: string): Entry =>
 });
 
 function useEntries(contains: string, places: Place[]) {
-  const may = useMay("", ["sqs:ListQueues", "sns:ListTopics", "sqs:CreateQueue"]);
+  const may = useMay("", ["sqs:ListQueues", "sns:ListTopics", "sqs:CreateQueue", "sns:CreateTopic"]);
   const once = { everyMillis: 0, keep: true };
   const queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : undefined, once);
   const topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : undefined, once);
@@ -34,6 +34,7 @@ function useEntries(contains: string, places: Place[]) {
     ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
     ...places.map((place) => link(place.icon, place.label, "Screen", `#/${place.path}`)),
     ...(may("sqs:CreateQueue") ? [link("plus", "New queue", "", href(["queues"], { new: true }))] : []),
+    ...(may("sns:CreateTopic") ? [link("plus", "New topic", "", href(["topics"], { act: "new" }))] : []),
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Local times" : "Times in UTC", () => utc.set(!utc.get())),

@@ -48,7 +48,7 @@ export function Notice({
 function adviceFor({ status, code }: ApiError): string {
   if (status === 0) return "See that it runs, or open the console of another node.";
   if (/AccessDenied|Authorization/.test(code)) return "Ask whoever runs this cluster for the right.";
-  return status >= 500 ? "Try again in a moment. The overview tells whether the cluster is well." : "";
+  return status >= 500 ? "The overview tells whether the cluster is well." : "";
 }
 
 /** The node's words, and what to do. Nothing without an error. */

@@ -79,7 +79,7 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
         onChange={setPerSecond}
       />
       <p>
-        They get new ids, and their receives count from 0. This moves <strong>{amount}</strong> to{" "}
+        Messages get new ids, and their receives count from 0. This moves <strong>{amount}</strong> to{" "}
         <strong>{target}</strong>.
       </p>
     </ActDialog>

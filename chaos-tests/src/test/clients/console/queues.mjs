@@ -132,11 +132,16 @@ test("a redrive of 10 a second is watched and stopped; deleting tells what break
   await sqs.deleteQueue({ QueueUrl: source });
 });
 
-test("settings show a change before it is saved; tags and policy stay text", async ({ page, open, tolerate }) => {
+test("settings show a change before it is saved; tags and policy stay text", { slow: true }, async ({
+  page,
+  open,
+  tolerate,
+}) => {
   const name = `${unique("set")}.fifo`;
   const QueueUrl = await queueWith(name, 0, { FifoQueue: "true" });
   const script = "<img src=x onerror=alert(1)>";
-  await sqs.tagQueue({ QueueUrl, Tags: { note: `${script}\u202e` } });
+  // A tag may have no angle brackets.
+  await sqs.tagQueue({ QueueUrl, Tags: { note: "javascript:location=1" } });
   await open(`#/queues/${name}/settings`);
   await field(page, "Visibility timeout").fill("60");
   await field(page, "Retention").fill("3600");
@@ -151,15 +156,15 @@ test("settings show a change before it is saved; tags and policy stay text", asy
   assert.deepEqual([saved.VisibilityTimeout, saved.MessageRetentionPeriod, saved.DelaySeconds], ["60", "3600", "7"]);
 
   await link(page, "Access").click();
-  await page.getByText(`${script}‹U+202E›`).waitFor();
+  await page.locator("td > bdi").getByText("javascript:location=1").waitFor();
   await button(page, "Change policy").click();
   const policy = {
-    Id: script,
+    Id: `${script}\u202e`,
     Statement: [{ Effect: "Allow", Principal: "*", Action: "sqs:SendMessage", Resource: saved.QueueArn }],
   };
   await page.getByRole("textbox").fill(JSON.stringify(policy, null, 2));
   await button(page, "Save policy").click();
-  await page.locator("pre").getByText(script).waitFor();
+  await page.locator("pre").getByText(`${script}‹U+202E›`).waitFor();
   assert.deepEqual(JSON.parse((await attributesOf(QueueUrl)).Policy), policy);
 
   tolerate(/status of 40[04]/);

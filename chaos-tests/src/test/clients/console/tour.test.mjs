@@ -211,7 +211,8 @@ test("pictures for the manual", { slow: true, control: true }, async ({ page, op
   const [node] = (await startCluster(3, "--cluster-name=tea-shop")).nodes;
   const { trade } = await openShop(node);
   // Charts need some minutes to show.
-  for (let round = 0; round < 75; round++) await Promise.all([trade(round), pause(2000)]);
+  const end = Date.now() + 150_000;
+  for (let round = 0; Date.now() < end; round++) await Promise.all([trade(round), pause(2000)]);
   for (const [name, colorScheme] of Object.entries({ overview: "light", messages: "dark", topology: "light" })) {
     await page.emulateMedia({ colorScheme });
     await show(
