@@ -1,10 +1,10 @@
 package io.tern.protocols;
 
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import io.tern.disk.PeekedRow;
 import io.tern.disk.PeekedRows;
 import io.tern.disk.StoredMessage;
@@ -10,6 +11,7 @@ import io.tern.proto.content.MessageContent;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.protocols.MessageSearch;
+import io.tern.state.Bytes;
 import io.tern.state.QueueId;
 import io.tern.state.limits.BrowseLimits;
 import io.tern.state.limits.GrpcLimits;
@@ -116,21 +118,26 @@ final class Browse {
             ? bodies.plain(queue, row.message()).orElse(null)
             : null;
     readBytes += (stored == null ? row.message() : stored).content().bytes();
-    if (stored == null) {
+    if (stored == null || !isSought(stored)) {
       return;
     }
-    MessageContent content = contents.ofQueue(stored.plainContent());
-    if (search.finds(content, stored.group())) {
-      StoredMessage shown =
-          call.getPreviewBytes() == 0
-              ? stored
-              : MessageBodies.with(stored, contents.seal(preview(content)));
-      foundBytes += shown.content().bytes();
-      answer
-          .addMessagesBuilder()
-          .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
-          .setBodyBytes(content.getBodyBytes().size());
-    }
+    UnknownFieldSet fields = contents.fieldsOfQueue(stored.plainContent());
+    ByteString body =
+        ByteString.copyFrom(
+            fields.getField(MessageContent.BODY_FIELD_NUMBER).getLengthDelimitedList());
+    StoredMessage shown =
+        call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, preview(fields, body));
+    foundBytes += shown.content().bytes();
+    answer
+        .addMessagesBuilder()
+        .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
+        .setBodyBytes(body.size());
+  }
+
+  /** Only a search makes text of a whole body, which takes longer than reading it. */
+  private boolean isSought(StoredMessage stored) {
+    return call.getContains().isEmpty()
+        || search.finds(contents.ofQueue(stored.plainContent()), stored.group());
   }
 
   private boolean isInState(PeekedMessages.Message message) {
@@ -144,16 +151,21 @@ final class Browse {
   }
 
   /** The cut is between two characters. */
-  private MessageContent preview(MessageContent content) {
-    ByteString body = content.getBodyBytes();
+  private Bytes preview(UnknownFieldSet fields, ByteString body) {
     int end = Math.min(call.getPreviewBytes(), body.size());
     while (end < body.size() && (body.byteAt(end) & 0xC0) == 0x80) {
       end--;
     }
-    return content.toBuilder()
-        .clearAttributes()
-        .clearTraceHeader()
-        .setBodyBytes(body.substring(0, end))
-        .build();
+    UnknownFieldSet rest =
+        fields.toBuilder()
+            .clearField(MessageContent.BODY_FIELD_NUMBER)
+            .clearField(MessageContent.ATTRIBUTES_FIELD_NUMBER)
+            .clearField(MessageContent.TRACE_HEADER_FIELD_NUMBER)
+            .build();
+    return contents.seal(
+        MessageContent.newBuilder()
+            .setBodyBytes(body.substring(0, end))
+            .setUnknownFields(rest)
+            .build());
   }
 }
