@@ -28,7 +28,7 @@ class TopicLooksTest {
     Things dead = new Things(node.owner, "unlisted-dead");
     ours.call(SET + " AttributeName=FilterPolicy AttributeValue={\"kind\":[\"oolong\"]}").done();
     ours.call(SET + " AttributeName=RedrivePolicy AttributeValue=" + dead.get("redrive")).done();
-    Visitor lister = node.user(A, "topic-lister", "*", LISTS);
+    Visitor lister = node.user(A, "topic_lister", "*", LISTS);
     String topic = ours.fill("topic_arn: '{topic}'");
 
     assertThat(around(node.owner, ours.get("topic"))).contains("oolong", "unlisted-dead");
@@ -51,7 +51,7 @@ class TopicLooksTest {
             "sqs SetQueueAttributes QueueUrl={queue} Attribute.1.Name=RedrivePolicy Attribute.1.Value="
                 + dead.get("redrive"))
         .done();
-    Visitor reader = node.user(A, "veiled-reader", "*", List.of("sqs:*", "sns:*"));
+    Visitor reader = node.user(A, "veiled_reader", "*", List.of("sqs:*", "sns:*"));
     assertThat(around(reader, source.get("queue-arn"))).contains("after 1 receive");
 
     source.queuePolicy(policy("Deny", "sqs:GetQueueAttributes", "'*'"));

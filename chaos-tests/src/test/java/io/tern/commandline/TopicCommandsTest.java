@@ -38,7 +38,7 @@ class TopicCommandsTest {
   @Test
   void aDryRunAndTheTopologyTellWhoGetsWhat() {
     String topic = sns.createTopic(r -> r.name("tried")).topicArn();
-    for (String queue : List.of("all", "dear", "small", "gone")) {
+    for (String queue : List.of("any", "dear", "small", "gone")) {
       sqs.createQueue(r ->
           r.queueName(queue)
               .attributesWithStrings(
@@ -56,7 +56,7 @@ class TopicCommandsTest {
             tern.run("topic", "test", "tried", "tea".repeat(400), "--attribute", "amount:Number=3")
                 .done()
                 .out())
-        .containsPattern("yes .*:all\n")
+        .containsPattern("yes .*:any\n")
         .containsPattern("no .*:dear +amount 3 is not > 100")
         .containsPattern("no .*:small +it exceeds")
         .containsPattern("no .*:gone +the queue is gone")
@@ -67,7 +67,7 @@ class TopicCommandsTest {
                 .out())
         .isEqualTo("it does not match: a 2 is not 1\n");
     assertThat(tern.run("topic", "test", "tried", "--filter={").err()).contains("FilterPolicy");
-    String url = sqs.getQueueUrl(q -> q.queueName("all")).queueUrl();
+    String url = sqs.getQueueUrl(q -> q.queueName("any")).queueUrl();
     assertThat(sqs.receiveMessage(r -> r.queueUrl(url)).messages()).isEmpty();
 
     assertThat(tern.run("topology", "--topic", "tried").done().out())
@@ -78,12 +78,12 @@ class TopicCommandsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> {
-          JsonNode around = tern.run("topology", "--queue=all", "--output=json").json();
+          JsonNode around = tern.run("topology", "--queue=any", "--output=json").json();
           assertThat(around.findValuesAsText("count")).containsExactly("1", "1");
           assertThat(around.findValuesAsText("note")).containsExactly("1 lost in the last hour");
         });
     sns.deleteTopic(r -> r.topicArn(topic));
-    assertThat(tern.run("topology", "--queue=all").done().out()).startsWith("no subscriptions");
+    assertThat(tern.run("topology", "--queue=any").done().out()).startsWith("no subscriptions");
   }
 
   @Test
