@@ -186,7 +186,7 @@ public final class FiguresApi {
     }
     lookedNanos = ports.clock().monotonicNanos();
     CompletableFuture<T> answer =
-        CompletableFuture.supplyAsync(work, thread).thenCompose(made -> made);
+        CompletableFuture.completedFuture(work).thenComposeAsync(Supplier::get, thread);
     var _ = answer.whenComplete((_, _) -> looks.release());
     return caller.bringHome(answer);
   }
