@@ -57,8 +57,7 @@ final class CommandWords {
           PartitionCommandWords.change(Known.all(words.getChangeVisibility()));
       case PURGE_QUEUE -> PartitionCommandWords.purge(Known.all(words.getPurgeQueue()));
       case START_MOVE_TASK -> PartitionCommandWords.start(Known.all(words.getStartMoveTask()));
-      case ADVANCE_MOVE_TASK ->
-          PartitionCommandWords.advance(Known.all(words.getAdvanceMoveTask()));
+      case ADVANCE_MOVE_TASK -> PartitionCommandWords.step(Known.all(words.getAdvanceMoveTask()));
       case CANCEL_MOVE_TASK -> PartitionCommandWords.cancel(Known.all(words.getCancelMoveTask()));
       case TAKE_OUT -> TakeOutWords.command(Known.all(words.getTakeOut()));
       case PUBLISH -> TopicCommandWords.publish(Known.all(words.getPublish()));

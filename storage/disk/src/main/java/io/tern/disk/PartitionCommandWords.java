@@ -143,7 +143,7 @@ final class PartitionCommandWords {
         words.getPerSecond());
   }
 
-  static Command advance(AdvanceMoveTask words) {
+  static Command step(AdvanceMoveTask words) {
     List<MoveRoute> routes = new ArrayList<>(words.getRoutesCount());
     for (io.tern.proto.log.MoveRoute route : words.getRoutesList()) {
       routes.add(MoveWords.route(route));

@@ -221,7 +221,10 @@ public final class FifoQueue extends MessageQueue {
       blocks.remove(number);
     }
     refresh(group);
-    forgetSentTimes();
+    // Exact only when the queue runs empty; otherwise a mark lives until its messages expire.
+    if (messages == 0) {
+      sentTimes.forgetBelow(Long.MAX_VALUE);
+    }
   }
 
   /** Of a message that a move task takes and nobody has received: mostly of the first group. */
@@ -247,11 +250,7 @@ public final class FifoQueue extends MessageQueue {
     // In an order that a replica which began with a snapshot has too.
     shorter.sort(Comparator.comparingLong(group -> group.messages().first()));
     shorter.forEach(this::refresh);
-    if (messages == 0) {
-      sentTimes.forgetBelow(Long.MAX_VALUE);
-    } else {
-      sentTimes.forgetBelow(number + 1);
-    }
+    sentTimes.forgetBelow(messages == 0 ? Long.MAX_VALUE : number + 1);
   }
 
   /** A purge clears the memory of sends too. */
@@ -286,13 +285,6 @@ public final class FifoQueue extends MessageQueue {
       available.add(group);
     } else {
       available.remove(group);
-    }
-  }
-
-  /** Exact only when the queue runs empty; otherwise a mark lives until its messages expire. */
-  private void forgetSentTimes() {
-    if (messages == 0) {
-      sentTimes.forgetBelow(Long.MAX_VALUE);
     }
   }
 
