@@ -6,10 +6,14 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 /** The first answer in a stream of Ratis, for tests that play a leader. */
 record FirstAnswer<A>(CompletableFuture<A> future) implements StreamObserver<A> {
   @Override
-  public void onNext(A answer) { future.complete(answer); }
+  public void onNext(A answer) {
+    future.complete(answer);
+  }
 
   @Override
-  public void onError(Throwable failure) { future.completeExceptionally(failure); }
+  public void onError(Throwable failure) {
+    future.completeExceptionally(failure);
+  }
 
   @Override
   public void onCompleted() {}

@@ -1,10 +1,10 @@
 package io.tern.node.raft;
 
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -13,10 +13,8 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,9 +77,9 @@ class FirstEntryTest {
             .usePlaintext()
             .build();
     try {
-FirstAnswer<AppendEntriesReplyProto> answer = new FirstAnswer<>(new CompletableFuture<>());
-RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(answer).onNext(request.build());
-return answer.future().get();
+      FirstAnswer<AppendEntriesReplyProto> answer = new FirstAnswer<>(new CompletableFuture<>());
+      RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(answer).onNext(request.build());
+      return answer.future().get();
     } finally {
       channel.shutdownNow();
     }

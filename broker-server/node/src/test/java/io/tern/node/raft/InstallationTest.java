@@ -34,7 +34,6 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,8 +129,7 @@ class InstallationTest {
       ManagedChannel channel, Peer self, long term, long first) {
     CompletableFuture<InstallSnapshotReplyProto> answer = new CompletableFuture<>();
     RaftServerProtocolServiceGrpc.newStub(channel)
-        .installSnapshot(
-new FirstAnswer<>(answer))
+        .installSnapshot(new FirstAnswer<>(answer))
         .onNext(notification(self, term, first));
     return answer;
   }

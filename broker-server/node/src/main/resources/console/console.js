@@ -1,0 +1,3379 @@
+// node_modules/preact/dist/preact.mjs
+var n, t, r, i, f, u, o, e, l, c, a, s, h = Symbol.for("pv"), p = {}, y = [], v = /^m(i|n|o|s|text|space)$/, w = Array.isArray, d = y.slice, _ = Object.assign;
+function g(n2) {
+  n2 && n2.parentNode && n2.remove();
+}
+function m(r3, i3, f4, u3, o4) {
+  var e3 = { type: r3, props: i3, key: f4, ref: u3, __k: null, __: null, __b: 0, __e: null, __c: null, constructor: h, __v: o4 || ++t, __i: -1, __u: 0 };
+  return !o4 && n.vnode && n.vnode(e3), e3;
+}
+function $(n2) {
+  return n2.children;
+}
+function x(n2, t3) {
+  this.props = n2, this.context = t3, this.__g = 0;
+}
+function S(n2, t3) {
+  if (t3 != null) {
+    for (var r3; t3 < n2.__k.length; t3++) if ((r3 = n2.__k[t3]) && r3.__e) return r3.__e;
+    if (typeof n2.type != "function" || n2.props.__P) return null;
+  }
+  return n2.__ && S(n2.__, n2.__i + 1);
+}
+function C(t3) {
+  (8 & t3.__g || (t3.__g |= 8, i.push(t3), u++)) && f == n.debounceRendering || ((f = n.debounceRendering) || queueMicrotask)(j);
+}
+function j() {
+  try {
+    for (var t3, r3, e3, l3, c3, a4, s3, p3 = 1; i.length; ) if (n.__k && n.__k(), i.length > p3 && i.sort(o), t3 = i.shift(), p3 = i.length, t3 && 8 & t3.__g && (c3 = t3.__P) && (l3 = (r3 = t3.__v).__e, a4 = [], s3 = [], (e3 = _({ constructor: h }, r3)).__v = r3.__v + 1, n.vnode && n.vnode(e3), N(c3, e3, r3, t3.__n, c3.namespaceURI, 32 & r3.__u ? [l3] : null, a4, l3 || S(r3), 32 & r3.__u, s3), e3.__v = r3.__v, e3.__.__k[e3.__i] = e3, B(a4, e3, s3), r3.__ = r3.__e = null, e3.__e != l3)) for (; (e3 = e3.__) && e3.__c && !e3.props.__P; ) e3.__e = null, e3.__k.some(function(n2) {
+      return n2 && (e3.__e = n2.__e);
+    });
+  } finally {
+    (u = i.length) && (f || queueMicrotask)(j);
+  }
+}
+function L(n2, t3, r3, i3, f4, u3, o4, e3, l3, c3, a4) {
+  var s3, h3, v3, d3, _3, g3, k2, b2 = i3.__k || y;
+  for (w(t3) || (t3 = [t3]), l3 = H(r3, t3, b2, l3, g3 = t3.length), s3 = 0; s3 < g3; s3++) (v3 = r3.__k[s3]) != null && (h3 = ~v3.__i && b2[v3.__i] || p, v3.__i = s3, k2 = N(n2, v3, h3, f4, u3, o4, e3, l3, c3, a4), d3 = v3.__e, (h3.ref != v3.ref || 8 & h3.__u) && (h3.ref && E(h3.ref, null, v3, h3), v3.ref && a4.push(v3.ref, v3.__c || d3, v3)), _3 = _3 || d3, !(4 & v3.__u) || v3.__v && l3 && l3 == h3.__e && typeof v3.type == "function" ? typeof v3.type == "function" && k2 !== void 0 ? l3 = k2 : d3 && (l3 = d3.nextSibling) : l3 = I(v3, l3, n2, !h3.__v), h3.__ && (h3.__ = h3.__e = null), v3.__u &= -21);
+  return r3.__e = _3, l3;
+}
+function H(n2, t3, r3, i3, f4) {
+  var u3, o4, e3, l3, c3, a4, s3, p3, y3, v3 = r3.length, d3 = v3, _3 = 0, g3 = 0, k2 = n2.__k = Array(f4);
+  for (u3 = 0; u3 < f4; u3++) (o4 = t3[u3]) != null && typeof o4 != "boolean" && typeof o4 != "function" ? (typeof o4 != "object" || o4.constructor === String ? o4 = k2[u3] = m(null, o4) : w(o4) ? o4 = k2[u3] = m($, { children: o4 }) : o4.constructor === h && o4.__b ? o4 = k2[u3] = m(o4.type, o4.props, o4.key, o4.ref, o4.__v) : k2[u3] = o4, l3 = u3 + _3, o4.__ = n2, o4.__b = n2.__b + 1, e3 = null, ~(c3 = o4.__i = A(o4, r3, l3, d3)) && (d3--, (e3 = r3[c3]) && (e3.__u |= 2)), e3 && e3.__v ? (o4.__u |= 16, c3 == l3 - 1 ? _3-- : c3 == l3 + 1 ? _3++ : c3 != l3 && (c3 > l3 ? _3-- : _3++, g3 = 1)) : (~c3 || (f4 > v3 ? _3-- : f4 < v3 && _3++), typeof o4.type != "function" && (o4.__u |= 4))) : k2[u3] = null;
+  if (g3) {
+    for (a4 = [], s3 = [], u3 = 0; u3 < f4; u3++) if ((o4 = k2[u3]) && 16 & o4.__u) {
+      for (_3 = 0, p3 = a4.length; _3 < p3; ) a4[y3 = _3 + p3 >> 1] < o4.__i ? _3 = y3 + 1 : p3 = y3;
+      a4[_3] = o4.__i, s3[u3] = _3 + 1;
+    }
+    for (_3 = a4.length; u3--; ) s3[u3] && (s3[u3] == _3 ? _3-- : k2[u3].__u |= 4);
+  }
+  if (d3) for (u3 = 0; u3 < v3; u3++) !(e3 = r3[u3]) || 2 & e3.__u || (e3.__e == i3 && (i3 = S(e3)), F(e3, e3));
+  return i3;
+}
+function I(n2, t3, r3, i3) {
+  var f4, u3, o4, e3, l3;
+  if (typeof n2.type == "function") {
+    if (n2.props.__P) return t3;
+    if (f4 = n2.__k) for (u3 = 0; u3 < f4.length; u3++) (o4 = f4[u3]) && (o4.__ = n2, t3 = I(o4, t3, r3, !1));
+    return t3;
+  }
+  for (t3 && !t3.parentNode && (t3 = S(n2)) && !t3.parentNode && (t3 = null), e3 = n2.__e, l3 = t3; l3 && l3.nodeType == 8; ) l3 = l3.nextSibling;
+  for (e3 != l3 && (!i3 && r3.moveBefore && e3.parentNode ? r3.moveBefore(e3, t3) : r3.insertBefore(e3, t3 || null)), t3 = e3; (t3 = t3 && t3.nextSibling) && t3.nodeType == 8 && !t3.data.startsWith("$s"); ) ;
+  return t3;
+}
+function A(n2, t3, r3, i3) {
+  var f4, u3 = n2.key, o4 = n2.type, e3 = t3[r3], l3 = e3 && !(2 & e3.__u);
+  if (e3 === null && u3 == null || l3 && u3 == e3.key && o4 == e3.type) return r3;
+  if (i3 > (l3 ? 1 : 0)) {
+    for (f4 = r3 - 1; f4 >= 0; f4--) if ((e3 = t3[f4]) && !(2 & e3.__u) && u3 == e3.key && o4 == e3.type) return f4;
+    for (f4 = r3 + 1; f4 < t3.length; f4++) if ((e3 = t3[f4]) && !(2 & e3.__u) && u3 == e3.key && o4 == e3.type) return f4;
+  }
+  return -1;
+}
+function O(n2, t3, r3) {
+  r3 == null && (r3 = ""), t3[0] == "-" ? n2.setProperty(t3, r3) : n2[t3] = r3;
+}
+function P(n2, t3, r3, i3, f4) {
+  var u3, o4;
+  if (t3 == "style") if (typeof r3 == "string") n2.style.cssText = r3;
+  else {
+    if (typeof i3 == "string" && (n2.style.cssText = i3 = ""), i3) for (t3 in i3) r3 && t3 in r3 || O(n2.style, t3);
+    if (r3) for (t3 in r3) i3 && r3[t3] === i3[t3] || O(n2.style, t3, r3[t3]);
+  }
+  else if (t3[0] == "o" && t3[1] == "n") typeof r3 != "function" && (r3 = null), (n2.__e || (n2.__e = {}))[t3] = r3, r3 && typeof i3 == "function" || (o4 = a[t3] || (a[t3] = T(t3)), (n2.__a || (n2.__a = {}))[t3] = c, u3 = t3 != (t3 = t3.replace(l, "$1")), (t3 = t3.slice(2))[0] < "a" && (t3 = t3.toLowerCase()), r3 ? n2.addEventListener(t3, o4, u3) : n2.removeEventListener(t3, o4, u3));
+  else {
+    if (f4 == "http://www.w3.org/2000/svg") t3 = t3.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
+    else if (t3 != "width" && t3 != "height" && t3 != "href" && t3 != "list" && t3 != "form" && t3 != "tabIndex" && t3 != "download" && t3 != "rowSpan" && t3 != "colSpan" && t3 != "role" && t3 != "popover" && t3 in n2) try {
+      return void (n2[t3] = r3 ?? "");
+    } catch {
+    }
+    if (typeof r3 == "function") return;
+    r3 == null || r3 === !1 && t3[4] != "-" ? n2.removeAttribute(t3) : n2.setAttribute(t3, t3 == "popover" && r3 == 1 ? "" : r3);
+  }
+}
+function T(t3) {
+  return function(r3) {
+    var i3 = this.__e;
+    if (i3) {
+      if (i3 = i3[t3], r3[e] == null) r3[e] = c++;
+      else if (r3[e] < this.__a[t3]) return;
+      return i3(n.event ? n.event(r3) : r3);
+    }
+  };
+}
+function N(t3, r3, i3, f4, u3, o4, e3, l3, c3, a4) {
+  var s3, p3, v3, w2, d3, k2, b2, m3, M, C3, j3, H2, I2, q, A3, O3, P3, T2, N2 = r3.type;
+  if (r3.constructor !== h) return null;
+  128 & i3.__u && (c3 = 32 & i3.__u, s3 = i3.__c.__z) && (r3.__u |= c3, p3 = o4 = [], s3.nodeType == 8 ? l3 = V(s3, o4) : o4.push(s3), l3 = o4[0] || l3), (s3 = n.__b) && s3(r3);
+  n: if (typeof N2 == "function") {
+    v3 = e3.length;
+    try {
+      if (m3 = r3.props, M = (s3 = N2.prototype) && s3.render, C3 = (s3 = N2.contextType) && f4[s3.__c], j3 = s3 ? C3 ? C3.props.value : s3.__ : f4, (w2 = i3.__c) ? (r3.__c = w2, 2 & w2.__g && (w2.__g |= 1)) : (M ? r3.__c = w2 = new N2(m3, j3) : (r3.__c = w2 = new x(m3, j3), w2.constructor = N2, w2.render = G), C3 && C3.sub(w2), w2.state || (w2.state = {}), w2.__n = f4, w2.__g |= 8, w2.__h = [], w2.__k = []), M && (w2.__s || (w2.__s = w2.state), N2.getDerivedStateFromProps && (w2.__s == w2.state && (w2.__s = _({}, w2.__s)), _(w2.__s, N2.getDerivedStateFromProps(m3, w2.__s)))), d3 = w2.props, k2 = w2.state, w2.__v = r3, i3.__c) {
+        if (m3 !== d3 && M && !N2.getDerivedStateFromProps && w2.componentWillReceiveProps && w2.componentWillReceiveProps(m3, j3), r3.__v == i3.__v && !(8 & w2.__g) || !(4 & w2.__g) && w2.shouldComponentUpdate && w2.shouldComponentUpdate(m3, w2.__s, j3) === !1) {
+          r3.__v != i3.__v && (w2.props = m3, w2.state = w2.__s, w2.__g &= -9), r3.__e = i3.__e, r3.__k = i3.__k, r3.__k.some(function(n2) {
+            n2 && (n2.__ = r3);
+          }), y.push.apply(w2.__h, w2.__k), w2.__k = [], w2.__h.length && e3.push(w2), l3 = S(i3);
+          break n;
+        }
+        w2.componentWillUpdate && w2.componentWillUpdate(m3, w2.__s, j3), M && w2.componentDidUpdate && w2.__h.push(function() {
+          w2.componentDidUpdate(d3, k2, b2);
+        });
+      } else M && !N2.getDerivedStateFromProps && w2.componentWillMount && w2.componentWillMount(), M && w2.componentDidMount && w2.__h.push(w2.componentDidMount);
+      w2.context = j3, w2.props = m3, w2.__P = t3, w2.__g &= -5, H2 = n.__r, I2 = M ? 1 : 25;
+      do
+        w2.__g &= -9, H2 && H2(r3), s3 = w2.render(w2.props, w2.state = w2.__s, w2.context);
+      while (8 & w2.__g && --I2);
+      M && (y.push.apply(w2.__h, w2.__k), w2.__k = []), w2.state = w2.__s, w2.getChildContext && (f4 = _({}, f4, w2.getChildContext())), M && i3.__c && w2.getSnapshotBeforeUpdate && (b2 = w2.getSnapshotBeforeUpdate(d3, k2)), q = s3 && s3.type === $ && s3.key == null ? s3.props.children : s3, m3.__P && (s3 = l3, u3 = (t3 = m3.__P).namespaceURI, c3 = o4 = null, i3.props && i3.props.__P != t3 && (i3.__k.some(function(n2) {
+        n2 && F(n2, n2);
+      }), i3.__k = null), l3 = i3.__k && S(i3, 0)), l3 = L(t3, q, r3, i3, f4, u3, o4, e3, l3, c3, a4), m3.__P && (r3.__e = null, l3 = s3), r3.__u &= -161, p3 && p3.some(g), w2.__h.length && e3.push(w2), 1 & w2.__g && (w2.__g &= -4);
+    } catch (t4) {
+      if (e3.length = v3, r3.__v = null, c3 || o4) if (t4 && t4.then) {
+        if (r3.__u |= 128 | c3, o4) {
+          for (~(P3 = o4.indexOf(l3 || void 0)) || (P3 = o4.length); (T2 = o4[P3 - 1]) && T2.nodeType == 8; ) P3--;
+          for (; P3 < o4.length; P3++) if (T2 = o4[P3]) if (o4[P3] = null, A3) {
+            if (T2 == O3) break;
+          } else {
+            if (T2.nodeType != 8) break;
+            T2.data.startsWith("$s") && (O3 = V(A3 = T2));
+          }
+        }
+        if (!A3) {
+          for (; l3 && l3.nodeType == 8 && l3.nextSibling; ) l3 = l3.nextSibling;
+          A3 = l3;
+        }
+        (s3 = V(A3 = r3.__c.__z || (r3.__c.__z = A3))) ? (r3.__e = A3, l3 = s3) : r3.__e = l3, l3 = l3 && l3.nextSibling;
+      } else o4 && o4.some(g);
+      else r3.__e = i3.__e;
+      r3.__k || (r3.__k = i3.__k || []), r3.__k.some(function(n2) {
+        n2 && (n2.__ = r3);
+      }), t4 && t4.then || z(r3), (s3 = i3.__c) && s3.__v != r3 && ((r3.__c = s3).__v = r3), n.__e(t4, r3, i3);
+    }
+  } else l3 = r3.__e = D(i3.__e, r3, i3, f4, u3, o4, e3, c3, a4, t3);
+  return (s3 = n.diffed) && s3(r3), l3;
+}
+function V(n2, t3) {
+  if (n2 && n2.nodeType == 8 && n2.data.startsWith("$s")) for (var r3 = 1; n2 = n2.nextSibling; ) {
+    if (n2.nodeType == 8) {
+      if (n2.data.startsWith("$s")) r3++;
+      else if (n2.data.startsWith("/$s") && !--r3) return n2;
+    }
+    t3 && t3.push(n2);
+  }
+}
+function z(n2) {
+  n2 && (n2.__c && (n2.__c.__g |= 4), n2.__k && n2.__k.some(z));
+}
+function B(t3, r3, i3) {
+  for (var f4 = 0; f4 < i3.length; ) E(i3[f4++], i3[f4++], i3[f4++]);
+  n.__c && n.__c(r3, t3), t3.some(function(r4) {
+    try {
+      t3 = r4.__h, r4.__h = [], t3.some(function(n2) {
+        n2.call(r4);
+      });
+    } catch (t4) {
+      n.__e(t4, r4.__v);
+    }
+  });
+}
+function D(t3, r3, i3, f4, u3, o4, e3, l3, c3, a4) {
+  var s3, h3, y3, w2, _3, k2, b2, m3, M = i3.props || p, $2 = r3.props, x3 = r3.type;
+  if (x3 == "svg" ? u3 = "http://www.w3.org/2000/svg" : x3 == "math" ? u3 = "http://www.w3.org/1998/Math/MathML" : u3 || (u3 = "http://www.w3.org/1999/xhtml"), o4) {
+    for (s3 = 0; s3 < o4.length; s3++) if ((_3 = o4[s3]) && (x3 ? _3.localName == x3 : _3.nodeType == 3)) {
+      t3 = _3, o4[s3] = null;
+      break;
+    }
+  }
+  if (!t3) {
+    if (m3 = a4.ownerDocument || document, !x3) return m3.createTextNode($2);
+    t3 = m3.createElementNS(u3, x3, $2.is ? $2 : a4), l3 && (n.__m && n.__m(r3, o4), l3 = !1), o4 = null;
+  }
+  if (x3) {
+    if (a4 = x3 == "template" && t3.content || t3, o4 = x3 == "textarea" && $2.defaultValue != null ? null : o4 && d.call(a4.childNodes), !l3 && o4) for (M = {}, s3 = 0; s3 < t3.attributes.length; s3++) M[(_3 = t3.attributes[s3]).name] = _3.value;
+    for (s3 in M) _3 = M[s3], s3 == "dangerouslySetInnerHTML" ? y3 = _3 : s3 == "children" || s3 in $2 || s3 == "value" && "defaultValue" in $2 || s3 == "checked" && "defaultChecked" in $2 || P(t3, s3, null, _3, u3);
+    for (s3 in $2) _3 = $2[s3], s3 == "children" ? w2 = _3 : s3 == "dangerouslySetInnerHTML" ? h3 = _3 : s3 == "value" ? k2 = _3 : s3 == "checked" ? b2 = _3 : l3 && typeof _3 != "function" || M[s3] === _3 || P(t3, s3, _3, M[s3], u3);
+    h3 ? (l3 || y3 && (h3.__html == y3.__html || h3.__html == t3.innerHTML) || (t3.innerHTML = h3.__html), r3.__k = []) : (y3 && (t3.textContent = ""), (x3 == "foreignObject" || u3 == "http://www.w3.org/1998/Math/MathML" && v.test(x3)) && (u3 = "http://www.w3.org/1999/xhtml"), L(a4, w2, r3, i3, f4, u3, o4, e3, o4 ? o4[0] : i3.__k && S(i3, 0), l3, c3), o4 && o4.some(g)), l3 && x3 != "textarea" || (s3 = "value", x3 == "progress" && k2 == null ? t3.removeAttribute(s3) : k2 == null || k2 === t3[s3] && (x3 != "progress" || k2) || P(t3, s3, k2, M[s3], u3), s3 = "checked", b2 != null && b2 != t3[s3] && P(t3, s3, b2, M[s3], u3));
+  } else M === $2 || l3 && t3.data == $2 || (t3.data = $2);
+  return t3;
+}
+function E(t3, r3, i3, f4) {
+  try {
+    typeof t3 == "function" ? r3 ? r3.__x = t3(r3) || 1 : f4 && (f4 = f4.__c || f4.__e) && (r3 = f4.__x) && (f4.__x = null, typeof r3 == "function" ? r3() : t3(null)) : t3.current = r3;
+  } catch (t4) {
+    n.__e(t4, i3);
+  }
+}
+function F(t3, r3, i3) {
+  var f4, u3, o4, e3;
+  if (n.unmount && n.unmount(t3), !(f4 = t3.ref) || f4.current && f4.current != t3.__e || E(f4, null, r3, t3), f4 = t3.__c) {
+    if (f4.componentWillUnmount) try {
+      f4.componentWillUnmount();
+    } catch (t4) {
+      n.__e(t4, r3);
+    }
+    f4.__P = f4.__n = null;
+  }
+  if (f4 = t3.__k) for (e3 = 0; e3 < f4.length; e3++) f4[e3] && F(f4[e3], r3, typeof t3.type != "function" || i3 && !t3.props.__P);
+  i3 || ((f4 = t3.__c) && (f4 = f4.__z) && (u3 = V(f4, o4 = [])) && (f4 == t3.__e && o4.some(g), g(u3), g(f4)), g(t3.__e)), t3.__e = t3.__c = t3.__ = null;
+}
+function G(n2, t3, r3) {
+  return this.constructor(n2, r3);
+}
+function J(t3, r3) {
+  var i3, f4, u3, o4;
+  n.__ && n.__(t3, r3), r3.nodeType == 9 && (r3 = r3.documentElement), f4 = (i3 = t3 && 32 & t3.__u) ? null : r3.__k, r3.__k = m($, { children: [t3] }), u3 = [], o4 = [], N(r3, r3.__k, f4 || p, p, r3.namespaceURI, f4 ? null : r3.firstChild ? d.call(r3.childNodes) : null, u3, f4 ? f4.__e : r3.firstChild, i3, o4), B(u3, r3.__k, o4), r3.__k.props.children = null;
+}
+n = { __e: function(n2, t3, r3, i3) {
+  for (var f4, o4, e3; t3 = t3.__; ) if ((f4 = t3.__c) && (t3 = f4.__v) && !(1 & f4.__g)) {
+    f4.__g |= 4;
+    try {
+      if ((e3 = (o4 = f4.constructor) && o4.getDerivedStateFromError) && f4.setState(o4.getDerivedStateFromError(n2)), f4.componentDidCatch && (f4.componentDidCatch(n2, i3 || {}), e3 = 1), e3 && 8 & f4.__g) return void (f4.__g |= 2);
+    } catch (t4) {
+      n2 = t4;
+    }
+  }
+  throw u = 0, n2;
+} }, t = 0, r = function(n2) {
+  return n2 != null && n2.constructor === h;
+}, x.prototype.setState = function(n2, t3) {
+  var r3 = this.__s;
+  r3 && r3 != this.state || (r3 = this.__s = _({}, this.state)), typeof n2 == "function" && (n2 = n2(_({}, r3), this.props)), n2 && (_(r3, n2), this.__v && (t3 && this.__k.push(t3), C(this)));
+}, x.prototype.forceUpdate = function(n2) {
+  this.__v && (this.__g |= 4, n2 && this.__h.push(n2), C(this));
+}, x.prototype.render = $, i = [], u = 0, o = function(n2, t3) {
+  return n2.__v.__b - t3.__v.__b;
+}, e = Symbol(), l = /(PointerCapture)$|Capture$/i, c = 0, a = {}, s = 0;
+
+// node_modules/preact/hooks/dist/hooks.mjs
+var t2, r2, u2, o2 = Object.is, i2 = 0, f2 = [], c2 = [], e2 = n, a2 = e2.__r, v2 = e2.diffed, l2 = e2.__c, h2 = e2.unmount;
+function m2(n2) {
+  var u3 = t2++;
+  e2.__h && e2.__h(r2, u3, i2 || n2), i2 = 0;
+  var o4 = r2.__H || (r2.__H = { __: [], __h: [] });
+  return o4.__[u3] || (o4.__[u3] = {});
+}
+function s2(n2) {
+  return i2 = 1, p2(D2, n2);
+}
+function p2(n2, t3, u3) {
+  var i3, f4 = m2(2);
+  return f4.t = n2, f4.__c || (f4.__ = [u3 ? u3(t3) : D2(void 0, t3), function(n3) {
+    var t4 = (f4.__N || f4.__)[0], r3 = f4.t(t4, n3);
+    o2(t4, r3) || (f4.__N = [r3, f4.__[1]], f4.__c.setState({}));
+  }], f4.__c = r2, r2.__f || (r2.__f = !0, r2.shouldComponentUpdate = (i3 = r2.shouldComponentUpdate, function(n3, t4, r3) {
+    var u4 = this.__H;
+    if (!u4) return !0;
+    var f5 = !1, c3 = this.props != n3;
+    if (u4.__.some(function(n4) {
+      n4.__N && (f5 = !0, o2(n4.__[0], n4.__N[0]) || (c3 = !0));
+    }), i3) {
+      var e3 = i3.call(this, n3, t4, r3);
+      return f5 ? e3 || c3 : e3;
+    }
+    return !f5 || c3;
+  }))), f4.__;
+}
+function y2(n2, t3) {
+  var u3 = m2(3);
+  !e2.__s && C2(u3.__H, t3) && (u3.__P = !0, u3.__ = n2, u3.u = t3, r2.__H.__h.push(u3));
+}
+function d2(n2, t3) {
+  var u3 = m2(4);
+  !e2.__s && C2(u3.__H, t3) && (u3.__P = !1, u3.__ = n2, u3.u = t3, r2.__h.push(u3));
+}
+function _2(n2) {
+  return i2 = 5, A2(function() {
+    return { current: n2 };
+  }, []);
+}
+function A2(n2, t3) {
+  var r3 = m2(7);
+  return C2(r3.__H, t3) && (r3.__ = n2(), r3.__H = t3), r3.__;
+}
+function b(n2) {
+  var t3 = m2(10), u3 = s2();
+  return t3.__ = n2, r2.componentDidCatch || (r2.componentDidCatch = function(n3, r3) {
+    t3.__ && t3.__(n3, r3), u3[1](n3);
+  }), [u3[0], function() {
+    return u3[1]();
+  }];
+}
+function j2() {
+  for (var n2 = m2(11), t3 = r2.__v; !n2.__; ) {
+    var u3 = t3.__c || t3, o4 = u3.__m || !t3.__ && (u3.__m = ["P0", 0]);
+    o4 && (n2.__ = o4[0] + "-" + o4[1]++), t3 = t3.__;
+  }
+  return n2.__;
+}
+function x2(n2) {
+  for (var t3, r3 = [], u3 = function() {
+    try {
+      z2(t3);
+    } catch (u4) {
+      n2 ? e2.__e(u4, { __: (t3 = t3.__P) && t3.__v }) : (t3.__c = function() {
+        throw u4;
+      }, r3.push(t3));
+    }
+  }; t3 = c2.shift(); ) u3();
+  c2 = r3;
+}
+function O2() {
+  var n2;
+  do
+    for (x2(1); n2 = f2.shift(); ) {
+      var t3 = n2.__H;
+      if (n2.__P && t3) try {
+        t3.__h.some(z2), t3.__h.some(B2), t3.__h = [];
+      } catch (r3) {
+        t3.__h = [], e2.__e(r3, n2.__v);
+      }
+    }
+  while (c2.length);
+}
+e2.__k = x2, e2.__r = function(n2) {
+  a2 && a2(n2);
+  var u3 = n2.__c, o4 = u3.__H;
+  o4 && (r2 == u3 ? u3.__h = [] : (o4.__h.some(z2), o4.__h.some(B2)), o4.__h = [], o4.__.some(function(n3) {
+    n3.__N && (n3.__ = n3.__N), n3.u = n3.__N = void 0;
+  })), r2 = u3, t2 = 0;
+}, e2.diffed = function(n2) {
+  v2 && v2(n2);
+  var t3 = n2.__c;
+  t3 && t3.__H && (t3.__H.__h.length && k(f2.push(t3)), t3.__H.__.some(function(n3) {
+    n3.u && (n3.__H = n3.u);
+  })), r2 = null;
+}, e2.__c = function(n2, t3) {
+  t3.some(function(n3) {
+    try {
+      n3.__h.some(z2), n3.__h = n3.__h.filter(function(n4) {
+        return !n4.__ || B2(n4);
+      });
+    } catch (t4) {
+      n3.__h = [function() {
+        throw t4;
+      }];
+    }
+  }), l2 && l2(n2, t3);
+}, e2.unmount = function(n2) {
+  h2 && h2(n2);
+  var t3, r3, u3 = n2.__c;
+  u3 && u3.__H && (u3.__H.__.some(function(u4) {
+    try {
+      if (u4.__P && u4.__c) {
+        if (r3 === void 0) {
+          for (r3 = n2.__; r3 && (!r3.__c || !r3.__c.__P); ) r3 = r3.__;
+          r3 = r3 && r3.__c;
+        }
+        u4.__P = r3, k(c2.push(u4));
+      } else z2(u4);
+    } catch (n3) {
+      t3 = n3;
+    }
+  }), u3.__H = void 0, t3 && e2.__e(t3, u3.__v));
+};
+var P2 = typeof requestAnimationFrame == "function";
+function g2(n2) {
+  var t3 = function() {
+    clearTimeout(r3), P2 && cancelAnimationFrame(u3), setTimeout(n2);
+  }, r3 = setTimeout(t3, 35), u3 = P2 && requestAnimationFrame(t3);
+}
+function k(n2) {
+  n2 != 1 && u2 == e2.requestAnimationFrame || ((u2 = e2.requestAnimationFrame) || g2)(O2);
+}
+function z2(n2) {
+  var t3 = n2.__c;
+  typeof t3 == "function" && (n2.__c = void 0, t3());
+}
+function B2(n2) {
+  n2.__c = n2.__();
+}
+function C2(n2, t3) {
+  return !n2 || n2.length != t3.length || t3.some(function(t4, r3) {
+    return !o2(t4, n2[r3]);
+  });
+}
+function D2(n2, t3) {
+  return typeof t3 == "function" ? t3(n2) : t3;
+}
+
+// src/cell.ts
+function cell(first) {
+  let current = first, listeners = new Set();
+  return {
+    get: () => current,
+    set(value) {
+      if (value !== current) {
+        current = value;
+        for (let listener of [...listeners]) listener();
+      }
+    },
+    listen(listener) {
+      return listeners.add(listener), () => listeners.delete(listener);
+    }
+  };
+}
+function remembered(name, first) {
+  let kept = cell(first);
+  try {
+    kept.set(JSON.parse(localStorage.getItem(`tern.${name}`) ?? "null") ?? first), kept.listen(() => localStorage.setItem(`tern.${name}`, JSON.stringify(kept.get())));
+  } catch {
+  }
+  return kept;
+}
+function useCell(source) {
+  let [, setSeen] = s2(source.get());
+  return d2(() => (setSeen(source.get()), source.listen(() => setSeen(source.get()))), [source]), source.get();
+}
+
+// target/protos.ts
+var SHAPES = {
+  GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1] },
+  GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"] },
+  ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0], readMillis: [0] },
+  GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]] },
+  BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1] },
+  TakeOutResult: { taken: [[]], skipped: [[], "SkippedMessage"] },
+  ListTopicFiguresResult: { topics: [[], "TopicFigures"], matching: [0] },
+  ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"] },
+  TestPublishResult: { verdicts: [[], "FilterVerdict"], subscriptions: [0], matching: [0] },
+  GetTopologyResult: { places: [[], "Place"], links: [[], "Link"], cut: [!1] },
+  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"] },
+  DescribeEncryptionResult: { generation: [0], masterKey: [""], waitsFor: [""], nodes: [[], "NodeEncryption"] },
+  RotateDataKeyResult: { generation: [0] },
+  ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
+  DrainNodeResult: { handedOver: [0], kept: [0] },
+  SqsChangeMessageVisibilityBatchResult: { Successful: [[], "SqsChangeMessageVisibilityBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
+  SqsDeleteMessageBatchResult: { Successful: [[], "SqsDeleteMessageBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
+  SqsGetQueueAttributesResult: { Attributes: [{}] },
+  SqsListDeadLetterSourceQueuesResult: { queueUrls: [[]] },
+  SqsListMessageMoveTasksResult: { Results: [[], "SqsListMessageMoveTasksResultEntry"] },
+  SqsListQueueTagsResult: { Tags: [{}] },
+  SqsListQueuesResult: { QueueUrls: [[]] },
+  SqsReceiveMessageResult: { Messages: [[], "SqsMessage"] },
+  SqsSendMessageBatchResult: { Successful: [[], "SqsSendMessageBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
+  SnsCheckIfPhoneNumberIsOptedOutResult: { isOptedOut: [!1] },
+  SnsGetEndpointAttributesResult: { Attributes: [{}] },
+  SnsGetPlatformApplicationAttributesResult: { Attributes: [{}] },
+  SnsGetSMSAttributesResult: { attributes: [{}] },
+  SnsGetSMSSandboxAccountStatusResult: { IsInSandbox: [!1] },
+  SnsGetSubscriptionAttributesResult: { Attributes: [{}] },
+  SnsGetTopicAttributesResult: { Attributes: [{}] },
+  SnsListEndpointsByPlatformApplicationResult: { Endpoints: [[], "SnsEndpoint"] },
+  SnsListOriginationNumbersResult: { PhoneNumbers: [[], "SnsPhoneNumberInformation"] },
+  SnsListPhoneNumbersOptedOutResult: { phoneNumbers: [[]] },
+  SnsListPlatformApplicationsResult: { PlatformApplications: [[], "SnsPlatformApplication"] },
+  SnsListSMSSandboxPhoneNumbersResult: { PhoneNumbers: [[], "SnsSMSSandboxPhoneNumber"] },
+  SnsListSubscriptionsResult: { Subscriptions: [[], "SnsSubscription"] },
+  SnsListSubscriptionsByTopicResult: { Subscriptions: [[], "SnsSubscription"] },
+  SnsListTagsForResourceResult: { Tags: [[], "SnsTag"] },
+  SnsListTopicsResult: { Topics: [[], "SnsTopic"] },
+  SnsPublishBatchResult: { Successful: [[], "SnsPublishBatchResultEntry"], Failed: [[], "SnsBatchResultErrorEntry"] },
+  Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
+  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1] },
+  Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0] },
+  Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]] },
+  RunningMove: { queue: [""], moved: [0], toMove: [0] },
+  NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""] },
+  BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0] },
+  SkippedMessage: { number: [0], why: [""] },
+  TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1] },
+  SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1] },
+  FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""] },
+  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""] },
+  Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1] },
+  Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
+  Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
+  ClusterSettings: { replicas: [0], leaderZone: [""] },
+  NodeEncryption: { id: [""], masterKey: [""], upToDate: [!1] },
+  SqsBatchResultErrorEntry: { SenderFault: [!1] },
+  SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
+  SnsEndpoint: { Attributes: [{}] },
+  SnsPhoneNumberInformation: { NumberCapabilities: [[]] },
+  SnsPlatformApplication: { Attributes: [{}] },
+  SnsBatchResultErrorEntry: { SenderFault: [!1] },
+  CareReason: { rule: [""], severity: ["WELL"], text: [""] },
+  PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
+  Replica: { nodeId: [""], healing: [!1] },
+  Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
+  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
+};
+
+// src/zeros.ts
+var shapes = SHAPES;
+function fill(message, name) {
+  for (let [member, [zero, inner]] of Object.entries(shapes[name] ?? {})) {
+    let value = message[member];
+    if (value === void 0)
+      zero !== null && (message[member] = Array.isArray(zero) ? [] : typeof zero == "object" ? {} : zero);
+    else if (inner)
+      for (let each of zero === null ? [value] : Object.values(value)) fill(each, inner);
+  }
+}
+function fillZeros(operation, answer) {
+  for (let service of ["", "Sqs", "Sns"]) fill(answer, `${service}${operation}Result`);
+}
+
+// src/api.ts
+var ApiError = class extends Error {
+  constructor(code, message, status) {
+    super(message);
+    this.code = code;
+    this.status = status;
+  }
+  code;
+  status;
+};
+function asApiError(thrown) {
+  return thrown instanceof ApiError ? thrown : new ApiError("", thrown instanceof Error ? thrown.message : String(thrown), 400);
+}
+var silentSinceMillis = cell(0), doubts = cell(0);
+async function call(operation, request, signal) {
+  let askedMillis = Date.now(), response, answer;
+  try {
+    response = await fetch(`api/${operation}`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify(request),
+      signal
+    });
+    let text = await response.text();
+    answer = response.ok && !text ? {} : JSON.parse(text);
+  } catch {
+    throw signal?.reason?.name !== "AbortError" && silentSinceMillis.set(silentSinceMillis.get() || askedMillis), new ApiError("NoAnswer", "The node does not answer.", 0);
+  }
+  if (silentSinceMillis.set(0), !response.ok) {
+    response.status === 401 && operation !== "GetSession" && doubts.set(doubts.get() + 1);
+    let code = String(answer.__type ?? "").replace(/.*#/, "");
+    throw new ApiError(code, String(answer.message ?? code), response.status);
+  }
+  return fillZeros(operation, answer), answer;
+}
+
+// src/poll.ts
+var EVERY_MILLIS = 5e3, PATIENCE_MILLIS = 1e4, paused = cell(!1), refreshes = cell(0), refreshAll = () => refreshes.set(refreshes.get() + 1);
+function useLoad(key, load, { everyMillis = EVERY_MILLIS, keep = !1 } = {}) {
+  let [last, setLast] = s2({}), [turn, setTurn] = s2(0), newest = _2(load);
+  newest.current = load, d2(() => {
+    if (key !== void 0)
+      return repeat(async (stopped) => {
+        try {
+          let data = await newest.current(AbortSignal.any([stopped, AbortSignal.timeout(PATIENCE_MILLIS)]));
+          return stopped.aborted || setLast({ key, data }), everyMillis;
+        } catch (thrown) {
+          let error = asApiError(thrown);
+          return stopped.aborted || setLast((old) => ({ key, error, data: keep || old.key === key ? old.data : void 0 })), error.status === 403 ? 0 : everyMillis || error.status === 0 || error.status >= 429 ? EVERY_MILLIS : 0;
+        }
+      });
+  }, [key, everyMillis, turn]);
+  let current = last.key === key;
+  return {
+    data: current || keep ? last.data : void 0,
+    error: current ? last.error : void 0,
+    loading: !current && key !== void 0,
+    refresh: () => setTurn((old) => old + 1)
+  };
+}
+function usePoll(operation, request, options) {
+  let key = request === void 0 ? void 0 : operation + JSON.stringify(request);
+  return useLoad(key, (signal) => call(operation, request, signal), options);
+}
+function repeat(step) {
+  let running, timer = 0, due = !1, stop = () => {
+    running?.abort(), clearTimeout(timer);
+  }, runIfSeen = () => due && !document.hidden && !paused.get() && run();
+  async function run() {
+    stop(), due = !1;
+    let mine = new AbortController();
+    running = mine;
+    let afterMillis = await step(mine.signal);
+    mine.signal.aborted || (running = void 0, afterMillis !== 0 && (timer = window.setTimeout(() => {
+      due = !0, runIfSeen();
+    }, afterMillis)));
+  }
+  let endings = [stop, paused.listen(runIfSeen), refreshes.listen(run)];
+  return document.addEventListener("visibilitychange", runIfSeen), run(), () => {
+    for (let end of endings) end();
+    document.removeEventListener("visibilitychange", runIfSeen);
+  };
+}
+
+// src/act.ts
+var announcement = cell(void 0), announce = (text) => announcement.set({ text });
+function useAct() {
+  let [state, setState] = s2({ busy: !1 }), running = _2(!1);
+  async function run(work) {
+    if (running.current) return !1;
+    running.current = !0, setState({ busy: !0 });
+    try {
+      let result = await work();
+      return typeof result == "string" && announce(result), setState({ busy: !1 }), refreshAll(), !0;
+    } catch (thrown) {
+      return setState({ busy: !1, error: asApiError(thrown) }), !1;
+    } finally {
+      running.current = !1;
+    }
+  }
+  return { ...state, run };
+}
+
+// node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
+var f3 = Symbol.for("pv"), o3 = 0;
+function a3(t3, e3, n2, u3, a4, i3) {
+  e3 || (e3 = {});
+  var c3, l3, p3 = e3;
+  if ("ref" in p3 && typeof t3 != "function") for (l3 in p3 = {}, e3) l3 == "ref" ? c3 = e3[l3] : p3[l3] = e3[l3];
+  var s3 = { type: t3, props: p3, key: n2, ref: c3, __k: null, __: null, __b: 0, __e: null, __c: null, constructor: f3, __v: --o3, __i: -1, __u: 0 };
+  return (a4 || i3) && (s3.__source = a4, s3.__self = i3), n.vnode && n.vnode(s3), s3;
+}
+
+// src/parts/icon.tsx
+var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
+  overview: "M1.5 8.5h3L6.5 3l3 10 2-4.5h3",
+  queue: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",
+  topic: "M8 7.5v1M5.5 5.5a3.5 3.5 0 0 0 0 5M10.5 5.5a3.5 3.5 0 0 1 0 5M3.4 3.4a6.5 6.5 0 0 0 0 9.2M12.6 3.4a6.5 6.5 0 0 1 0 9.2",
+  topology: "M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5",
+  cluster: "M2 2.5h12v4.5H2zM2 9h12v4.5H2zM4.5 4.75h.5M4.5 11.25h.5",
+  message: "M2 3.5h12v9H2zM2 4.5l6 4.5 6-4.5",
+  search: "M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9M10.5 10.5l3.5 3.5",
+  plus: "M8 3v10M3 8h10",
+  close: "M4 4l8 8M12 4l-8 8",
+  check: "M3 8.5l3.5 3.5L13 4.5",
+  up: "M4.5 10L8 6.5l3.5 3.5",
+  down: "M4.5 6.5L8 10l3.5-3.5",
+  left: "M9.5 4.5L6 8l3.5 3.5",
+  right: "M6.5 4.5L10 8l-3.5 3.5",
+  arrow: "M2.5 8h11M9.5 4l4 4-4 4",
+  more: "M3 7.75h.5v.5H3zM7.75 7.75h.5v.5h-.5zM12.5 7.75h.5v.5h-.5z",
+  send: "M14 2L9.5 14 7 9 2 6.5zM14 2L7 9",
+  redrive: "M5.5 2.5l-3 3 3 3M2.5 5.5h7a4 4 0 0 1 0 8H6",
+  refresh: "M13.5 2.5V6H10M13.2 6A5.5 5.5 0 1 0 13 10.5",
+  trash: "M2.5 4.5h11M6 4.5V2h4v2.5M4 4.5l.5 9.5h7l.5-9.5",
+  copy: "M5.5 5.5H14V14H5.5zM10.5 3V2H2v8.5h1",
+  download: "M8 2v8M4.5 7L8 10.5 11.5 7M2.5 13.5h11",
+  link: "M6 10l4-4M7 4l1-1a3.5 3.5 0 0 1 5 5l-1 1M9 12l-1 1a3.5 3.5 0 0 1-5-5l1-1",
+  filter: "M2 3h12L9.5 8.5v5l-3-1.5V8.5z",
+  pause: "M5.5 3.5v9M10.5 3.5v9",
+  play: "M4.5 3l8.5 5-8.5 5z",
+  theme: "M13.5 9.5A5.9 5.9 0 1 1 6.5 2.5a5.2 5.2 0 0 0 7 7",
+  help: `${RING}M6.25 6.4A1.75 1.75 0 1 1 8 8.2v.6M8 11.2v.1`,
+  info: `${RING}M8 7.5V11M8 5v.1`,
+  lock: "M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2",
+  user: "M8 2a3 3 0 1 0 0 6 3 3 0 0 0 0-6M2.5 14c1-4.5 10-4.5 11 0"
+};
+function Icon({ name }) {
+  return a3("svg", { class: "icon", viewBox: "0 0 16 16", "aria-hidden": "true", children: a3("path", { d: PATHS[name] }) });
+}
+
+// src/parts/button.tsx
+var classes = (...names) => names.filter(Boolean).join(" ");
+function Button({ kind, small, icon, label, children, ...props }) {
+  let looks = {
+    class: classes("button", kind, small && "small", !children && "square"),
+    "aria-label": label,
+    title: label
+  }, inside = a3($, { children: [
+    icon && a3(Icon, { name: icon }),
+    children
+  ] });
+  return props.href ? a3("a", { ...looks, href: props.href, children: inside }) : a3(
+    "button",
+    {
+      ...looks,
+      type: props.submit ? "submit" : "button",
+      disabled: props.disabled,
+      "aria-disabled": props.busy || void 0,
+      "aria-pressed": props.pressed,
+      autofocus: props.autofocus,
+      onClick: (event) => props.busy ? event.preventDefault() : props.onClick?.(),
+      children: inside
+    }
+  );
+}
+async function copy(text) {
+  try {
+    await navigator.clipboard.writeText(text), announce("Copied.");
+  } catch {
+    let put = (event) => {
+      event.clipboardData?.setData("text/plain", text), event.preventDefault();
+    };
+    document.addEventListener("copy", put), announce(document.execCommand("copy") ? "Copied." : "The browser does not allow copying."), document.removeEventListener("copy", put);
+  }
+}
+function CopyButton({ text, ...props }) {
+  return a3(Button, { kind: "quiet", small: !0, icon: "copy", ...props, onClick: () => copy(text) });
+}
+
+// src/preferences.ts
+var theme = remembered("theme", "system"), utc = remembered("utc", !1), singleKeys = remembered("singleKeys", !0);
+function switchTheme() {
+  let dark = theme.get() === "system" ? matchMedia("(prefers-color-scheme: dark)").matches : theme.get() === "dark";
+  theme.set(dark ? "light" : "dark");
+}
+
+// src/format.ts
+var count = (value) => String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ","), plural = (value, one, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`, short = (value) => value < 10 ? String(Number(value.toFixed(1))) : count(value), rate = (perMinute) => perMinute > 0 && perMinute < 6 ? (perMinute / 60).toFixed(2) : short(perMinute / 60), percent = (part, whole) => `${whole ? Math.min(100, Math.floor(100 * part / whole)) : 0} %`;
+function bytes(value) {
+  let units = ["B", "KB", "MB", "GB", "TB"], power = Math.max(
+    0,
+    units.findLastIndex((_3, each) => value >= 1024 ** each)
+  );
+  return `${short(value / 1024 ** power)} ${units[power]}`;
+}
+var SPANS = [
+  [86400, "d"],
+  [3600, "h"],
+  [60, "min"],
+  [1, "s"]
+];
+function duration(seconds, units = 2) {
+  let parts = [], rest = seconds;
+  for (let [size, name] of SPANS.filter(([each]) => each <= seconds).slice(0, units))
+    rest >= size && parts.push(`${Math.floor(rest / size)} ${name}`), rest %= size;
+  return parts.join(" ") || "0 s";
+}
+function ago(millis, nowMillis = Date.now()) {
+  let seconds = Math.trunc((nowMillis - millis) / 1e3);
+  return seconds === 0 ? "just now" : seconds > 0 ? `${duration(seconds, 1)} ago` : `in ${duration(-seconds, 1)}`;
+}
+function iso(millis) {
+  let behindMillis = utc.get() ? 0 : new Date(millis).getTimezoneOffset() * 6e4;
+  return new Date(millis - behindMillis).toJSON() ?? "";
+}
+var clock = (millis, upTo = "seconds") => iso(millis).slice(11, { minutes: 16, seconds: 19, millis: 23 }[upTo]), moment = (millis) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : ""), UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
+function visible(text, lines = !1) {
+  return text.replace(UNSEEN, (character) => {
+    if (lines && (character === `
+` || character === "	")) return character;
+    let code = character.charCodeAt(0);
+    return code < 32 ? String.fromCharCode(9216 + code) : `‹U+${code.toString(16).toUpperCase().padStart(4, "0")}›`;
+  });
+}
+var sentence = (words) => visible(words.charAt(0).toUpperCase() + words.slice(1)).replace(/\.?$/, ".");
+
+// src/session.ts
+var NO_SESSION = {
+  mode: "figures",
+  closed: !1,
+  signedIn: !1,
+  name: "",
+  account: "",
+  region: "",
+  clusterName: "",
+  node: "",
+  version: "",
+  awsUrl: "",
+  ready: !1,
+  reason: ""
+}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
+function useMay(resource, actions) {
+  let everything = !session.closed && session.mode === "change", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
+  return Object.assign((...asked) => everything || asked.every((action) => data?.allowed?.includes(action)), { known: everything || data !== void 0 });
+}
+
+// src/parts/field.tsx
+function Field({
+  label,
+  hideLabel,
+  hint,
+  error,
+  aside,
+  disabled,
+  children
+}) {
+  let id = j2();
+  return a3("div", { class: "field", children: [
+    a3("div", { class: hideLabel ? "unseen" : "field-head", children: [
+      a3("label", { for: id, children: label }),
+      aside
+    ] }),
+    children({ id, disabled, "aria-describedby": `${id}-hint`, "aria-invalid": !!error }),
+    a3("div", { id: `${id}-hint`, class: "hint", children: error ? a3("span", { class: "bad", role: "alert", children: visible(error) }) : hint })
+  ] });
+}
+function TextField(props) {
+  let { value, placeholder, required, autofocus, autocomplete = "off", rows, min, max, suggestions } = props, shared = {
+    value,
+    placeholder,
+    required,
+    autofocus,
+    autocomplete,
+    onInput: (event) => props.onChange(event.currentTarget.value),
+    spellcheck: !1,
+    autocapitalize: "off"
+  };
+  return a3(Field, { ...props, children: (control) => rows ? a3("textarea", { ...control, ...shared, rows }) : a3("div", { class: "field-box", children: [
+    a3(
+      "input",
+      {
+        ...control,
+        "aria-describedby": classes(props.unit && `${control.id}-unit`, control["aria-describedby"]),
+        ...shared,
+        type: props.type,
+        min,
+        max,
+        list: suggestions && `${control.id}-list`
+      }
+    ),
+    suggestions && a3("datalist", { id: `${control.id}-list`, children: suggestions.map((each) => a3("option", { value: each }, each)) }),
+    props.unit && a3("span", { id: `${control.id}-unit`, class: "hint", children: props.unit })
+  ] }) });
+}
+function SelectField(props) {
+  return a3(Field, { ...props, children: (control) => a3("select", { ...control, value: props.value, onChange: (event) => props.onChange(event.currentTarget.value), children: props.options.map(([value, label]) => a3("option", { value, children: label }, value)) }) });
+}
+function Checkbox({ label, hideLabel, hint, disabled, value, onChange }) {
+  return a3("label", { class: "check", children: [
+    a3(
+      "input",
+      {
+        type: "checkbox",
+        checked: value,
+        disabled,
+        onChange: (event) => onChange(event.currentTarget.checked)
+      }
+    ),
+    a3("span", { class: classes(hideLabel && "unseen"), children: [
+      label,
+      hint && a3("span", { class: "hint", children: hint })
+    ] })
+  ] });
+}
+function Choice({
+  label,
+  options,
+  value,
+  onChange
+}) {
+  return a3("fieldset", { class: "choice", "aria-label": label, children: options.map(([each, text]) => a3("button", { type: "button", "aria-pressed": each === value, onClick: () => onChange(each), children: text }, each)) });
+}
+var TYPING_MILLIS = 150;
+function SearchField({ label, value, onChange }) {
+  let [typed, setTyped] = s2(), timer = _2(0);
+  y2(() => () => clearTimeout(timer.current), []);
+  function type(text) {
+    setTyped(text), clearTimeout(timer.current), timer.current = window.setTimeout(() => {
+      onChange(text), setTyped(void 0);
+    }, TYPING_MILLIS);
+  }
+  return a3("div", { class: "search", children: [
+    a3(Icon, { name: "search" }),
+    a3(
+      "input",
+      {
+        type: "search",
+        "aria-label": label,
+        placeholder: label,
+        spellcheck: !1,
+        value: typed ?? value,
+        onInput: (event) => type(event.currentTarget.value)
+      }
+    )
+  ] });
+}
+
+// src/parts/marks.tsx
+var TONES = { WELL: "ok", LOOK: "warn", BAD: "bad" }, WORDS = { WELL: "Well", LOOK: "Look", BAD: "Bad" }, SHAPES2 = { WELL: "M6 2a4 4 0 1 0 0 8 4 4 0 0 0 0-8", LOOK: "M6 1.8l4.6 8.2H1.4z", BAD: "M2.2 2.2h7.6v7.6H2.2z" };
+function Status({ severity, children }) {
+  return a3("span", { class: `status ${TONES[severity]}`, children: [
+    a3("svg", { viewBox: "0 0 12 12", role: "img", "aria-label": WORDS[severity], "aria-hidden": !!children, children: a3("path", { d: SHAPES2[severity] }) }),
+    children && a3("span", { children })
+  ] });
+}
+function Badge({ tone, children }) {
+  return a3("span", { class: classes("badge", tone), children });
+}
+function Text({ children }) {
+  return a3("bdi", { children: visible(children) });
+}
+function Count({ value, format = count }) {
+  return value === void 0 ? a3("span", { class: "muted", title: "Not known now", children: "?" }) : a3("span", { class: value ? void 0 : "muted", children: format(value) });
+}
+function Rate({ perMinute }) {
+  return a3($, { children: [
+    a3(Count, { value: perMinute, format: rate }),
+    perMinute !== void 0 && a3("span", { class: "unit", children: "/s" })
+  ] });
+}
+function Time({ millis, children }) {
+  return a3("time", { dateTime: new Date(millis).toJSON(), title: moment(millis), children: children ?? ago(millis) });
+}
+function Progress({ label, value, max, tone }) {
+  return a3("progress", { class: tone, "aria-label": label, value, max: max || 1 });
+}
+function Sparkline({ values, label, tone }) {
+  let shown = values.length > 1 ? values : [values[0] ?? 0, values[0] ?? 0], highest = Math.max(1, ...shown), line = shown.map((value, at) => `${(100 * at / (shown.length - 1)).toFixed(1)} ${(20 - 19 * value / highest).toFixed(1)}`).join("L");
+  return a3("svg", { class: classes("spark", tone), viewBox: "0 0 100 20", preserveAspectRatio: "none", role: "img", "aria-label": label, children: [
+    a3("path", { class: "spark-area", d: `M0 20L${line}V20z` }),
+    a3("path", { class: "spark-line", d: `M${line}` })
+  ] });
+}
+
+// src/parts/states.tsx
+function Empty(props) {
+  return a3("div", { class: "empty", children: [
+    a3(Icon, { name: props.icon ?? "info" }),
+    a3("h2", { children: props.title }),
+    props.children && a3("p", { children: props.children }),
+    props.actions && a3("div", { class: "row", children: props.actions })
+  ] });
+}
+var SEVERITIES = { ok: "WELL", warn: "LOOK", bad: "BAD" };
+function Notice({
+  tone = "info",
+  alert,
+  actions,
+  children
+}) {
+  return a3("div", { class: `notice ${tone}`, role: alert ? "alert" : void 0, children: [
+    tone === "info" ? a3(Icon, { name: "info" }) : a3(Status, { severity: SEVERITIES[tone] }),
+    a3("div", { class: "notice-text", children }),
+    actions && a3("div", { class: "row", children: actions })
+  ] });
+}
+function adviceFor({ status, code }) {
+  return status === 0 ? "See that it runs, or open the console of another node." : /AccessDenied|Authorization/.test(code) ? "Ask whoever runs this cluster for the right." : status >= 500 ? "The overview tells whether the cluster is well." : "";
+}
+function ErrorNotice({ error, retry }) {
+  return error ? a3(
+    Notice,
+    {
+      tone: "bad",
+      alert: !0,
+      actions: retry && a3(Button, { small: !0, onClick: retry, children: "Try again" }),
+      children: [
+        visible(error.message),
+        " ",
+        a3("span", { class: "muted", children: adviceFor(error) })
+      ]
+    }
+  ) : null;
+}
+function Loading() {
+  return a3("p", { class: "loading", children: "Loading…" });
+}
+function Loaded({ poll, children }) {
+  let { data, error, refresh } = poll;
+  return data === void 0 ? error ? a3(ErrorNotice, { error, retry: refresh }) : a3(Loading, {}) : a3($, { children: [
+    error?.status !== 0 && a3(ErrorNotice, { error, retry: refresh }),
+    a3("div", { class: classes("loaded", error && "stale"), children: children(data) })
+  ] });
+}
+
+// src/parts/dialog.tsx
+function useModal() {
+  let ref = _2(null);
+  return d2(() => {
+    let dialog = ref.current;
+    return dialog?.showModal(), () => dialog?.close();
+  }, []), ref;
+}
+function Dialog({
+  title,
+  wide,
+  onClose,
+  onSubmit,
+  footer,
+  children
+}) {
+  return a3(
+    "dialog",
+    {
+      ref: useModal(),
+      class: classes("dialog", wide && "wide"),
+      "aria-label": title,
+      onClose: (event) => event.currentTarget.isConnected && onClose(),
+      children: a3(
+        "form",
+        {
+          onSubmit: (event) => {
+            event.preventDefault(), onSubmit?.();
+          },
+          children: [
+            a3("div", { class: "dialog-head", children: [
+              a3("div", { children: [
+                a3("h2", { children: visible(title) }),
+                a3("p", { class: "hint", children: [
+                  "Cluster ",
+                  clusterName()
+                ] })
+              ] }),
+              a3(Button, { kind: "quiet", icon: "close", label: "Close", onClick: onClose })
+            ] }),
+            a3("div", { class: "dialog-body stack", children }),
+            footer && a3("div", { class: "dialog-foot", children: footer })
+          ]
+        }
+      )
+    }
+  );
+}
+function ActDialog({ button, danger, disabled, act: act2, children, ...dialog }) {
+  let { run, busy, error } = useAct(), confirm = async () => await run(act2) && dialog.onClose(), footer = a3($, { children: [
+    a3(ErrorNotice, { error }),
+    a3(Button, { autofocus: danger, onClick: dialog.onClose, children: "Cancel" }),
+    a3(
+      Button,
+      {
+        kind: danger ? "danger" : "primary",
+        submit: !danger,
+        disabled,
+        busy,
+        onClick: danger ? confirm : void 0,
+        children: button
+      }
+    )
+  ] });
+  return a3(Dialog, { ...dialog, footer, onSubmit: danger ? void 0 : confirm, children });
+}
+function TypeNameDialog({ name, children, ...dialog }) {
+  let [typed, setTyped] = s2("");
+  return a3(ActDialog, { ...dialog, danger: !0, disabled: dialog.disabled || typed !== name, children: [
+    children,
+    a3(
+      TextField,
+      {
+        label: a3($, { children: [
+          "Type ",
+          a3("code", { children: visible(name) }),
+          " to confirm"
+        ] }),
+        value: typed,
+        onChange: setTyped
+      }
+    )
+  ] });
+}
+
+// src/parts/lazy.tsx
+function lazy(load) {
+  let Part;
+  return function(props) {
+    let [state, setState] = s2("loading");
+    return d2(() => {
+      Part || load().then(
+        (loaded) => {
+          Part = loaded, setState("loaded");
+        },
+        () => setState("failed")
+      );
+    }, []), Part ? a3(Part, { ...props }) : state === "loading" ? a3(Loading, {}) : a3(
+      Notice,
+      {
+        tone: "warn",
+        actions: a3(Button, { small: !0, onClick: () => location.reload(), children: "Reload" }),
+        children: "This part could not be loaded: the node is away, or has been upgraded."
+      }
+    );
+  };
+}
+
+// src/parts/menu.tsx
+var GAP_PIXELS = 4;
+function Menu({ label, icon, children }) {
+  let id = j2(), [open, setOpen] = s2(!1), button = _2(null), list = _2(null);
+  return d2(() => {
+    let [anchor, menu] = [button.current, list.current];
+    if (!open || !anchor || !menu) return;
+    let place = () => {
+      let { top, bottom, right } = anchor.getBoundingClientRect(), below = bottom + menu.offsetHeight + GAP_PIXELS < innerHeight;
+      menu.style.top = `${scrollY + (below ? bottom + GAP_PIXELS : top - menu.offsetHeight - GAP_PIXELS)}px`, menu.style.left = `${Math.max(GAP_PIXELS, right - menu.offsetWidth)}px`;
+    }, sizes = new ResizeObserver(place);
+    return sizes.observe(menu), () => sizes.disconnect();
+  }, [open]), a3($, { children: [
+    a3(
+      "button",
+      {
+        ref: button,
+        type: "button",
+        class: classes("button", icon && "quiet square"),
+        popovertarget: id,
+        "aria-label": label,
+        title: icon && label,
+        children: [
+          !icon && label,
+          a3(Icon, { name: icon ?? "down" })
+        ]
+      }
+    ),
+    a3(
+      "div",
+      {
+        ref: list,
+        id,
+        class: "menu",
+        popover: "auto",
+        onBeforeToggle: (event) => setOpen(event.newState === "open"),
+        children: open && children
+      }
+    )
+  ] });
+}
+function MenuItem(props) {
+  return a3(
+    "button",
+    {
+      type: "button",
+      class: classes(props.danger && "bad"),
+      onClick: (event) => {
+        event.currentTarget.closest("[popover]")?.hidePopover(), props.onClick();
+      },
+      children: [
+        props.icon && a3(Icon, { name: props.icon }),
+        props.children
+      ]
+    }
+  );
+}
+
+// src/parts/page.tsx
+function Page({ title, parent, about, actions, children }) {
+  return y2(() => {
+    document.title = [visible(title), session.clusterName, "Tern"].filter(Boolean).join(" · ");
+  }, [title]), a3("div", { class: "page stack", children: [
+    a3("header", { class: "page-head", children: [
+      a3("div", { class: "row", children: [
+        parent && a3("a", { class: "page-parent", href: parent.href, children: parent.label }),
+        a3("h1", { children: visible(title) }),
+        about && a3("div", { class: "row muted", children: about })
+      ] }),
+      actions && a3("div", { class: "row", children: actions })
+    ] }),
+    children
+  ] });
+}
+function Tabs({ label, tabs }) {
+  return a3("nav", { class: "tabs", "aria-label": label, children: tabs.map((tab) => a3("a", { href: tab.href, "aria-current": tab.current ? "page" : void 0, children: tab.label }, tab.label)) });
+}
+function Card({ title, about, actions, flush, footer, children }) {
+  return a3("section", { class: "card", "aria-label": title, children: [
+    (title || actions) && a3("header", { children: [
+      title && a3("h2", { children: title }),
+      about && a3("span", { class: "muted", children: about }),
+      actions && a3("div", { class: "row end", children: actions })
+    ] }),
+    flush ? children : a3("div", { class: "card-body stack", children }),
+    footer && a3("footer", { children: footer })
+  ] });
+}
+function Stats({ children }) {
+  return a3("dl", { class: "stats", children });
+}
+function Stat({
+  label,
+  note,
+  children
+}) {
+  return a3("div", { children: [
+    a3("dt", { children: label }),
+    a3("dd", { class: "stat", children }),
+    note && a3("dd", { class: "hint", children: note })
+  ] });
+}
+function Facts({ children }) {
+  return a3("dl", { class: "facts", children });
+}
+function Fact({ label, children }) {
+  return a3($, { children: [
+    a3("dt", { children: label }),
+    a3("dd", { children })
+  ] });
+}
+function Code({ text, copy: copy2 }) {
+  return a3("div", { class: classes("code", copy2 && "copies"), children: [
+    a3("pre", { children: visible(text, !0) }),
+    copy2 && a3(CopyButton, { text, label: copy2 })
+  ] });
+}
+
+// src/parts/queue-field.tsx
+function QueueField({ fits = () => !0, ...field }) {
+  let request = field.disabled ? void 0 : { contains: field.value.slice(0, 80) }, { data } = usePoll("ListQueueFigures", request, { everyMillis: 0, keep: !0 });
+  return a3(TextField, { ...field, suggestions: data?.queues.map((queue) => queue.name).filter(fits) ?? [] });
+}
+
+// src/parts/table.tsx
+var ROW_OPENER = "td:not(.cell-actions) :is(a, button)";
+function openRow({ target, currentTarget }) {
+  target.closest("a, button, label, dialog, .cell-select, .cell-actions") || String(getSelection()) || currentTarget.querySelector(ROW_OPENER)?.click();
+}
+var looksOf = ({ kind, hide }) => classes(kind && `cell-${kind}`, hide && `hide-${hide}`);
+function Heading({ column }) {
+  let { label, kind, sorted, onSort } = column;
+  return a3("th", { scope: "col", class: looksOf(column), "aria-sort": sorted, children: onSort ? a3("button", { type: "button", onClick: onSort, children: [
+    label,
+    a3(Icon, { name: sorted === "ascending" ? "up" : "down" })
+  ] }) : a3("span", { class: classes(kind === "actions" && "unseen"), children: label }) });
+}
+function Table({
+  label,
+  columns: columns2,
+  rows,
+  rowKey,
+  current,
+  selection,
+  empty
+}) {
+  if (rows.length === 0 && empty) return a3($, { children: empty });
+  let shown = columns2.filter((column) => column !== !1), box = (name, keys) => selection && a3(
+    Checkbox,
+    {
+      hideLabel: !0,
+      label: `Select ${name}`,
+      value: keys.length > 0 && keys.every((key) => selection.keys.includes(key)),
+      onChange: (on) => selection.onChange([...selection.keys.filter((key) => !keys.includes(key)), ...on ? keys : []])
+    }
+  );
+  return a3("div", { class: "table", tabIndex: 0, children: a3("table", { "aria-label": label, children: [
+    a3("thead", { children: a3("tr", { children: [
+      selection && a3("th", { class: "cell-select", children: box("all", rows.map(rowKey)) }),
+      shown.map((column) => a3(Heading, { column }, column.label))
+    ] }) }),
+    a3("tbody", { children: rows.map((row) => a3("tr", { "aria-current": rowKey(row) === current || void 0, onClick: openRow, children: [
+      selection && a3("td", { class: "cell-select", children: box(String(rowKey(row)), [rowKey(row)]) }),
+      shown.map((column) => a3("td", { class: looksOf(column), children: column.cell(row) }, column.label))
+    ] }, rowKey(row))) })
+  ] }) });
+}
+var PAGE_ROWS = 100;
+function Pager({ page, total, onChange }) {
+  let last = Math.min(total, (page + 1) * PAGE_ROWS);
+  return a3($, { children: [
+    a3("span", { class: "muted", children: [
+      count(Math.min(last, page * PAGE_ROWS + 1)),
+      " to ",
+      count(last),
+      " of ",
+      count(total)
+    ] }),
+    a3("div", { class: "row end", children: [
+      a3(Button, { small: !0, busy: page === 0, onClick: () => onChange(page - 1), children: "Previous" }),
+      a3(Button, { small: !0, busy: last >= total, onClick: () => onChange(page + 1), children: "Next" })
+    ] })
+  ] });
+}
+
+// src/links.ts
+function href(path, params = {}) {
+  let given = Object.entries(params).flatMap(([name, value]) => value ? [[name, String(value)]] : []);
+  return `#/${path.map(encodeURIComponent).join("/")}${given.length ? `?${new URLSearchParams(given)}` : ""}`;
+}
+function parseRoute(hash) {
+  let [path = "", ...query] = hash.replace(/^#/, "").split("?"), params = Object.fromEntries(new URLSearchParams(query.join("?")));
+  try {
+    return { path: path.split("/").filter(Boolean).map(decodeURIComponent), params };
+  } catch {
+    return { path: [path], params };
+  }
+}
+var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), topologyHref = (aroundArn) => href(["topology"], { around: aroundArn });
+
+// src/route.ts
+var route = cell(parseRoute(location.hash));
+addEventListener("hashchange", () => route.set(parseRoute(location.hash)));
+var useRoute = () => useCell(route);
+function go(target, how = "push") {
+  target !== location.hash && (history[`${how}State`](null, "", target), route.set(parseRoute(target)));
+}
+var hrefWith = (params) => href(route.get().path, { ...route.get().params, ...params }), setParams = (params, how) => go(hrefWith(params), how);
+
+// src/frame/bar.tsx
+var HEALTH = { WELL: "Well", LOOK: "Worth a look", BAD: "Act now" };
+function Health({ overview: { data, error } }) {
+  return error?.status === 0 ? a3("a", { class: "health bad", href: "#/", children: a3(Status, { severity: "BAD", children: "No answer" }) }) : error || !data ? null : a3("a", { class: `health ${TONES[data.severity]}`, href: "#/", title: data.sentence, children: a3(Status, { severity: data.severity, children: HEALTH[data.severity] }) });
+}
+var signOut = () => call("SignOut", {}).then(
+  () => location.reload(),
+  (thrown) => announce(`Not signed out. ${asApiError(thrown).message}`)
+);
+function Bar({ overview, onOpen }) {
+  let isPaused = useCell(paused);
+  return a3("header", { class: "bar", children: [
+    a3("strong", { class: "cut", children: clusterName() }),
+    a3(Health, { overview }),
+    session.mode !== "change" && a3("span", { class: "hide-narrow", children: a3(Badge, { children: [
+      session.mode,
+      " only"
+    ] }) }),
+    a3("button", { type: "button", class: "button bar-search", "aria-label": "Search", onClick: () => onOpen("palette"), children: [
+      a3(Icon, { name: "search" }),
+      a3("span", { class: "grow hide-narrow", children: "Search" }),
+      a3("kbd", { class: "hide-narrow", children: "/" })
+    ] }),
+    a3(
+      Button,
+      {
+        kind: "quiet",
+        icon: isPaused ? "play" : "pause",
+        label: "Pause",
+        pressed: isPaused,
+        onClick: () => paused.set(!isPaused)
+      }
+    ),
+    a3("span", { class: "hide-narrow", children: a3(Button, { kind: "quiet", label: "Times in UTC", pressed: utc.get(), onClick: () => utc.set(!utc.get()), children: "UTC" }) }),
+    a3("span", { class: "hide-narrow", children: a3(Button, { kind: "quiet", icon: "theme", label: "Switch theme", onClick: switchTheme }) }),
+    a3(Button, { kind: "quiet", icon: "help", label: "Keys and preferences", onClick: () => onOpen("help") }),
+    session.signedIn && a3(Menu, { icon: "user", label: `Signed in as ${session.name}`, children: [
+      a3("p", { class: "muted", children: [
+        session.name,
+        ", account ",
+        session.account
+      ] }),
+      a3(MenuItem, { icon: "lock", onClick: signOut, children: "Sign out" })
+    ] })
+  ] });
+}
+
+// src/frame/places.ts
+var PLACES = [
+  { path: "", label: "Overview", icon: "overview", key: "o", needs: [] },
+  { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
+  { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
+  {
+    path: "topology",
+    label: "Topology",
+    icon: "topology",
+    key: "p",
+    needs: ["sqs:ListQueues", "sns:ListSubscriptions"]
+  },
+  { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] }
+];
+
+// src/frame/help.tsx
+var KEYS = [
+  ["/", "Search"],
+  ["j k", "Next row, previous"],
+  ["Enter", "Open the row"],
+  ["Esc", "Close"],
+  ["r", "Refresh now"]
+], THEMES = [
+  ["system", "As the system"],
+  ["light", "Light"],
+  ["dark", "Dark"]
+];
+function Keys({ list }) {
+  return a3(Facts, { children: list.map(([keys = "", what]) => a3(
+    Fact,
+    {
+      label: a3("span", { class: "row", children: keys.split(" ").map((key) => a3("kbd", { children: key }, key)) }),
+      children: what
+    },
+    keys
+  )) });
+}
+function Help({ onClose }) {
+  let about = a3("p", { class: "hint grow", children: [
+    "Tern ",
+    session.version,
+    " on ",
+    session.node,
+    ", console in the mode “",
+    session.mode,
+    "”"
+  ] });
+  return a3(Dialog, { title: "Keys and preferences", onClose, footer: about, children: [
+    a3("div", { class: "fields", children: [
+      a3(Keys, { list: KEYS }),
+      a3(Keys, { list: PLACES.map((place) => [`g ${place.key}`, place.label]) })
+    ] }),
+    a3("h3", { children: "In this browser" }),
+    a3(Choice, { label: "Theme", options: THEMES, value: useCell(theme), onChange: theme.set }),
+    a3(Checkbox, { label: "Times in UTC", value: useCell(utc), onChange: utc.set }),
+    a3(
+      Checkbox,
+      {
+        label: "Single keys",
+        hint: "Without them, Ctrl-K searches and Tab reaches everything.",
+        value: useCell(singleKeys),
+        onChange: singleKeys.set
+      }
+    )
+  ] });
+}
+
+// src/frame/keys.ts
+function stepThrough(items, by) {
+  let at = items.findIndex((item) => item.contains(document.activeElement));
+  return items[at < 0 ? 0 : at + by];
+}
+function stepRow(by) {
+  let rows = [...document.querySelectorAll(`main tbody tr:has(${ROW_OPENER})`)];
+  stepThrough(rows, by)?.querySelector(ROW_OPENER)?.focus();
+}
+function actOf(event, afterG, open) {
+  let { key } = event, target = event.target;
+  if (event.defaultPrevented || event.altKey || document.querySelector(":modal")) return;
+  if (event.ctrlKey || event.metaKey) return key === "k" ? () => open("palette") : void 0;
+  let menu = document.querySelector(":popover-open");
+  if (menu) {
+    let by = { ArrowDown: 1, ArrowUp: -1 }[key];
+    return by ? () => stepThrough([...menu.querySelectorAll("button")], by)?.focus() : void 0;
+  }
+  if (!singleKeys.get() || isTyping(target)) return;
+  let place = afterG && PLACES.find((each) => each.key === key);
+  return place ? () => go(`#/${place.path}`) : {
+    "/": () => open("palette"),
+    "?": () => open("help"),
+    r: refreshAll,
+    j: () => stepRow(1),
+    k: () => stepRow(-1),
+    // Where a row is open, the key belongs to what shows it.
+    Escape: document.querySelector("tr[aria-current]") ? void 0 : () => target.closest(".table")?.focus()
+  }[key];
+}
+var isTyping = (target) => target.matches("input:not([type=checkbox]), textarea, select");
+function listenToKeys(open) {
+  let afterG = !1;
+  function pressed(event) {
+    let act2 = actOf(event, afterG, open);
+    afterG = event.key === "g" && !isTyping(event.target), act2 && (event.preventDefault(), act2());
+  }
+  return addEventListener("keydown", pressed), () => removeEventListener("keydown", pressed);
+}
+
+// src/frame/palette.tsx
+var OF_EACH_KIND = 6, act = (icon, label, run) => ({ icon, label, note: "", run }), link = (icon, label, note, to) => ({
+  icon,
+  label,
+  note,
+  run: () => go(to)
+});
+function useEntries(contains, places) {
+  let may = useMay("", ["sqs:ListQueues", "sns:ListTopics", "sqs:CreateQueue", "sns:CreateTopic"]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : void 0, once), best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
+    ...best(queues.data?.queues).map(
+      ({ name, unknown, visible: visible2 }) => link("queue", name, `Queue, ${unknown ? "?" : count(visible2)} ready`, queueHref(name))
+    ),
+    ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
+    ...places.map((place) => link(place.icon, place.label, "Screen", `#/${place.path}`)),
+    ...may("sqs:CreateQueue") ? [link("plus", "New queue", "", href(["queues"], { new: !0 }))] : [],
+    ...may("sns:CreateTopic") ? [link("plus", "New topic", "", href(["topics"], { act: "new" }))] : [],
+    act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
+    act("theme", "Switch theme", switchTheme),
+    act("refresh", utc.get() ? "Local times" : "Times in UTC", () => utc.set(!utc.get()))
+  ].filter((entry) => entry.label.toLowerCase().includes(contains.toLowerCase()));
+  return contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || topics.loading };
+}
+function Palette({ places, onClose }) {
+  let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
+  function choose(entry) {
+    onClose(), entry.run();
+  }
+  y2(() => {
+    !entered || loading || (setEntered(!1), entries[at] && choose(entries[at]));
+  }, [entered, loading]), y2(() => {
+    document.getElementById(`found-${at}`)?.scrollIntoView({ block: "nearest" });
+  }, [at]);
+  function pressed(event) {
+    let by = { ArrowDown: 1, ArrowUp: -1, Enter: 0 }[event.key];
+    by !== void 0 && (event.preventDefault(), by === 0 ? setEntered(!0) : setPosition((at + by + entries.length) % entries.length || 0));
+  }
+  return a3(
+    "dialog",
+    {
+      ref: useModal(),
+      class: "palette",
+      "aria-label": "Search",
+      closedby: "any",
+      onClose: (event) => event.currentTarget.isConnected && onClose(),
+      children: [
+        a3(
+          "input",
+          {
+            role: "combobox",
+            "aria-label": "Search",
+            "aria-controls": "found",
+            "aria-expanded": at >= 0,
+            "aria-activedescendant": at < 0 ? void 0 : `found-${at}`,
+            placeholder: "Find a queue, a topic or an act",
+            maxLength: 80,
+            spellcheck: !1,
+            value: text,
+            onKeyDown: pressed,
+            onInput: (event) => {
+              setText(event.currentTarget.value), setPosition(0);
+            }
+          }
+        ),
+        a3("div", { id: "found", role: "listbox", "aria-label": "Found", hidden: at < 0, children: entries.map((entry, each) => a3(
+          "button",
+          {
+            id: `found-${each}`,
+            type: "button",
+            role: "option",
+            tabIndex: -1,
+            "aria-selected": each === at,
+            onPointerMove: () => setPosition(each),
+            onClick: () => choose(entry),
+            children: [
+              a3(Icon, { name: entry.icon }),
+              a3("span", { class: "cut", children: entry.label }),
+              a3("span", { class: "hint end", children: entry.note })
+            ]
+          },
+          entry.icon + entry.label
+        )) }),
+        a3("p", { class: "hint", children: at < 0 && !loading ? "Nothing has that in its name." : "↑ ↓ choose · Enter opens · Esc closes" })
+      ]
+    }
+  );
+}
+
+// src/frame/porch.tsx
+function Brand() {
+  return a3("div", { class: "brand", children: [
+    a3("img", { src: "icon.svg", alt: "", width: 24, height: 24 }),
+    "Tern"
+  ] });
+}
+function Porch({ title, hint, children }) {
+  return y2(() => {
+    document.title = `${title} · Tern`, document.querySelector("input")?.focus();
+  }, [title]), a3("main", { class: "porch stack", children: [
+    a3(Brand, {}),
+    a3("div", { class: "card stack", children: [
+      a3("div", { children: [
+        a3("h1", { children: title }),
+        a3("p", { class: "muted", children: [
+          "Cluster ",
+          clusterName()
+        ] })
+      ] }),
+      children
+    ] }),
+    a3("p", { class: "hint", children: hint })
+  ] });
+}
+function SignIn() {
+  let [accessKey, setAccessKey] = s2(""), [secret, setSecret] = s2(""), { run, busy, error } = useAct();
+  function submit(event) {
+    event.preventDefault(), run(() => call("SignIn", { accessKey: accessKey.trim(), secret }));
+  }
+  return a3(
+    Porch,
+    {
+      title: "Sign in",
+      hint: "Use an access key of this cluster, as your programs do. The console does not keep the secret.",
+      children: a3("form", { class: "stack", onSubmit: submit, children: [
+        !isSecureContext && a3(Notice, { tone: "warn", children: "This connection is not encrypted: others on the network can read the secret." }),
+        a3(TextField, { label: "Access key", required: !0, autocomplete: "username", value: accessKey, onChange: setAccessKey }),
+        a3(
+          TextField,
+          {
+            label: "Secret",
+            type: "password",
+            required: !0,
+            autocomplete: "current-password",
+            value: secret,
+            onChange: setSecret
+          }
+        ),
+        error && a3(Notice, { tone: "bad", alert: !0, children: error.message }),
+        a3(Button, { kind: "primary", submit: !0, busy, children: "Sign in" })
+      ] })
+    }
+  );
+}
+function Waiting({ poll }) {
+  return useLoad("again", async () => poll.refresh()), a3(
+    Porch,
+    {
+      title: session.node ? `Node ${session.node} is not ready` : "No console yet",
+      hint: "This page goes on by itself when the node is ready.",
+      children: [
+        a3(ErrorNotice, { error: poll.error }),
+        session.reason && a3(Code, { text: session.reason })
+      ]
+    }
+  );
+}
+
+// src/screens/charts/charts.tsx
+var Plot = lazy(async () => (await import("./plot.js")).Plot), ROUND = Array.from({ length: 12 }, (_3, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat(), LEVELS = {
+  title: "Messages held",
+  lines: [
+    ["visible", "Ready"],
+    ["inFlight", "In flight"]
+  ],
+  format: count,
+  steps: ROUND
+}, RATES = {
+  title: "Messages a second",
+  lines: [
+    ["sent", "Sent"],
+    ["received", "Received"],
+    ["deleted", "Deleted"]
+  ],
+  format: rate,
+  steps: ROUND.map((each) => each * 6)
+}, AGE = {
+  title: "Age",
+  lines: [["oldestSeconds", "Oldest"]],
+  format: (seconds) => duration(seconds),
+  steps: [1, 2, 5, 10, 20, ...[1, 2, 5, 10, 20, 60, 120, 360, 720, 1440, 2880, 10080].map((minutes) => minutes * 60)]
+}, TABLE_ROWS = 12, millisAt = (series, at) => series.firstMillis + at * series.stepMillis;
+function Charts({ series, charts }) {
+  let [asTable, setAsTable] = s2(!1);
+  return !series || series.visible.length < 2 ? a3(Card, { title: "Last hour", children: a3("p", { class: "charts-none muted", children: "Nothing to draw yet. Charts begin some seconds after a message, for the busiest queues of each node." }) }) : a3(
+    Card,
+    {
+      flush: !0,
+      title: "Last hour",
+      about: `since ${clock(series.firstMillis, "minutes")}`,
+      actions: a3(Button, { small: !0, kind: "quiet", pressed: asTable, onClick: () => setAsTable(!asTable), children: "As a table" }),
+      children: asTable ? a3(Readings, { series, charts }) : a3("div", { class: "charts", children: charts.map((chart) => a3("figure", { children: a3(Plot, { series, chart }) }, chart.title)) })
+    }
+  );
+}
+function Readings({ series, charts }) {
+  let step = Math.ceil(series.visible.length / TABLE_ROWS), rows = [...series.visible.keys()].reverse().filter((_3, back) => back % step === 0), columns2 = charts.flatMap(
+    (chart) => chart.lines.map(
+      ([figure, label]) => ({
+        label: chart === RATES ? `${label}/s` : label,
+        kind: "number",
+        cell: (at) => chart.format(series[figure][at] ?? 0)
+      })
+    )
+  );
+  return a3(
+    Table,
+    {
+      label: "Readings",
+      rows,
+      rowKey: (at) => at,
+      columns: [{ label: "Time", cell: (at) => clock(millisAt(series, at)) }, ...columns2]
+    }
+  );
+}
+
+// src/screens/queue/attributes.ts
+var SWITCH = [
+  ["false", "Off"],
+  ["true", "On"]
+], ATTRIBUTES = [
+  {
+    name: "VisibilityTimeout",
+    group: "Delivery",
+    label: "Visibility timeout",
+    meaning: "How long a received message is hidden from others. If it is not deleted by then, it comes back.",
+    standard: "30",
+    range: [0, 43200],
+    unit: "seconds",
+    atFirst: !0
+  },
+  {
+    name: "DelaySeconds",
+    group: "Delivery",
+    label: "Delay",
+    meaning: "How long a new message is hidden before anybody gets it.",
+    standard: "0",
+    range: [0, 900],
+    unit: "seconds",
+    atFirst: !0
+  },
+  {
+    name: "ReceiveMessageWaitTimeSeconds",
+    group: "Delivery",
+    label: "Long poll",
+    meaning: "How long a receive waits for a message, unless it names a time itself.",
+    standard: "0",
+    range: [0, 20],
+    unit: "seconds",
+    atFirst: !0
+  },
+  {
+    name: "RedrivePolicy",
+    group: "Dead letters",
+    label: "Where failing messages go",
+    meaning: "A message that was received so often, and not deleted, moves to that queue.",
+    standard: ""
+  },
+  {
+    name: "RedriveAllowPolicy",
+    group: "Dead letters",
+    label: "Whose dead letters may come here",
+    meaning: 'JSON, as {"redrivePermission": "denyAll"}. Empty allows all queues.',
+    standard: "",
+    json: !0
+  },
+  {
+    name: "MessageRetentionPeriod",
+    group: "Storage",
+    label: "Retention",
+    meaning: "How long a message is kept. Older ones are deleted, received or not.",
+    standard: "345600",
+    range: [60, 1209600],
+    unit: "seconds",
+    atFirst: !0
+  },
+  {
+    name: "MaximumMessageSize",
+    group: "Storage",
+    label: "Largest message",
+    meaning: "Body and attributes together. A larger message is refused.",
+    standard: "1048576",
+    range: [1024, 1048576],
+    unit: "bytes"
+  },
+  {
+    name: "TernPartitions",
+    group: "Storage",
+    label: "Partitions",
+    meaning: "Spreads a queue that carries more than one partition can. It can never be lowered.",
+    standard: "1",
+    range: [1, 128]
+  },
+  {
+    name: "ContentBasedDeduplication",
+    group: "FIFO",
+    label: "Deduplication by content",
+    meaning: "Without a deduplication id, equal bodies within five minutes are one message.",
+    standard: "false",
+    options: SWITCH,
+    atFirst: !0
+  },
+  {
+    name: "DeduplicationScope",
+    group: "FIFO",
+    label: "Deduplication scope",
+    meaning: "Where duplicates are looked for.",
+    standard: "queue",
+    options: [
+      ["queue", "Whole queue"],
+      ["messageGroup", "Each group"]
+    ]
+  },
+  {
+    name: "FifoThroughputLimit",
+    group: "FIFO",
+    label: "Throughput limit",
+    meaning: "A spread queue needs it for each group, and the scope as well.",
+    standard: "perQueue",
+    options: [
+      ["perQueue", "Whole queue"],
+      ["perMessageGroupId", "Each group"]
+    ]
+  },
+  {
+    name: "SqsManagedSseEnabled",
+    group: "Encryption",
+    label: "Managed encryption",
+    meaning: "Stored and returned. Only the cluster's master key decides whether messages are sealed on disk.",
+    standard: "true",
+    options: SWITCH
+  },
+  {
+    name: "KmsMasterKeyId",
+    group: "Encryption",
+    label: "KMS key",
+    meaning: "Stored and returned, for tools made for AWS. It takes the place of managed encryption.",
+    standard: ""
+  },
+  {
+    name: "KmsDataKeyReusePeriodSeconds",
+    group: "Encryption",
+    label: "Key reuse",
+    meaning: "Stored and returned, for tools made for AWS.",
+    standard: "300",
+    range: [60, 86400],
+    unit: "seconds"
+  }
+], isFifo = (name) => name.endsWith(".fifo"), redrivePolicy = (arn, receives) => JSON.stringify({ deadLetterTargetArn: arn, maxReceiveCount: Number(receives) });
+function flawOfPolicy(text) {
+  try {
+    return JSON.parse(text.trim() || "{}"), /^\s*(\{|$)/.test(text) ? void 0 : "A policy is a JSON object.";
+  } catch (thrown) {
+    return `This is not JSON: ${thrown.message}`;
+  }
+}
+
+// src/screens/queue/facts.ts
+function useAmount(name, which) {
+  let AttributeNames = (which === "all" ? ["", "NotVisible", "Delayed"] : [""]).map(
+    (kind) => `ApproximateNumberOfMessages${kind}`
+  ), { data, error } = usePoll("GetQueueAttributes", { QueueUrl: queueUrl(name), AttributeNames });
+  return error || !data ? "all messages" : plural(
+    Object.values(data.Attributes).reduce((sum, each) => sum + Number(each), 0),
+    "message"
+  );
+}
+function useFeeders(name) {
+  let needs = ["sqs:ListQueues", "sns:ListSubscriptions"], may = useMay("", needs), { data } = usePoll("GetTopology", may(...needs) ? { around: queueArn(name), hops: 1 } : void 0, {
+    everyMillis: 0
+  });
+  return data?.links.flatMap((link2) => {
+    let place = data.places[link2.from];
+    return link2.to === 0 && place ? [{ ...link2, place }] : [];
+  });
+}
+var NAMED = 5;
+function namesOf(feeders = [], kind) {
+  let names = [...new Set(feeders.filter((each) => each.kind === kind).map((each) => each.place.name))];
+  return names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
+}
+
+// src/screens/queue/rights.ts
+var MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"], NEEDS = {
+  look: ["sqs:ReceiveMessage"],
+  send: ["sqs:SendMessage"],
+  purge: ["sqs:PurgeQueue"],
+  delete: ["sqs:DeleteQueue"],
+  redrive: ["sqs:StartMessageMoveTask", ...MOVING],
+  stop: ["sqs:CancelMessageMoveTask", ...MOVING],
+  watch: ["sqs:ListMessageMoveTasks"]
+};
+function useQueueRights(name) {
+  let may = useMay(queueArn(name), [...new Set(Object.values(NEEDS).flat())]);
+  return Object.assign((what) => may(...NEEDS[what]), { known: may.known });
+}
+
+// src/screens/queue/redrive.tsx
+var TARGETS = [
+  ["source", "Where they came from"],
+  ["other", "Another queue"]
+], TOLD_MILLIS = 36e5, sourceOf = (one) => one ? "its source" : "their source";
+function RedriveDialog({ name, onClose }) {
+  let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), sources = namesOf(
+    useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"),
+    "DEAD_LETTERS"
+  ), target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message");
+  async function act2() {
+    return await call("StartMessageMoveTask", {
+      SourceArn: queueArn(name),
+      DestinationArn: to === "other" ? queueArn(target) : void 0,
+      MaxNumberOfMessagesPerSecond: Number(perSecond) || void 0
+    }), `Redriving ${amount} to ${target}.`;
+  }
+  return a3(ActDialog, { title: `Redrive ${name}`, button: `Redrive ${amount} to ${target}`, act: act2, onClose, children: [
+    a3("div", { class: "field", children: [
+      a3("span", { class: "label", children: "Move them to" }),
+      a3(Choice, { label: "Move them to", options: TARGETS, value: to, onChange: setTo }),
+      to === "source" && sources && a3("p", { class: "hint", children: [
+        "This queue takes the dead letters of ",
+        sources,
+        "."
+      ] })
+    ] }),
+    to === "other" && a3(
+      QueueField,
+      {
+        label: "Queue",
+        required: !0,
+        fits: (each) => each !== name && isFifo(each) === isFifo(name),
+        value: other,
+        onChange: setOther
+      }
+    ),
+    a3(
+      TextField,
+      {
+        label: "Messages a second",
+        type: "number",
+        autofocus: !0,
+        min: 1,
+        max: 500,
+        placeholder: "As fast as possible",
+        hint: "1 to 500. A low rate spares a consumer that has just recovered.",
+        value: perSecond,
+        onChange: setPerSecond
+      }
+    ),
+    a3("p", { children: [
+      "Messages get new ids, and their receives count from 0. This moves ",
+      a3("strong", { children: amount }),
+      " to",
+      " ",
+      a3("strong", { children: target }),
+      "."
+    ] })
+  ] });
+}
+var lastTask = async (name, signal) => (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
+function RunningRedrive({ move: { queue, moved, toMove } }) {
+  let may = useQueueRights(queue), { run, busy, error } = useAct();
+  async function stop() {
+    let task = await lastTask(queue);
+    return task?.Status !== "RUNNING" ? "The redrive has ended already." : (await call("CancelMessageMoveTask", { TaskHandle: task.TaskHandle }), `Stopped the redrive of ${queue}. What was moved stays moved.`);
+  }
+  return a3($, { children: [
+    a3("div", { class: "card row queue-redrive", children: [
+      a3("p", { children: [
+        a3(Icon, { name: "redrive" }),
+        " Redrive of ",
+        a3("a", { href: queueHref(queue), children: queue })
+      ] }),
+      a3(Progress, { label: `Redrive of ${queue}`, value: moved, max: toMove }),
+      a3("span", { class: "muted", children: [
+        count(moved),
+        " of ",
+        count(toMove),
+        " · ",
+        percent(moved, toMove)
+      ] }),
+      may("stop") && a3(Button, { small: !0, busy, onClick: () => run(stop), children: "Stop" })
+    ] }),
+    a3(ErrorNotice, { error })
+  ] });
+}
+function LastRedrive({ name }) {
+  let [running, setRunning] = s2(!1), { data: task } = useLoad(name, (signal) => lastTask(name, signal), running ? { everyMillis: 1e3 } : {}), runs = task?.Status === "RUNNING" || task?.Status === "CANCELLING";
+  if (y2(() => {
+    running && !runs && refreshAll(), setRunning(runs);
+  }, [runs]), !task) return null;
+  let {
+    ApproximateNumberOfMessagesMoved: moved = 0,
+    ApproximateNumberOfMessagesToMove: toMove = 0,
+    StartedTimestamp = 0
+  } = task;
+  if (runs) return a3(RunningRedrive, { move: { queue: name, moved, toMove } });
+  if (Date.now() - StartedTimestamp > TOLD_MILLIS) return null;
+  let ending = { FAILED: "failed after moving", CANCELLED: "was stopped after moving" }[task.Status ?? ""] ?? "moved";
+  return a3(Notice, { tone: task.Status === "FAILED" ? "bad" : "info", children: [
+    "The redrive begun ",
+    a3(Time, { millis: StartedTimestamp }),
+    " ",
+    ending,
+    " ",
+    plural(moved, "message"),
+    " to",
+    " ",
+    task.DestinationArn ? nameOf(task.DestinationArn) : sourceOf(moved === 1),
+    ".",
+    " ",
+    a3(Text, { children: task.FailureReason ?? "" })
+  ] });
+}
+
+// src/screens/queue/attribute-field.tsx
+function AttributeField({ attribute, ...field }) {
+  let { label, standard, range, unit, options, json } = attribute;
+  if (options)
+    return a3(
+      SelectField,
+      {
+        ...field,
+        label,
+        options,
+        hint: `Default: ${new Map(options).get(standard)?.toLowerCase()}`
+      }
+    );
+  if (!range)
+    return a3(
+      TextField,
+      {
+        ...field,
+        label,
+        rows: json ? 2 : void 0,
+        error: json ? flawOfPolicy(field.value) : void 0
+      }
+    );
+  let format = unit ? { seconds: duration, bytes }[unit] : count, [least, most] = range, value = Number(field.value);
+  return a3(
+    TextField,
+    {
+      ...field,
+      label,
+      type: "number",
+      required: !0,
+      min: least,
+      max: most,
+      unit: unit && value >= 60 && value <= most ? `${unit} = ${format(value)}` : unit,
+      hint: `${format(least)} to ${format(most)}, default ${format(Number(standard))}`,
+      error: value < least || value > most ? `Must be ${count(least)} to ${count(most)}.` : void 0
+    }
+  );
+}
+function ReceivesField(field) {
+  return a3(TextField, { ...field, label: "After receives", type: "number", required: !0, min: 1, max: 1e3, hint: "1 to 1,000" });
+}
+
+// src/screens/queues/new-queue.tsx
+var BLANK = {
+  name: "",
+  fifo: !1,
+  deadLetters: !1,
+  deadName: "",
+  receives: "5",
+  attributes: {}
+}, stem = (name) => name.trim().replace(/\.fifo$/, ""), flawOf = (name) => /^[\w-]*(\.(f|fi|fif|fifo)?)?$/.test(name.trim()) && name.length <= 80 ? void 0 : "Use letters, digits, - and _ only, and 80 at most.";
+function namesOf2(draft) {
+  let ending = draft.fifo || isFifo(draft.name.trim()) ? ".fifo" : "";
+  return {
+    name: stem(draft.name) + ending,
+    deadName: (stem(draft.deadName) || `${stem(draft.name)}-dead`) + ending,
+    fifo: !!ending
+  };
+}
+var exists = (name) => call("ListQueues", { QueueNamePrefix: name, MaxResults: 1 }).then(
+  ({ QueueUrls }) => QueueUrls.map(nameOf).includes(name),
+  () => !1
+), offered = (fifo) => ATTRIBUTES.filter((each) => each.atFirst && (fifo || each.group !== "FIFO"));
+async function create(draft) {
+  let { name, deadName, fifo } = namesOf2(draft), flaw = flawOf(name);
+  if (flaw) throw new Error(flaw);
+  if (await exists(name)) throw new Error(`There is a queue ${name} already.`);
+  if (draft.deadLetters && deadName === name) throw new Error("Dead letters need a queue of another name.");
+  let FifoQueue = fifo ? "true" : void 0, both = draft.deadLetters && !await exists(deadName);
+  both && await call("CreateQueue", {
+    QueueName: deadName,
+    Attributes: { FifoQueue, MessageRetentionPeriod: String(1209600) }
+  });
+  let given = Object.fromEntries(offered(fifo).map((each) => [each.name, draft.attributes[each.name]])), RedrivePolicy = draft.deadLetters ? redrivePolicy(queueArn(deadName), draft.receives) : void 0;
+  return await call("CreateQueue", { QueueName: name, Attributes: { ...given, FifoQueue, RedrivePolicy } }).catch((thrown) => {
+    throw both ? new Error(`Created ${deadName}, but not ${name}: ${asApiError(thrown).message}`) : thrown;
+  }), setParams({ new: !1 }, "replace"), go(queueHref(name)), both ? `Created ${name} and ${deadName}.` : `Created ${name}.`;
+}
+function Fields({ draft, onChange, autofocus }) {
+  let { deadName, fifo } = namesOf2({ ...draft, name: draft.name || "orders" }), bound = (key) => ({
+    value: draft[key],
+    onChange: (value) => onChange({ ...draft, [key]: value })
+  });
+  return a3($, { children: [
+    a3(
+      TextField,
+      {
+        label: "Name",
+        placeholder: "orders",
+        required: !0,
+        autofocus,
+        error: flawOf(draft.name),
+        ...bound("name")
+      }
+    ),
+    a3(
+      Checkbox,
+      {
+        label: "FIFO",
+        hint: "Keeps the order within each group, and drops duplicates. Ends in .fifo.",
+        ...bound("fifo"),
+        value: fifo,
+        disabled: isFifo(draft.name)
+      }
+    ),
+    a3(
+      Checkbox,
+      {
+        label: "Set failing messages aside",
+        hint: "What is received again and again goes to a queue for dead letters.",
+        ...bound("deadLetters")
+      }
+    ),
+    draft.deadLetters && a3("div", { class: "fields", children: [
+      a3(
+        QueueField,
+        {
+          label: "Dead-letter queue",
+          placeholder: deadName,
+          hint: "It is made if it is not there.",
+          fits: (name) => isFifo(name) === fifo,
+          error: flawOf(draft.deadName),
+          ...bound("deadName")
+        }
+      ),
+      a3(ReceivesField, { ...bound("receives") })
+    ] }),
+    a3("details", { onInvalidCapture: (event) => event.currentTarget.toggleAttribute("open", !0), children: [
+      a3("summary", { children: "More settings" }),
+      a3("div", { class: "fields", children: offered(fifo).map((each) => a3(
+        AttributeField,
+        {
+          attribute: each,
+          value: draft.attributes[each.name] ?? each.standard,
+          onChange: (value) => bound("attributes").onChange({ ...draft.attributes, [each.name]: value })
+        },
+        each.name
+      )) })
+    ] })
+  ] });
+}
+function NewQueueDialog({ onClose }) {
+  let [draft, setDraft] = s2(BLANK);
+  return a3(ActDialog, { title: "New queue", button: "Create queue", act: () => create(draft), onClose, children: a3(Fields, { autofocus: !0, draft, onChange: setDraft }) });
+}
+function NewQueueForm() {
+  let [draft, setDraft] = s2(BLANK), { run, busy, error } = useAct();
+  function submit(event) {
+    event.preventDefault(), run(() => create(draft));
+  }
+  return a3("form", { class: "stack", onSubmit: submit, children: [
+    a3(Fields, { draft, onChange: setDraft }),
+    a3(ErrorNotice, { error }),
+    a3("div", { children: a3(Button, { kind: "primary", submit: !0, busy, children: "Create queue" }) })
+  ] });
+}
+
+// src/screens/queues/columns.tsx
+var known = (queue, figure) => queue.unknown ? void 0 : queue[figure], held = (queue) => queue.visible + queue.inFlight + queue.delayed;
+function Oldest({ queue, units }) {
+  return a3(Count, { value: known(queue, "oldestSeconds"), format: (seconds) => held(queue) ? duration(seconds, units) : "–" });
+}
+var FIGURES = {
+  WAITING: { label: "Ready", kind: "number", cell: (queue) => a3(Count, { value: known(queue, "visible") }) },
+  IN_FLIGHT: {
+    label: "In flight",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => a3(Count, { value: known(queue, "inFlight") })
+  },
+  DELAYED: {
+    label: "Delayed",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => a3(Count, { value: known(queue, "delayed") })
+  },
+  OLDEST: { label: "Oldest", kind: "number", hide: "narrow", cell: (queue) => a3(Oldest, { queue, units: 1 }) },
+  SENT: { label: "In", kind: "number", hide: "narrow", cell: (queue) => a3(Rate, { perMinute: known(queue, "sent") }) },
+  DELETED: {
+    label: "Out",
+    kind: "number",
+    hide: "narrow",
+    cell: (queue) => a3(Rate, { perMinute: known(queue, "deleted") })
+  }
+};
+
+// src/screens/overview/care.tsx
+var DAY_MILLIS = 864e5, quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+function quiet(queue) {
+  let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble) => [trouble, Date.now() + DAY_MILLIS]);
+  quietUntil.set(Object.fromEntries([...kept, ...added])), announce(`${queue.name} is quiet for a day in this browser, unless it gets worse.`);
+}
+var COLUMNS = [
+  FIGURES.WAITING,
+  FIGURES.OLDEST,
+  FIGURES.SENT,
+  FIGURES.DELETED,
+  {
+    label: "Last hour",
+    hide: "medium",
+    cell: ({ lastHour, severity }) => lastHour.length > 0 && a3(
+      Sparkline,
+      {
+        values: lastHour,
+        tone: severity === "WELL" ? void 0 : TONES[severity],
+        label: `Ready: from ${lastHour[0]} to ${lastHour.at(-1)}`
+      }
+    )
+  }
+];
+function Care({ queues, total }) {
+  let until = useCell(quietUntil), [redriving, setRedriving] = s2(), loud = queues.filter(
+    (queue) => !queue.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now())
+  ), quieted = queues.length - loud.length, columns2 = [
+    { label: "Queue", kind: "wrap", cell: (queue) => a3(Why, { queue }) },
+    ...COLUMNS,
+    {
+      label: "Acts",
+      kind: "actions",
+      cell: (queue) => a3(Acts, { queue, onRedrive: () => setRedriving(queue.name) })
+    }
+  ];
+  return a3($, { children: [
+    total > 0 && a3(
+      Card,
+      {
+        flush: !0,
+        title: "Needs care",
+        about: total > queues.length ? `the worst ${queues.length} of ${count(total)}` : count(total),
+        actions: quieted > 0 && a3(Button, { small: !0, kind: "quiet", onClick: () => quietUntil.set({}), children: [
+          "Show ",
+          plural(quieted, "quiet queue")
+        ] }),
+        children: loud.length > 0 && a3("div", { class: "overview-list", children: a3(Table, { label: "Needs care", rows: loud, rowKey: (queue) => queue.name, columns: columns2 }) })
+      }
+    ),
+    redriving && a3(RedriveDialog, { name: redriving, onClose: () => setRedriving(void 0) })
+  ] });
+}
+function Why({ queue }) {
+  return a3("div", { class: "overview-why", children: [
+    a3(Status, { severity: queue.severity }),
+    a3("div", { children: [
+      a3("a", { class: "name", href: queueHref(queue.name), children: queue.name }),
+      a3("p", { class: "muted", children: queue.reasons.map((reason) => sentence(reason.text)).join(" ") })
+    ] })
+  ] });
+}
+function Acts({ queue, onRedrive }) {
+  let may = useQueueRights(queue.name);
+  return a3("div", { class: "row", children: [
+    a3("span", { class: "row hide-narrow", children: [
+      queue.takesDeadLetters && queue.visible > 0 && may("redrive") && a3(Button, { onClick: onRedrive, children: "Redrive" }),
+      may("look") && a3(Button, { href: queueHref(queue.name, "messages"), children: "Look" })
+    ] }),
+    a3(Menu, { icon: "more", label: `More for ${queue.name}`, children: a3(MenuItem, { icon: "pause", onClick: () => quiet(queue), children: "Quiet for 1 day" }) })
+  ] });
+}
+function Busiest({ queues }) {
+  return a3(
+    Card,
+    {
+      flush: !0,
+      title: "Busiest queues",
+      actions: a3(Button, { small: !0, kind: "quiet", href: "#/queues?sort=sent", children: "Show all" }),
+      children: a3("div", { class: "overview-list", children: a3(Table, { label: "Busiest queues", rows: queues, rowKey: (queue) => queue.name, columns: [{
+        label: "Queue",
+        kind: "fill",
+        cell: (queue) => a3("a", { class: "name", href: queueHref(queue.name), children: queue.name })
+      }, ...COLUMNS] }) })
+    }
+  );
+}
+
+// src/screens/overview/overview.tsx
+function Overview({ poll }) {
+  return a3(Page, { title: "Overview", children: a3(Loaded, { poll, children: (overview) => a3($, { children: [
+    a3(Verdict, { overview }),
+    overview.incomplete && a3("p", { class: "hint", children: "Some partitions tell no figures now, so those below are not complete." }),
+    a3("div", { class: classes("stack", overview.incomplete && "stale"), children: [
+      a3(Care, { queues: overview.care, total: overview.careTotal }),
+      overview.moves.map((move) => a3(RunningRedrive, { move }, move.queue)),
+      overview.totals && a3(Sums, { totals: overview.totals }),
+      overview.totals?.queues ? a3(Traffic, { overview }) : !overview.incomplete && a3(FirstQueue, {})
+    ] })
+  ] }) }) });
+}
+function Traffic({ overview }) {
+  return a3($, { children: [
+    a3(Charts, { series: overview.series, charts: [RATES, LEVELS] }),
+    overview.busiest.length > 0 && a3(Busiest, { queues: overview.busiest })
+  ] });
+}
+function Verdict({
+  overview: { severity, sentence: sentence2, conditions, totals, incomplete }
+}) {
+  let names = [...new Set(conditions.map((condition) => condition.name))];
+  return a3("section", { class: `card overview-health ${TONES[severity]}`, "aria-label": "Health", children: [
+    a3("div", { class: "verdict", children: [
+      a3(Status, { severity }),
+      a3("p", { children: a3(Text, { children: sentence2 }) }),
+      severity !== "WELL" && names.length === 0 && !incomplete && !!totals?.nodes && a3("span", { class: "hint", children: [
+        a3(Status, { severity: "WELL" }),
+        " The cluster itself is well"
+      ] }),
+      names.length > 0 && a3(Button, { small: !0, href: "#/cluster", children: "Show the cluster" })
+    ] }),
+    names.map((name) => a3(Trouble, { told: sentence2, alike: conditions.filter((condition) => condition.name === name) }, name))
+  ] });
+}
+function Trouble({ told, alike: [first, ...others] }) {
+  return first ? a3("div", { class: "overview-trouble", children: [
+    !told.includes(first.sentence) && a3("p", { children: [
+      a3(Status, { severity: first.severity }),
+      a3("strong", { children: a3(Text, { children: first.sentence }) })
+    ] }),
+    others.length > 0 && a3("p", { children: [
+      "The same holds for ",
+      others.map((other) => other.about).join(", "),
+      "."
+    ] }),
+    a3("p", { children: [
+      a3("span", { class: "muted", children: "What to do:" }),
+      " ",
+      a3(Text, { children: first.advice })
+    ] }),
+    a3("p", { class: "hint", children: [
+      first.sinceMillis > 0 && a3($, { children: [
+        "Began ",
+        a3(Time, { millis: first.sinceMillis }),
+        " ·",
+        " "
+      ] }),
+      first.name,
+      " in docs/operations.md"
+    ] })
+  ] }) : null;
+}
+function Share({ part, whole }) {
+  return a3($, { children: [
+    count(part),
+    " ",
+    a3("span", { class: "unit", children: [
+      "of ",
+      count(whole)
+    ] })
+  ] });
+}
+function Sums({ totals }) {
+  return a3(Stats, { children: [
+    a3(Stat, { label: "Queues", note: `and ${plural(totals.topics, "topic")}`, children: count(totals.queues) }),
+    a3(Stat, { label: "Messages", note: "in all queues", children: count(totals.messages) }),
+    a3(
+      Stat,
+      {
+        label: "In, last minute",
+        note: a3($, { children: [
+          a3(Rate, { perMinute: totals.deleted }),
+          " out"
+        ] }),
+        children: a3(Rate, { perMinute: totals.sent })
+      }
+    ),
+    totals.nodes > 0 && a3($, { children: [
+      a3(Stat, { label: "Nodes answering", note: `in ${plural(totals.zones, "zone")}`, children: a3(Share, { part: totals.nodesAnswering, whole: totals.nodes }) }),
+      a3(Stat, { label: "Partitions", note: "have a leader", children: a3(Share, { part: totals.partitionsLed, whole: totals.partitions }) }),
+      a3(Stat, { label: "Disk free", note: "on the fullest node", children: [
+        totals.diskFreePercent,
+        " ",
+        a3("span", { class: "unit", children: "%" })
+      ] })
+    ] })
+  ] });
+}
+function commands() {
+  return `${session.closed ? "" : `export AWS_ACCESS_KEY_ID=dummy
+export AWS_SECRET_ACCESS_KEY=dummy
+`}export AWS_DEFAULT_REGION=${session.region}
+tern=${session.awsUrl}
+
+aws --endpoint-url $tern sqs create-queue \\
+  --queue-name orders
+aws --endpoint-url $tern sqs send-message \\
+  --queue-url $tern/${session.account}/orders \\
+  --message-body 'one tea, please'`;
+}
+function FirstQueue() {
+  let may = useMay("", ["sqs:CreateQueue"]);
+  return may.known ? a3("div", { class: "columns", children: [
+    may("sqs:CreateQueue") ? a3(Card, { title: "No queues yet", about: "Make the first one.", children: a3(NewQueueForm, {}) }) : a3(Card, { children: a3(Empty, { icon: "queue", title: "No queues yet", children: "They appear here as soon as a program makes them." }) }),
+    a3(Card, { title: "From a terminal", children: [
+      a3("p", { class: "muted", children: "Every AWS SDK and tool works with this node as its endpoint." }),
+      a3(Code, { text: commands(), copy: "Copy commands" })
+    ] })
+  ] }) : null;
+}
+
+// src/draft.ts
+var isBinary = (type) => type.startsWith("Binary"), filled = (attributes) => attributes.filter(({ name, value }) => name || value), utf8Bytes = (text) => new TextEncoder().encode(text).length;
+function fromBase64(text) {
+  try {
+    return atob(text);
+  } catch {
+    return;
+  }
+}
+var toWire = (attributes) => Object.fromEntries(
+  filled(attributes).map(({ name, type, value }) => [
+    name,
+    isBinary(type) ? { DataType: type, BinaryValue: btoa(fromBase64(value) ?? "") } : { DataType: type, StringValue: value }
+  ])
+), fromWire = (wire) => Object.entries(wire).map(([name, { DataType = "", StringValue, BinaryValue }]) => ({
+  name,
+  type: DataType,
+  value: (isBinary(DataType) ? BinaryValue : StringValue) ?? ""
+}));
+function attributeMistake(attributes) {
+  let names = new Set();
+  for (let { name, type, value } of filled(attributes)) {
+    if (names.has(name)) return `Each attribute needs a name of its own: '${name}' is there twice.`;
+    if (isBinary(type) && fromBase64(value) === void 0) return `The value of attribute '${name}' is not base64.`;
+    names.add(name);
+  }
+}
+var messageBytes = (body, attributes) => filled(attributes).reduce(
+  (sum, { name, type, value }) => sum + utf8Bytes(name + type) + (isBinary(type) ? (fromBase64(value) ?? "").length : utf8Bytes(value)),
+  utf8Bytes(body)
+), newId = () => Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, "0")).join(""), FIELDS = [
+  ["group", /MessageGroupId/],
+  ["deduplicationId", /MessageDeduplicationId/],
+  ["delay", /DelaySeconds/],
+  ["attributes", /\battributes?\s/i],
+  ["body", /message ?body|must be shorter|message too long|empty message/i]
+], fieldOf = (error) => FIELDS.find(([, words]) => words.test(error ?? ""))?.[0], asTyped = (text) => text.replace(/\r\n?/g, `
+`);
+function edited(text, typed) {
+  if (!text.includes("\r")) return typed;
+  let units = text.match(/\r\n|./gs) ?? [], shown = asTyped(text), shorter = Math.min(shown.length, typed.length), head = 0;
+  for (; head < shorter && shown[head] === typed[head]; ) head++;
+  let tail = 0;
+  for (; tail < shorter - head && shown.at(-1 - tail) === typed.at(-1 - tail); ) tail++;
+  let kept = units.slice(0, head).join("") + typed.slice(head, typed.length - tail) + units.slice(units.length - tail).join("");
+  return asTyped(kept) === typed ? kept : typed;
+}
+
+// src/json.ts
+var TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|\s+|[^\s{}[\],:"]+/g;
+function parseJson(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return;
+  }
+}
+var tokensOf = (json) => json.match(TOKEN) ?? [];
+function formatJson(text) {
+  if (parseJson(text) === void 0) return;
+  let formatted = "", depth = 0, before = "";
+  for (let token of tokensOf(text).filter((each) => each.trim())) {
+    let opened = before === "{" || before === "[", closes = token === "}" || token === "]";
+    opened && depth++;
+    let breaks = depth <= 20 && (before === "," || opened !== closes);
+    closes && depth--, breaks && (formatted += `
+${"  ".repeat(depth)}`), formatted += token === ":" ? ": " : token, before = token;
+  }
+  return formatted;
+}
+
+// src/parts/message-fields.tsx
+function BodyField({
+  label = "Body",
+  value,
+  onChange,
+  bytes: bytes2,
+  limitBytes,
+  error
+}) {
+  let isJson = A2(() => parseJson(value) !== void 0, [value]), aside = a3("span", { class: "row", children: [
+    a3("span", { class: classes("hint", bytes2 > limitBytes && "bad"), children: [
+      bytes(bytes2),
+      " of ",
+      bytes(limitBytes),
+      bytes2 > limitBytes && ": too large"
+    ] }),
+    a3(Button, { small: !0, disabled: !isJson, onClick: () => onChange(formatJson(value) ?? value), children: "Format" })
+  ] });
+  return a3(
+    TextField,
+    {
+      label,
+      aside,
+      rows: 6,
+      autofocus: !0,
+      error,
+      value: asTyped(value),
+      onChange: (typed) => onChange(edited(value, typed))
+    }
+  );
+}
+var TYPES = ["String", "Number", "Binary"];
+function AttributeFields({
+  attributes,
+  onChange,
+  types = TYPES,
+  error
+}) {
+  let all = _2(null);
+  function resize(list, focus) {
+    onChange(list), queueMicrotask(() => all.current?.querySelector(focus)?.focus());
+  }
+  let row = (attribute, at) => {
+    let change = (part) => onChange(attributes.with(at, { ...attribute, ...part })), which = `attribute ${at + 1}`, typed = asTyped(attribute.value);
+    return a3("div", { class: "message-attribute", children: [
+      a3(
+        TextField,
+        {
+          hideLabel: !0,
+          label: `Name of ${which}`,
+          placeholder: "Name",
+          value: attribute.name,
+          onChange: (name) => change({ name })
+        }
+      ),
+      a3(
+        SelectField,
+        {
+          hideLabel: !0,
+          label: `Type of ${which}`,
+          options: [...new Set([...types, attribute.type])].map((type) => [type, visible(type)]),
+          value: attribute.type,
+          onChange: (type) => change({ type })
+        }
+      ),
+      a3(
+        TextField,
+        {
+          hideLabel: !0,
+          label: `Value of ${which}`,
+          placeholder: isBinary(attribute.type) ? "Value in base64" : "Value",
+          rows: typed.includes(`
+`) ? 2 : void 0,
+          value: typed,
+          onChange: (value) => change({ value: edited(attribute.value, value) })
+        }
+      ),
+      a3(
+        Button,
+        {
+          kind: "quiet",
+          icon: "close",
+          label: `Remove ${which}`,
+          onClick: () => resize(attributes.toSpliced(at, 1), ":scope > p > button")
+        }
+      )
+    ] }, at);
+  };
+  return a3("fieldset", { ref: all, class: "stack tight message-attributes", children: [
+    a3("legend", { children: "Attributes" }),
+    attributes.map(row),
+    error && a3("p", { class: "hint bad", role: "alert", children: visible(error) }),
+    a3("p", { children: a3(
+      Button,
+      {
+        small: !0,
+        icon: "plus",
+        onClick: () => resize([...attributes, { name: "", type: "String", value: "" }], ".message-attribute:last-of-type input"),
+        children: "Add attribute"
+      }
+    ) })
+  ] });
+}
+function FifoFields(props) {
+  return a3("div", { class: "fields", children: [
+    a3(
+      TextField,
+      {
+        label: "Group",
+        hint: "Messages of one group keep their order.",
+        error: props.groupError,
+        value: props.group,
+        onChange: props.onGroup
+      }
+    ),
+    a3(
+      TextField,
+      {
+        label: "Deduplication id",
+        hint: "The same id is taken once in five minutes.",
+        error: props.deduplicationError,
+        value: props.deduplicationId,
+        onChange: props.onDeduplicationId,
+        aside: a3("button", { type: "button", class: "link label", onClick: () => props.onDeduplicationId(newId()), children: "New id" })
+      }
+    )
+  ] });
+}
+
+// src/screens/messages/sends.ts
+var MOST_SENDS = 100, draftOf = (message) => ({
+  body: message?.Body ?? "",
+  attributes: fromWire(message?.MessageAttributes ?? {}),
+  group: message?.Attributes.MessageGroupId ?? "",
+  trace: message?.Attributes.AWSTraceHeader,
+  deduplicationId: newId(),
+  delay: "",
+  times: "1",
+  lines: !1,
+  keep: !0
+}), bodiesOf = ({ body, lines }) => lines && body.trim() ? body.split(/\r?\n/).filter(Boolean) : [body], countOf = (draft) => bodiesOf(draft).length * (Number(draft.times) || 1);
+function sendsOf(draft, fifo) {
+  let length = countOf(draft), mistake = length > MOST_SENDS ? `At most ${MOST_SENDS} messages are sent at once.` : attributeMistake(draft.attributes);
+  if (mistake) throw new Error(mistake);
+  let bodies = bodiesOf(draft);
+  return Array.from({ length }, (_3, at) => ({
+    MessageBody: bodies[at % bodies.length],
+    MessageAttributes: toWire(draft.attributes),
+    MessageSystemAttributes: draft.trace ? { AWSTraceHeader: { DataType: "String", StringValue: draft.trace } } : void 0,
+    MessageGroupId: draft.group || void 0,
+    MessageDeduplicationId: fifo && draft.deduplicationId ? draft.deduplicationId + (length > 1 ? `-${at + 1}` : "") : void 0,
+    DelaySeconds: draft.delay ? Number(draft.delay) : void 0
+  }));
+}
+
+// src/screens/messages/send.tsx
+var LARGEST_BYTES = 1048576, unsent;
+function useSending(name, like) {
+  let key = [session.account, session.name, name, like?.MessageId].join(), [draft, setDraft] = s2(() => unsent?.key === key ? unsent.draft : draftOf(like)), [sent, setSent] = s2(), newest = _2(draft);
+  function change(part) {
+    newest.current = { ...newest.current, ...part }, unsent = { key, draft: newest.current }, setDraft(newest.current);
+  }
+  async function send(to) {
+    setSent(void 0);
+    let sends = sendsOf(draft, to.endsWith(".fifo"));
+    for (let [at, each] of sends.entries()) {
+      let last = await call("SendMessage", { ...each, QueueUrl: queueUrl(to) });
+      setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last });
+    }
+    let untouched = newest.current === draft;
+    change({
+      deduplicationId: draft.deduplicationId && newId(),
+      ...untouched && !draft.keep && { body: "", attributes: [] }
+    }), untouched && (unsent = void 0);
+  }
+  return { draft, change, sent, send };
+}
+function SendDialog({ name, like, onClose }) {
+  let { draft, change, sent, send } = useSending(name, like), [to, setTo] = s2(name), { run, busy, error } = useAct();
+  d2(() => {
+    document.querySelector(":modal [role=alert]")?.scrollIntoView({ block: "center" });
+  }, [error]);
+  let field = fieldOf(error?.message), count2 = countOf(draft), footer = a3($, { children: [
+    a3("div", { class: "message-sent", "aria-live": "polite", "aria-busy": busy, children: sent && a3(SentNotice, { sent, onLook: onClose }) }),
+    !field && a3(ErrorNotice, { error }),
+    a3("div", { class: "grow", children: a3(Checkbox, { label: "Keep contents", value: draft.keep, onChange: (keep) => change({ keep }) }) }),
+    a3(Button, { kind: "primary", icon: "send", submit: !0, busy, children: count2 > 1 ? `Send ${plural(count2, "message")}` : "Send" })
+  ] });
+  return a3(Dialog, { wide: !0, title: `Send to ${to}`, onClose, onSubmit: () => run(() => send(to)), footer, children: [
+    like && a3(Copying, { name, like, to, onChange: setTo }),
+    a3(Contents, { to, draft, change, errors: field ? { [field]: error?.message } : {} })
+  ] });
+}
+function Copying({
+  name,
+  like,
+  to,
+  onChange
+}) {
+  let source = nameOf(like.Attributes.DeadLetterQueueSourceArn ?? "");
+  return a3("div", { class: "row", children: [
+    source && a3(
+      Choice,
+      {
+        label: "Send to",
+        options: [
+          [name, `To ${name}`],
+          [source, `To its source, ${source}`]
+        ],
+        value: to,
+        onChange
+      }
+    ),
+    a3("p", { class: "hint", children: "This sends a new message. The old one stays where it is." })
+  ] });
+}
+function Contents(props) {
+  let { to, draft, change, errors } = props, may = useMay(queueArn(to), ["sqs:GetQueueAttributes"]), request = { QueueUrl: queueUrl(to), AttributeNames: ["MaximumMessageSize"] }, { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : void 0, {
+    everyMillis: 0
+  });
+  return a3($, { children: [
+    a3("div", { class: "stack tight", children: [
+      a3(
+        BodyField,
+        {
+          value: draft.body,
+          onChange: (body) => change({ body }),
+          error: errors.body,
+          bytes: messageBytes(draft.body, draft.attributes),
+          limitBytes: Number(data?.Attributes.MaximumMessageSize ?? LARGEST_BYTES)
+        }
+      ),
+      a3(Checkbox, { label: "Each line is a message", value: draft.lines, onChange: (lines) => change({ lines }) })
+    ] }),
+    a3(
+      AttributeFields,
+      {
+        attributes: draft.attributes,
+        onChange: (attributes) => change({ attributes }),
+        error: errors.attributes
+      }
+    ),
+    a3("div", { class: "message-options", children: [
+      a3(Options, { ...props }),
+      a3(
+        TextField,
+        {
+          label: "Times",
+          type: "number",
+          min: 1,
+          max: MOST_SENDS,
+          hint: `1 to ${MOST_SENDS}.`,
+          value: draft.times,
+          onChange: (times) => change({ times })
+        }
+      )
+    ] })
+  ] });
+}
+function Options({ to, draft, change, errors }) {
+  let onGroup = (group) => change({ group });
+  return to.endsWith(".fifo") ? a3(
+    FifoFields,
+    {
+      group: draft.group,
+      onGroup,
+      groupError: errors.group,
+      deduplicationId: draft.deduplicationId,
+      onDeduplicationId: (deduplicationId) => change({ deduplicationId }),
+      deduplicationError: errors.deduplicationId
+    }
+  ) : a3("div", { class: "fields", children: [
+    a3(
+      TextField,
+      {
+        label: "Delay in seconds",
+        type: "number",
+        min: 0,
+        hint: "Up to 900. Empty for the queue's own.",
+        error: errors.delay,
+        value: draft.delay,
+        onChange: (delay) => change({ delay })
+      }
+    ),
+    a3(
+      TextField,
+      {
+        label: "Group",
+        hint: "Optional. No group holds up the others.",
+        error: errors.group,
+        value: draft.group,
+        onChange: onGroup
+      }
+    )
+  ] });
+}
+function SentNotice({ sent: { to, count: count2, of, millis, last }, onLook }) {
+  let may = useMay(queueArn(to), ["sqs:ReceiveMessage"]);
+  function look() {
+    onLook(), go(queueHref(to, "messages", { order: "newest", q: last.MessageId, seek: !0 }));
+  }
+  return a3(
+    Notice,
+    {
+      tone: count2 === of ? "ok" : "info",
+      actions: may("sqs:ReceiveMessage") && a3(Button, { small: !0, onClick: look, children: "Look at it" }),
+      children: [
+        "Sent ",
+        of > 1 && `${count2} of ${of}, the last `,
+        "at ",
+        clock(millis),
+        a3("p", { class: "hint", children: [
+          "Id ",
+          last.MessageId,
+          last.SequenceNumber && `, sequence number ${last.SequenceNumber}`
+        ] })
+      ]
+    }
+  );
+}
+
+// src/screens/queue/dangers.tsx
+function PurgeDialog({ name, onClose }) {
+  let amount = useAmount(name, "all"), act2 = () => call("PurgeQueue", { QueueUrl: queueUrl(name) }).then(() => `Purged ${name}.`);
+  return a3(
+    TypeNameDialog,
+    {
+      title: `Purge ${name}`,
+      name,
+      button: `Delete ${amount} of ${name} for good`,
+      act: act2,
+      onClose,
+      children: a3("p", { children: [
+        "This deletes ",
+        a3("strong", { children: amount }),
+        ", those in flight and delayed too, and cannot be undone. The queue and its settings stay. A queue can be purged once in 60 seconds."
+      ] })
+    }
+  );
+}
+function DeleteDialog({ name, onClose }) {
+  let amount = useAmount(name, "all"), feeders = useFeeders(name), [topics, sources] = [namesOf(feeders, "SUBSCRIPTION"), namesOf(feeders, "DEAD_LETTERS")], onItsScreen = useRoute().path[1] === name;
+  async function act2() {
+    return await call("DeleteQueue", { QueueUrl: queueUrl(name) }), onItsScreen && go("#/queues", "replace"), `Deleted ${name}.`;
+  }
+  return a3(
+    TypeNameDialog,
+    {
+      title: `Delete ${name}`,
+      name,
+      button: `Delete ${name} and ${amount} for good`,
+      act: act2,
+      onClose,
+      children: [
+        a3("p", { children: [
+          "This deletes the queue with its settings and ",
+          a3("strong", { children: amount }),
+          ", and cannot be undone. Its name is free again after 60 seconds."
+        ] }),
+        topics && a3(Notice, { tone: "warn", children: [
+          "What is published to ",
+          a3("strong", { children: topics }),
+          " no longer arrives here."
+        ] }),
+        sources && a3(Notice, { tone: "warn", children: [
+          "Dead letters of ",
+          a3("strong", { children: sources }),
+          " have nowhere to go."
+        ] })
+      ]
+    }
+  );
+}
+
+// src/screens/queue/acts.tsx
+var ACTS = {
+  send: { label: "Send", icon: "send", danger: !1, Dialog: SendDialog },
+  redrive: { label: "Redrive", icon: "redrive", danger: !1, Dialog: RedriveDialog },
+  purge: { label: "Purge", icon: "close", danger: !0, Dialog: PurgeDialog },
+  delete: { label: "Delete queue", icon: "trash", danger: !0, Dialog: DeleteDialog }
+}, isAct = (word = "") => Object.hasOwn(ACTS, word);
+function QueueActItems({
+  name,
+  acts,
+  onAsk
+}) {
+  let may = useQueueRights(name), allowed = acts.filter((act2) => act2 !== !1).filter(may);
+  return may.known && allowed.length === 0 ? a3("p", { class: "muted", children: "You may only look at this queue." }) : a3($, { children: allowed.map((act2) => a3(MenuItem, { icon: ACTS[act2].icon, danger: ACTS[act2].danger, onClick: () => onAsk({ name, act: act2 }), children: ACTS[act2].label }, act2)) });
+}
+function QueueActDialog({ name, act: act2, onClose }) {
+  let { Dialog: Dialog2 } = ACTS[act2];
+  return a3(Dialog2, { name, onClose });
+}
+
+// src/screens/queue/now.tsx
+var ADVICE = {
+  retention: "Start its consumers, or keep messages longer in Settings.",
+  "dead-letters": "Look at them, mend what they failed at, then redrive them.",
+  "no-receiver": "See whether its consumers run.",
+  "falls-behind": "It needs more consumers, or quicker ones.",
+  "in-flight": "Consumers must delete what they have handled.",
+  "dead-letter-queue-gone": "Make that queue again, or name another in Settings.",
+  "move-failed": "Redrive again, perhaps to another queue."
+}, NEIGHBOURS_SHOWN = 10;
+function Now({ queue, series, may }) {
+  let aging = queue.reasons.find((reason) => reason.rule === "retention");
+  return a3($, { children: [
+    queue.unknown && a3(
+      Notice,
+      {
+        tone: "bad",
+        actions: a3(Button, { small: !0, href: "#/", children: "See why" }),
+        children: "Its figures are not known now: no leader of its partition tells them."
+      }
+    ),
+    queue.reasons.map((reason, at) => a3(
+      Reason,
+      {
+        reason,
+        look: at === 0 && may("look") ? queueHref(queue.name, "messages") : void 0
+      },
+      reason.rule
+    )),
+    a3(Stats, { children: [
+      a3(Stat, { label: "Ready", note: emptySince(queue, series) ?? "wait for a consumer", children: a3(Count, { value: known(queue, "visible") }) }),
+      a3(Stat, { label: "In flight", note: "received, not deleted", children: a3(Count, { value: known(queue, "inFlight") }) }),
+      a3(Stat, { label: "Delayed", note: "not visible yet", children: a3(Count, { value: known(queue, "delayed") }) }),
+      a3(Stat, { label: "Oldest", note: `of ${duration(queue.retentionSeconds)} retention`, children: [
+        a3(Oldest, { queue, units: 2 }),
+        " ",
+        aging && a3(Status, { severity: aging.severity })
+      ] })
+    ] }),
+    a3(Charts, { series, charts: [LEVELS, RATES, AGE] }),
+    a3(Neighbours, { queue })
+  ] });
+}
+function emptySince(queue, series) {
+  if (queue.unknown || held(queue) || queue.sent || !series?.visible.length) return;
+  let last = series.visible.findLastIndex((ready, at) => ready || series.inFlight[at] || series.sent[at]);
+  return `no message since ${clock(millisAt(series, last + 1), "minutes")}`;
+}
+function Reason({ reason, look }) {
+  return a3(
+    Notice,
+    {
+      tone: TONES[reason.severity],
+      actions: look && a3(Button, { small: !0, href: look, children: "Look" }),
+      children: [
+        a3("strong", { children: sentence(reason.text) }),
+        a3("p", { children: ADVICE[reason.rule] })
+      ]
+    }
+  );
+}
+function Neighbours({ queue }) {
+  let feeders = useFeeders(queue.name), topics = feeders?.filter((each) => each.kind === "SUBSCRIPTION") ?? [], sources = feeders?.filter((each) => each.kind === "DEAD_LETTERS") ?? [];
+  return a3(
+    Card,
+    {
+      title: "Neighbours",
+      actions: feeders && a3(Button, { small: !0, kind: "quiet", icon: "topology", href: topologyHref(queueArn(queue.name)), children: "Show in topology" }),
+      children: a3(Facts, { children: [
+        feeders && a3(Fact, { label: "Fed by", children: topics.length ? a3(Links, { feeders: topics }) : "No topic" }),
+        sources.length > 0 && a3(Fact, { label: "Takes dead letters of", children: a3(Links, { feeders: sources }) }),
+        a3(Fact, { label: "Dead letters go to", children: queue.deadLetterQueue ? a3($, { children: [
+          a3("a", { href: queueHref(queue.deadLetterQueue), children: queue.deadLetterQueue }),
+          " ",
+          a3("span", { class: "muted", children: [
+            "after ",
+            plural(queue.maxReceives, "receive"),
+            "; it has ",
+            plural(queue.deadLetters, "message")
+          ] })
+        ] }) : a3($, { children: [
+          "No queue ",
+          a3("span", { class: "muted", children: "· a message that fails comes back until its retention ends" })
+        ] }) })
+      ] })
+    }
+  );
+}
+function Links({ feeders }) {
+  return a3($, { children: [
+    feeders.slice(0, NEIGHBOURS_SHOWN).map(({ place, label, subscriptionArn }) => a3("p", { children: [
+      a3("a", { href: place.kind === "TOPIC" ? topicHref(place.name) : queueHref(place.name), children: place.name }),
+      " ",
+      a3("span", { class: "muted", children: a3(Text, { children: label }) })
+    ] }, place.arn + subscriptionArn)),
+    feeders.length > NEIGHBOURS_SHOWN && a3("p", { class: "muted", children: [
+      "and ",
+      feeders.length - NEIGHBOURS_SHOWN,
+      " more"
+    ] })
+  ] });
+}
+
+// src/screens/queue/queue.tsx
+var Messages = lazy(async () => (await import("./messages.js")).Messages), Settings = lazy(async () => (await import("./setup.js")).Settings), Access = lazy(async () => (await import("./setup.js")).Access), PARENT = { label: "Queues", href: "#/queues" }, TABS = [
+  [void 0, "Now"],
+  ["messages", "Messages"],
+  ["settings", "Settings"],
+  ["access", "Access"]
+], ask = (act2) => setParams({ act: act2 }, "replace");
+function Queue({ name, tab }) {
+  let { act: act2 = "" } = useRoute().params, poll = usePoll("GetSeries", { queueUrl: queueUrl(name) }), may = useQueueRights(name);
+  if (poll.error?.code === "QueueDoesNotExist") return a3(Gone, { name, seen: !!poll.data });
+  let figures = poll.data?.queue, shown = TABS.find(([each]) => each === tab)?.[0], tabs = TABS.filter(([each]) => each !== "messages" || may("look") || each === shown);
+  return a3(
+    Page,
+    {
+      title: name,
+      parent: PARENT,
+      about: a3(About, { name, answer: poll.data }),
+      actions: a3(Acts2, { name, may, deadLetters: !!figures?.takesDeadLetters }),
+      children: [
+        a3(
+          Tabs,
+          {
+            label: "Queue",
+            tabs: tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))
+          }
+        ),
+        figures?.takesDeadLetters && may("watch") && a3(LastRedrive, { name }),
+        !shown && a3(Loaded, { poll, children: ({ queue, series }) => queue && a3(Now, { queue, series, may }) }),
+        shown === "messages" && a3(Messages, { name, figures }),
+        shown === "settings" && a3(Settings, { name }),
+        shown === "access" && a3(Access, { name }),
+        isAct(act2) && may(act2) && a3(QueueActDialog, { name, act: act2, onClose: () => ask() })
+      ]
+    }
+  );
+}
+function About({ name, answer }) {
+  let partitions = answer?.queue?.partitions ?? [], leader = answer?.leaders[0];
+  return a3($, { children: [
+    a3(Badge, { children: isFifo(name) ? "FIFO" : "Standard" }),
+    answer?.queue?.takesDeadLetters && a3(Badge, { children: "Dead letters" }),
+    a3("span", { class: "hint hide-narrow", children: [
+      partitions.length === 1 && `partition ${partitions[0]}${leader ? `, led by ${leader}` : ""}`,
+      partitions.length > 1 && `spread over ${partitions.length} partitions`
+    ] })
+  ] });
+}
+function Acts2({ name, may, deadLetters }) {
+  return a3($, { children: [
+    deadLetters && may("redrive") && a3(Button, { kind: "primary", icon: "redrive", onClick: () => ask("redrive"), children: "Redrive" }),
+    may("send") && a3(Button, { kind: deadLetters ? void 0 : "primary", icon: "send", onClick: () => ask("send"), children: "Send" }),
+    (may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(QueueActItems, { name, acts: ["purge", "delete"], onAsk: ({ act: act2 }) => ask(act2) }) })
+  ] });
+}
+function Gone({ name, seen }) {
+  return a3(Page, { title: name, parent: PARENT, children: a3(Card, { children: a3(
+    Empty,
+    {
+      icon: "queue",
+      title: seen ? `${name} was deleted` : "There is no such queue",
+      actions: a3(Button, { href: "#/queues", children: "Show all queues" }),
+      children: !seen && "It was deleted, or this link is of another cluster or account."
+    }
+  ) }) });
+}
+
+// src/screens/queue/tag-dialog.tsx
+function TagDialog({ names, onClose }) {
+  let [key, setKey] = s2(""), [value, setValue] = s2(""), what = names.length === 1 ? names[0] : plural(names.length, "queue");
+  async function act2() {
+    for (let name of names) await call("TagQueue", { QueueUrl: queueUrl(name), Tags: { [key]: value } });
+    return `Tagged ${what}.`;
+  }
+  return a3(ActDialog, { title: `Tag ${what}`, button: "Set tag", act: act2, onClose, children: a3("div", { class: "fields", children: [
+    a3(
+      TextField,
+      {
+        label: "Key",
+        required: !0,
+        autofocus: !0,
+        hint: "A tag with this key is replaced.",
+        value: key,
+        onChange: setKey
+      }
+    ),
+    a3(TextField, { label: "Value", value, onChange: setValue })
+  ] }) });
+}
+
+// src/screens/queues/several.tsx
+function Several({ queues, onClear }) {
+  let [asked, setAsked] = s2(), may = useMay(queues[0] ? queueArn(queues[0].name) : "", ["sqs:TagQueue", "sqs:DeleteQueue"]), close = () => setAsked(void 0);
+  return a3($, { children: [
+    queues.length > 0 && a3("div", { class: "card row floating", children: [
+      a3("span", { class: "label", children: [
+        queues.length,
+        " selected"
+      ] }),
+      may("sqs:TagQueue") && a3(Button, { onClick: () => setAsked({ act: "tag", queues }), children: "Tag" }),
+      may("sqs:DeleteQueue") && a3(Button, { icon: "trash", onClick: () => setAsked({ act: "delete", queues }), children: "Delete" }),
+      a3(Button, { kind: "quiet", icon: "close", label: "Select none", onClick: onClear })
+    ] }),
+    asked?.act === "tag" && a3(TagDialog, { names: asked.queues.map((queue) => queue.name), onClose: close }),
+    asked?.act === "delete" && a3(DeleteSeveral, { queues: asked.queues, onDone: onClear, onClose: close })
+  ] });
+}
+function DeleteSeveral({ queues, onDone, onClose }) {
+  let what = queues.length === 1 && queues[0]?.name || plural(queues.length, "queue"), deleted = _2(0);
+  async function act2() {
+    for (let { name } of queues.slice(deleted.current))
+      await call("DeleteQueue", { QueueUrl: queueUrl(name) }).catch((thrown) => {
+        throw new Error(
+          `Deleted ${deleted.current} of ${queues.length}, and stopped at ${name}: ${asApiError(thrown).message}`
+        );
+      }), deleted.current++;
+    return onDone(), `Deleted ${what}.`;
+  }
+  return a3(TypeNameDialog, { title: `Delete ${what}`, name: what, button: `Delete ${what} for good`, act: act2, onClose, children: [
+    a3("ul", { children: queues.map((queue) => a3("li", { children: [
+      queue.name,
+      " ",
+      a3("span", { class: "muted", children: [
+        "with ",
+        queue.unknown ? "its messages" : plural(held(queue), "message"),
+        queue.takesDeadLetters && "; it takes dead letters of others"
+      ] })
+    ] }, queue.name)) }),
+    a3(Notice, { tone: "warn", children: "This cannot be undone. Topics and programs can no longer send there." })
+  ] });
+}
+
+// src/screens/queues/queues.tsx
+var KINDS = [
+  ["ALL", "All"],
+  ["WITH_MESSAGES", "Waiting"],
+  ["DEAD_LETTERS", "Dead letters"],
+  ["FIFO", "FIFO"]
+], SORTS = Object.keys(FIGURES);
+function requestOf(params) {
+  return {
+    contains: params.find?.trim() ?? "",
+    kind: KINDS.find(([kind]) => kind === params.kind?.toUpperCase())?.[0] ?? "ALL",
+    sort: SORTS.find((sort) => sort === params.sort?.toUpperCase()) ?? "NAME",
+    reversed: !!params.reversed,
+    page: Math.max(0, Math.trunc(Number(params.page)) || 0)
+  };
+}
+function Queues() {
+  let { params } = useRoute(), request = requestOf(params), poll = usePoll("ListQueueFigures", request, { keep: !0 }), may = useMay("", ["sqs:CreateQueue"]), [selected, setSelected] = s2([]), [asked, setAsked] = s2(), chosen = poll.data?.queues.filter((queue) => selected.includes(queue.name)) ?? [], selection = { keys: chosen.map((queue) => queue.name), onChange: setSelected }, narrowed = !!request.contains || request.kind !== "ALL" || request.page > 0;
+  return a3(
+    Page,
+    {
+      title: "Queues",
+      about: poll.data && count(poll.data.matching),
+      actions: may("sqs:CreateQueue") && a3(Button, { kind: "primary", icon: "plus", onClick: () => setParams({ new: !0 }, "replace"), children: "New queue" }),
+      children: [
+        a3("div", { class: "row", children: [
+          a3(
+            SearchField,
+            {
+              label: "Find by name",
+              value: params.find ?? "",
+              onChange: (find) => setParams({ find, page: 0 }, "replace")
+            }
+          ),
+          a3(
+            Choice,
+            {
+              label: "Kind",
+              options: KINDS,
+              value: request.kind,
+              onChange: (kind) => setParams({ kind: kind !== "ALL" && kind.toLowerCase(), page: 0 })
+            }
+          )
+        ] }),
+        a3(Loaded, { poll, children: ({ queues, matching }) => a3(Card, { flush: !0, footer: matching > PAGE_ROWS && a3(Pager, { page: request.page, total: matching, onChange: turnTo }), children: a3(
+          Table,
+          {
+            label: "Queues",
+            rows: queues,
+            rowKey: (queue) => queue.name,
+            columns: columns(request, setAsked),
+            selection: session.mode === "change" ? selection : void 0,
+            empty: a3(None, { narrowed })
+          }
+        ) }) }),
+        a3(Several, { queues: chosen, onClear: () => setSelected([]) }),
+        params.new && may("sqs:CreateQueue") && a3(NewQueueDialog, { onClose: () => setParams({ new: !1 }, "replace") }),
+        asked && a3(QueueActDialog, { ...asked, onClose: () => setAsked(void 0) })
+      ]
+    }
+  );
+}
+function turnTo(page) {
+  setParams({ page }), scrollTo(0, 0);
+}
+function None({ narrowed }) {
+  return narrowed ? a3(Empty, { icon: "search", title: "No queue matches", actions: a3(Button, { href: "#/queues", children: "Show all queues" }) }) : a3(Empty, { icon: "queue", title: "No queues yet", children: "A queue keeps messages until a program has received and deleted them." });
+}
+function columns(now, onAsk) {
+  let sortedBy = (sort) => ({
+    sorted: sort !== now.sort ? void 0 : sort === "NAME" === now.reversed ? "descending" : "ascending",
+    onSort: () => setParams({ sort: sort.toLowerCase(), reversed: sort === now.sort && !now.reversed, page: 0 })
+  });
+  return [
+    { label: "Name", kind: "fill", cell: (queue) => a3(Name, { queue }), ...sortedBy("NAME") },
+    ...SORTS.map((sort) => ({ ...FIGURES[sort], ...sortedBy(sort) })),
+    { label: "Dead letters go to", hide: "medium", cell: (queue) => a3(DeadLetters, { queue }) },
+    {
+      label: "Partition",
+      kind: "number",
+      hide: "medium",
+      cell: ({ partitions }) => a3("span", { class: "muted", title: partitions.join(", "), children: partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0] })
+    },
+    session.mode === "change" && {
+      label: "Acts",
+      kind: "actions",
+      cell: (queue) => a3(Menu, { icon: "more", label: `More for ${queue.name}`, children: a3(
+        QueueActItems,
+        {
+          name: queue.name,
+          acts: ["send", queue.takesDeadLetters && "redrive", "purge", "delete"],
+          onAsk
+        }
+      ) })
+    }
+  ];
+}
+function Name({ queue: { name, severity, reasons } }) {
+  return a3($, { children: [
+    a3("a", { class: "name", href: queueHref(name), title: name, children: name }),
+    severity !== "WELL" && a3("span", { class: "queues-reason hint", title: reasons[0]?.text, children: [
+      a3(Status, { severity }),
+      " ",
+      a3("span", { class: "hide-narrow", children: reasons[0]?.rule.replaceAll("-", " ") })
+    ] })
+  ] });
+}
+function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
+  return deadLetterQueue ? a3("span", { class: "queues-dead", children: [
+    a3("a", { class: "cut", href: queueHref(deadLetterQueue), children: deadLetterQueue }),
+    deadLetters > 0 && a3(Badge, { tone: "warn", children: count(deadLetters) })
+  ] }) : a3("span", { class: "muted", children: "–" });
+}
+
+// src/frame/screen.tsx
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Topology = lazy(async () => (await import("./topology.js")).Topology), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+function Screen({ path: [place, name, tab], overview }) {
+  let [thrown, retry] = b((error) => reportError(error));
+  if (thrown)
+    return a3(Page, { title: "This screen failed", children: a3(ErrorNotice, { error: asApiError(thrown), retry }) });
+  switch (place) {
+    case void 0:
+      return a3(Overview, { poll: overview });
+    case "queues":
+      return name ? a3(Queue, { name, tab }) : a3(Queues, {});
+    case "topics":
+      return name ? a3(Topic, { name }) : a3(Topics, {});
+    case "topology":
+      return a3(Topology, {});
+    case "cluster":
+      return a3(Cluster, {});
+    default:
+      return a3(Page, { title: "Not found", children: a3(Card, { children: a3(
+        Empty,
+        {
+          icon: "search",
+          title: "This link leads to no screen",
+          actions: a3(Button, { href: "#/", children: "Go to the overview" })
+        }
+      ) }) });
+  }
+}
+
+// src/frame/frame.tsx
+var TOAST_MILLIS = 6e3;
+function Frame() {
+  let { path } = useRoute(), [overlay, setOverlay] = s2(), overview = usePoll("GetOverview", {}), may = useMay(
+    "",
+    PLACES.flatMap((place) => place.needs)
+  ), places = PLACES.filter((place) => !may.known || may(...place.needs)), main = _2(null), screen = path.slice(0, 2).join("/"), former = _2(screen);
+  useCell(utc), d2(() => listenToKeys(setOverlay), []), d2(() => {
+    former.current !== screen && (former.current = screen, main.current?.focus({ preventScroll: !0 }), scrollTo(0, 0));
+  }, [screen]);
+  let close = () => setOverlay(void 0);
+  return a3("div", { class: "frame", children: [
+    a3("nav", { class: "side", "aria-label": "Screens", children: [
+      a3("div", { class: "skip", children: a3(Button, { onClick: () => main.current?.focus(), children: "Skip to content" }) }),
+      a3(Brand, {}),
+      places.map((place) => a3(PlaceLink, { place, current: place.path === (path[0] ?? "") }, place.path)),
+      a3("p", { class: "hint", children: [
+        "Answered by ",
+        session.node,
+        a3("br", {}),
+        "Tern ",
+        session.version
+      ] })
+    ] }),
+    a3(Bar, { overview, onOpen: setOverlay }),
+    a3("main", { ref: main, class: "stack", tabIndex: -1, children: [
+      a3(Freshness, {}),
+      a3(Screen, { path, overview }, screen)
+    ] }),
+    overlay === "palette" && a3(Palette, { places, onClose: close }),
+    overlay === "help" && a3(Help, { onClose: close }),
+    a3(Toast, {})
+  ] });
+}
+function PlaceLink({ place, current }) {
+  return a3("a", { href: `#/${place.path}`, "aria-current": current ? "page" : void 0, children: [
+    a3(Icon, { name: place.icon }),
+    place.label
+  ] });
+}
+function Freshness() {
+  let sinceMillis = useCell(silentSinceMillis);
+  return useCell(paused) ? a3(
+    Notice,
+    {
+      actions: a3(Button, { small: !0, onClick: () => paused.set(!1), children: "Resume" }),
+      children: "Paused: figures stay as they are."
+    }
+  ) : sinceMillis ? a3(
+    Notice,
+    {
+      tone: "bad",
+      alert: !0,
+      actions: a3(Button, { small: !0, onClick: refreshAll, children: "Try now" }),
+      children: [
+        a3("strong", { children: [
+          "No answer since ",
+          clock(sinceMillis),
+          "."
+        ] }),
+        " Tries again in 5 s. These are the last figures that",
+        " ",
+        session.node,
+        " gave."
+      ]
+    }
+  ) : null;
+}
+function Toast() {
+  let said = useCell(announcement);
+  return y2(() => {
+    let timer = setTimeout(() => announcement.set(void 0), TOAST_MILLIS);
+    return () => clearTimeout(timer);
+  }, [said]), a3("div", { class: "toast", role: "status", children: said && a3("p", { children: visible(said.text) }, said) });
+}
+
+// src/frame/console.tsx
+function Console() {
+  let [entered, setEntered] = s2(!1), occasion = `${useCell(doubts)} ${useCell(silentSinceMillis)}`, poll = useLoad(
+    occasion,
+    async (signal) => {
+      let answer = await call("GetSession", {}, signal);
+      if (answer.ready) setEntered(!0);
+      else if (entered) throw new ApiError("NotReady", answer.reason ?? "", 503);
+      return Object.assign(session, NO_SESSION, answer), session;
+    },
+    { everyMillis: 0, keep: !0 }
+  );
+  return !poll.data && !poll.error ? a3(Loading, {}) : entered ? session.closed && !session.signedIn ? a3(SignIn, {}) : a3(Frame, {}, `${session.account} ${session.name}`) : a3(Waiting, { poll });
+}
+
+// src/main.tsx
+var applyTheme = () => document.documentElement.setAttribute("data-theme", theme.get());
+theme.listen(applyTheme);
+applyTheme();
+J(a3(Console, {}), document.getElementById("console"));
+
+export {
+  $,
+  s2 as s,
+  y2 as y,
+  d2 as d,
+  _2 as _,
+  A2 as A,
+  asApiError,
+  call,
+  useLoad,
+  usePoll,
+  useAct,
+  a3 as a,
+  Icon,
+  classes,
+  Button,
+  copy,
+  CopyButton,
+  theme,
+  utc,
+  count,
+  plural,
+  percent,
+  bytes,
+  duration,
+  ago,
+  clock,
+  moment,
+  visible,
+  session,
+  queueUrl,
+  queueArn,
+  topicArn,
+  nameOf,
+  useMay,
+  TextField,
+  SelectField,
+  Checkbox,
+  Choice,
+  SearchField,
+  TONES,
+  Status,
+  Badge,
+  Text,
+  Count,
+  Rate,
+  Time,
+  Empty,
+  Notice,
+  ErrorNotice,
+  Loading,
+  Loaded,
+  Dialog,
+  ActDialog,
+  TypeNameDialog,
+  lazy,
+  Menu,
+  MenuItem,
+  Page,
+  Card,
+  Stats,
+  Stat,
+  Facts,
+  Fact,
+  Code,
+  QueueField,
+  Table,
+  PAGE_ROWS,
+  Pager,
+  queueHref,
+  topicHref,
+  topologyHref,
+  useRoute,
+  go,
+  hrefWith,
+  setParams,
+  millisAt,
+  ATTRIBUTES,
+  isFifo,
+  redrivePolicy,
+  flawOfPolicy,
+  AttributeField,
+  ReceivesField,
+  fromBase64,
+  toWire,
+  fromWire,
+  attributeMistake,
+  messageBytes,
+  newId,
+  fieldOf,
+  parseJson,
+  tokensOf,
+  formatJson,
+  BodyField,
+  AttributeFields,
+  FifoFields,
+  SendDialog,
+  TagDialog
+};

@@ -1,0 +1,755 @@
+import {
+  $,
+  A,
+  ActDialog,
+  Badge,
+  Button,
+  Card,
+  Choice,
+  CopyButton,
+  Count,
+  Empty,
+  Fact,
+  Facts,
+  Loaded,
+  Loading,
+  Notice,
+  PAGE_ROWS,
+  QueueField,
+  SearchField,
+  SelectField,
+  SendDialog,
+  Table,
+  Text,
+  Time,
+  _,
+  a,
+  ago,
+  asApiError,
+  bytes,
+  call,
+  classes,
+  clock,
+  count,
+  d,
+  duration,
+  formatJson,
+  fromBase64,
+  fromWire,
+  hrefWith,
+  moment,
+  nameOf,
+  parseJson,
+  plural,
+  queueArn,
+  queueHref,
+  queueUrl,
+  s,
+  session,
+  setParams,
+  tokensOf,
+  useLoad,
+  useMay,
+  useRoute,
+  visible,
+  y
+} from "./console.js";
+
+// src/decode.ts
+var DECODED_BYTES = 1048576, WRAPPINGS = 8, PIECE_BYTES = 1024;
+async function decode(body) {
+  let all = { text: body, steps: [], facts: [] };
+  for (; all.steps.length < WRAPPINGS && !all.cut; ) {
+    let json = parseJson(all.text), inner = json === void 0 ? await ofBase64(all.text) : ofJson(json);
+    if (!inner) break;
+    all = { ...inner, steps: [...all.steps, ...inner.steps], facts: [...all.facts, ...inner.facts] };
+  }
+  return all.steps.length ? all : void 0;
+}
+var members = (json) => Object(json), texts = (facts) => facts.filter((fact) => typeof fact[1] == "string");
+function ofJson(json) {
+  if (typeof json == "string") return { text: json, steps: ["JSON string"], facts: [] };
+  let { Type, Message, TopicArn, Subject, MessageAttributes, body, headers, properties } = members(json);
+  if (Type === "Notification" && typeof Message == "string") {
+    let attributes = Object.entries(members(MessageAttributes)).map(([name, each]) => [
+      name,
+      members(each).Value
+    ]);
+    return {
+      text: Message,
+      steps: ["SNS envelope"],
+      facts: texts([["Topic", TopicArn], ["Subject", Subject], ...attributes.slice(0, 100)])
+    };
+  }
+  if (typeof body == "string" && members(properties).body_encoding === "base64") {
+    let { task, id } = members(headers);
+    return {
+      text: body,
+      steps: ["Celery task"],
+      facts: texts([
+        ["Task", task],
+        ["Task id", id]
+      ])
+    };
+  }
+}
+async function ofBase64(text) {
+  let binary = text.includes(" ") ? void 0 : fromBase64(text.replaceAll("-", "+").replaceAll("_", "/"));
+  if (!binary || binary.length < 4) return;
+  let bytes2 = new Uint8Array(binary.length).map((_2, at) => binary.charCodeAt(at));
+  try {
+    if (binary.startsWith("")) return await inflate(bytes2, "gzip");
+    if (binary.startsWith("x")) return await inflate(bytes2, "deflate");
+    let inner = new TextDecoder("utf-8", { fatal: !0 }).decode(bytes2);
+    return /[^\P{Cc}\t\r\n]/u.test(inner) ? void 0 : { text: inner, steps: ["base64"], facts: [] };
+  } catch {
+    return;
+  }
+}
+async function inflate(bytes2, format) {
+  let fed = 0, reader = new ReadableStream({
+    pull(stream) {
+      stream.enqueue(bytes2.subarray(fed, fed + PIECE_BYTES)), fed += PIECE_BYTES, fed >= bytes2.length && stream.close();
+    }
+  }).pipeThrough(new DecompressionStream(format)).getReader(), decoder = new TextDecoder(), decoded = { text: "", steps: ["base64", format], facts: [] };
+  for (let room = DECODED_BYTES; room >= 0; ) {
+    let { value } = await reader.read();
+    if (!value) return decoded;
+    decoded.text += decoder.decode(value.subarray(0, room), { stream: !0 }), room -= value.length;
+  }
+  return await reader.cancel(), { ...decoded, cut: !0 };
+}
+
+// src/screens/messages/body.tsx
+var LONG_CHARACTERS = 262144, FIRST_CHARACTERS = 65536, COLOURED_CHARACTERS = 32768;
+function download(body, fileName) {
+  let href = URL.createObjectURL(new Blob([body], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), { href, download: fileName }).click(), setTimeout(() => URL.revokeObjectURL(href), 6e4);
+}
+function Body({ body, fileName }) {
+  let json = A(() => formatJson(body), [body]), [decoded, setDecoded] = s();
+  y(() => {
+    decode(body).then(setDecoded);
+  }, [body]);
+  let [form, setForm] = s(json && body.length <= LONG_CHARACTERS ? "JSON" : "Text"), forms = [json && "JSON", "Text", decoded && "Decoded"].flatMap((each) => each ? [[each, each]] : []);
+  return a("div", { class: "stack tight", children: [
+    a("div", { class: "row", children: [
+      forms.length > 1 ? a(Choice, { label: "Show as", options: forms, value: form, onChange: setForm }) : a("h3", { children: "Body" }),
+      a("span", { class: "end", children: [
+        a(CopyButton, { text: body, children: "Copy" }),
+        a(Button, { kind: "quiet", small: !0, icon: "download", onClick: () => download(body, fileName), children: "Download" })
+      ] })
+    ] }),
+    form === "Text" && a(Listing, { text: body }),
+    form === "JSON" && json && a(Listing, { text: json, isJson: !0 }),
+    form === "Decoded" && decoded && a(Unwrapped, { decoded })
+  ] });
+}
+function Unwrapped({ decoded: { text, steps, facts, cut } }) {
+  let json = A(() => formatJson(text), [text]);
+  return a($, { children: [
+    cut && a(Notice, { tone: "warn", children: [
+      "It unpacks to more than ",
+      bytes(DECODED_BYTES),
+      ". The rest is left out."
+    ] }),
+    a(Listing, { text: json ?? text, isJson: !!json }),
+    a(Facts, { children: [
+      a(Fact, { label: "Wrapped in", children: steps.join(", ") }),
+      facts.map(([label, value], at) => a(Fact, { label: a(Text, { children: label }), children: a(Text, { children: value }) }, at))
+    ] })
+  ] });
+}
+function coloured(json) {
+  return tokensOf(json).map((token, at, all) => !/^["\w-]/.test(token) || all[at + 1] === ":" ? visible(token, !0) : a("span", { class: token.startsWith('"') ? "message-string" : "message-literal", children: visible(token) }, at));
+}
+function Listing({ text, isJson }) {
+  let [all, setAll] = s(text.length <= LONG_CHARACTERS), shown = A(
+    () => isJson && text.length <= COLOURED_CHARACTERS ? coloured(text) : visible(all ? text : text.slice(0, FIRST_CHARACTERS), !0),
+    [text, isJson, all]
+  );
+  return a($, { children: [
+    a("section", { class: "code message-body", "aria-label": "Content", tabIndex: 0, children: a("pre", { children: shown }) }),
+    text.length > LONG_CHARACTERS && a("div", { class: "row", children: [
+      a("span", { class: "hint grow", children: [
+        all ? "All" : `The first ${count(FIRST_CHARACTERS)} of`,
+        " ",
+        count(text.length),
+        " characters"
+      ] }),
+      a(Button, { small: !0, onClick: () => setAll(!all), children: all ? "Show less" : "Show all" })
+    ] })
+  ] });
+}
+
+// src/screens/messages/scan.ts
+var PREVIEW_BYTES = 200, HEAVY_BYTES = 4 * 1048576, rowsOf = (messages) => messages.flatMap(
+  ({ peeked, sizeBytes }) => peeked?.message ? [{ ...peeked, message: { MessageId: "", Body: "", ...peeked.message }, sizeBytes }] : []
+), glance = ({ queueUrl: queueUrl2, part }, at, signal) => call("BrowseMessages", { queueUrl: queueUrl2, part, previewBytes: PREVIEW_BYTES, ...at }, signal);
+async function begin(question, signal) {
+  let { messages, ...answer } = await glance(question, { newestFirst: !0, maxMessages: 1 }, signal);
+  return {
+    ...answer,
+    rows: [],
+    lookedAt: 0,
+    next: question.beyond ?? 0,
+    newest: rowsOf(messages)[0]?.number ?? 0,
+    newer: 0,
+    manyNewer: !1
+  };
+}
+async function extend(question, page, signal) {
+  let { messages, ...answer } = await glance(
+    question,
+    { ...question, beyond: page.next, maxMessages: PAGE_ROWS - page.rows.length },
+    signal
+  ), rows = [...page.rows, ...rowsOf(messages)];
+  return {
+    ...page,
+    ...answer,
+    rows,
+    lookedAt: page.lookedAt + answer.lookedAt,
+    newest: Math.max(page.newest, ...rows.map((row) => row.number))
+  };
+}
+async function renew(question, page, signal) {
+  let numbers = page.rows.filter((row) => row.state !== "GONE").map((row) => row.number), [shown, newer] = await Promise.all([
+    numbers.length ? glance(question, { numbers }, signal) : void 0,
+    page.manyNewer ? void 0 : glance(question, { beyond: page.newest, previewBytes: 1 }, signal)
+  ]), now = new Map(rowsOf(shown?.messages ?? []).map((row) => [row.number + row.message.MessageId, row]));
+  return {
+    ...page,
+    ...newer && { newer: newer.messages.length, manyNewer: newer.next > 0 },
+    total: (shown ?? newer ?? page).total,
+    rows: page.rows.map((row) => now.get(row.number + row.message.MessageId) ?? { ...row, state: "GONE" })
+  };
+}
+var isUnfinished = (page) => page.next > 0 && page.rows.length < PAGE_ROWS;
+async function fill(question, from, signal, tell) {
+  let page = from ?? await begin(question, signal), isSought = (row) => row.message.MessageId === question.contains;
+  do
+    page = await extend(question, page, signal), tell(page);
+  while (isUnfinished(page) && !document.hidden && !page.rows.some(isSought));
+}
+function useScan(question) {
+  let key = JSON.stringify(question), [progress, setProgress] = s({ running: !0 }), scan = _({ stopper: new AbortController(), fresh: !0 }), note = (part) => setProgress((old) => ({ ...old, ...part }));
+  function run(from) {
+    scan.current.stopper.abort(), scan.current = { stopper: new AbortController(), fresh: !0 };
+    let { signal } = scan.current.stopper;
+    note({ running: !0, error: void 0 }), fill(question, from, signal, (page2) => signal.aborted || note({ key, page: page2 })).then(
+      () => signal.aborted || note({ running: !1 }),
+      (thrown) => signal.aborted || note({ running: !1, error: asApiError(thrown) })
+    );
+  }
+  d(() => (run(), () => scan.current.stopper.abort()), [key]);
+  let { page, running, error } = progress, current = progress.key === key;
+  async function keepFresh(signal) {
+    let { fresh } = scan.current;
+    if (scan.current.fresh = !1, fresh) return;
+    if (error || !page || !current) return run();
+    let renewed = await renew(question, page, signal);
+    return signal.aborted ? void 0 : page.rows.length === 0 && !question.contains && !question.state && !question.beyond && renewed.newer ? run() : note({ page: renewed });
+  }
+  let heavy = page && page.rows.reduce((sum, row) => sum + row.sizeBytes, 0) > HEAVY_BYTES, refused = error && error.status >= 400 && error.status < 429, poll = useLoad(running || refused ? void 0 : key, keepFresh, { everyMillis: heavy ? 6e4 : void 0 });
+  function stop() {
+    scan.current.stopper.abort(), note({ running: !1 });
+  }
+  return {
+    data: current || !error ? page : void 0,
+    error: error ?? poll.error,
+    loading: !current,
+    running,
+    stop,
+    refresh: () => run(),
+    goOn: () => run(page)
+  };
+}
+
+// src/screens/messages/state.tsx
+function State({ row }) {
+  let left = duration(Math.ceil(row.hiddenMillis / 1e3), 1);
+  switch (row.state) {
+    case "IN_FLIGHT":
+      return a(Badge, { tone: "info", children: [
+        "in flight, ",
+        left
+      ] });
+    case "DELAYED":
+      return a(Badge, { children: [
+        "delayed, ",
+        left
+      ] });
+    case "GONE":
+      return a("span", { class: "message-gone", children: "gone" });
+    case "VISIBLE":
+    case "STATE_UNSPECIFIED":
+      return a("span", { class: "muted", children: "ready" });
+  }
+}
+
+// src/screens/messages/detail.tsx
+function usePanel(number) {
+  let panel = _(null);
+  function close() {
+    setParams({ message: 0 }), requestAnimationFrame(() => document.getElementById(`message-${number}`)?.focus());
+  }
+  return d(() => {
+    panel.current?.focus();
+    let pressed = ({ key }) => key === "Escape" && !document.querySelector(":modal, :popover-open") && close();
+    return addEventListener("keydown", pressed), () => removeEventListener("keydown", pressed);
+  }, []), { panel, close };
+}
+function useMessage({ name, part, open }) {
+  let seen = _(null);
+  async function load(signal) {
+    let { messages } = await call("BrowseMessages", { queueUrl: queueUrl(name), part, numbers: [open] }, signal);
+    return seen.current = rowsOf(messages)[0] ?? (seen.current && { ...seen.current, state: "GONE" }), seen.current;
+  }
+  return useLoad("message", load, { everyMillis: 0 });
+}
+function Detail({
+  view,
+  listed,
+  figures,
+  maySend
+}) {
+  let { name, part, open } = view, { panel, close } = usePanel(open), poll = useMessage(view), [sending, setSending] = s(!1), row = poll.data, actions = a($, { children: [
+    row && maySend && a(Button, { small: !0, icon: "send", onClick: () => setSending(!0), children: "Send again" }),
+    row && a(
+      CopyButton,
+      {
+        icon: "link",
+        label: "Copy link",
+        text: new URL(queueHref(name, "messages", { part, message: open }), location.href).href
+      }
+    ),
+    a(Button, { kind: "quiet", small: !0, icon: "close", label: "Close message", onClick: close })
+  ] });
+  return a("div", { class: "message-detail", ref: panel, tabIndex: -1, children: [
+    a(Card, { title: `Message ${open}`, actions, children: a(Loaded, { poll, children: () => row ? a($, { children: [
+      a(Body, { body: row.message.Body, fileName: `message-${open}.txt` }, row.message.MessageId),
+      a(Attributes, { row }),
+      a(Past, { row: listed ?? row, trace: row.message.Attributes.AWSTraceHeader, figures })
+    ] }) : a(Empty, { icon: "message", title: `Message ${open} is not in the queue any more`, children: "It was deleted or moved, or it has expired." }) }) }),
+    sending && row && a(SendDialog, { name, like: row.message, onClose: () => setSending(!1) })
+  ] });
+}
+function Attributes({ row }) {
+  let attributes = fromWire(row.message.MessageAttributes);
+  return attributes.length === 0 ? null : a("div", { class: "stack tight", children: [
+    a("h3", { children: "Attributes" }),
+    a(Facts, { children: attributes.map(({ name, type, value }) => a(Fact, { label: a(Text, { children: name }), children: [
+      a("code", { children: a(Text, { children: value }) }),
+      " ",
+      a("span", { class: "unit", children: a(Text, { children: type }) })
+    ] }, name)) })
+  ] });
+}
+function Past({ row, trace, figures }) {
+  let { Attributes: known, MessageId } = row.message, source = nameOf(known.DeadLetterQueueSourceArn ?? ""), receives = Number(known.ApproximateReceiveCount), next = !source && figures?.deadLetterQueue, moments = { Sent: known.SentTimestamp, "First received": known.ApproximateFirstReceiveTimestamp }, names = {
+    Id: MessageId,
+    Group: known.MessageGroupId,
+    "Deduplication id": known.MessageDeduplicationId,
+    Sequence: known.SequenceNumber,
+    Sender: known.SenderId,
+    Trace: trace
+  };
+  return a("div", { class: "stack tight", children: [
+    a("h3", { children: "Details" }),
+    a(Facts, { children: [
+      a(Fact, { label: "State", children: a(State, { row }) }),
+      source && a(Fact, { label: "Dead letter of", children: a("a", { href: queueHref(source), children: source }) }),
+      a(Fact, { label: "Received", children: next ? a($, { children: [
+        count(receives),
+        " of ",
+        plural(figures.maxReceives, "time"),
+        ", then to",
+        " ",
+        a("a", { href: queueHref(next, "messages"), children: next })
+      ] }) : plural(receives, "time") }),
+      Object.entries(moments).map(
+        ([label, millis]) => millis && a(Fact, { label, children: [
+          moment(Number(millis)),
+          " ",
+          a("span", { class: "unit", children: ago(Number(millis)) })
+        ] }, label)
+      ),
+      a(Fact, { label: "Size", children: bytes(row.sizeBytes) }),
+      Object.entries(names).map(
+        ([label, text]) => text && a(Fact, { label, children: a("code", { children: a(Text, { children: text }) }) }, label)
+      )
+    ] })
+  ] });
+}
+
+// src/screens/messages/take-out.tsx
+var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Messages arrive as new ones, with new ids and no receives. Those in flight stay here.", sourceOf = (row) => nameOf(row.message.Attributes.DeadLetterQueueSourceArn ?? "");
+function TakeOutButtons(selected) {
+  let [act, setAct] = s(), Asking = act && DIALOGS[act];
+  return a($, { children: [
+    a("strong", { children: [
+      selected.rows.length,
+      " selected"
+    ] }),
+    a("div", { class: "row end", children: [
+      selected.rows.some(sourceOf) && a(Button, { small: !0, icon: "redrive", label: "Redrive selected", onClick: () => setAct("redrive"), children: "Redrive" }),
+      a(Button, { small: !0, icon: "arrow", label: "Move selected", onClick: () => setAct("move"), children: "Move" }),
+      a(Button, { small: !0, icon: "trash", label: "Delete selected", onClick: () => setAct("delete"), children: "Delete" })
+    ] }),
+    Asking && a(Asking, { ...selected, onClose: () => setAct(void 0) })
+  ] });
+}
+async function takeOut({ view, rows, onTaken }, to) {
+  let { taken, skipped } = await call("TakeOut", {
+    queueUrl: queueUrl(view.name),
+    part: view.part,
+    to,
+    numbers: rows.map((row) => row.number),
+    messageIds: rows.map((row) => row.message.MessageId)
+  });
+  return onTaken(skipped), plural(taken.length, "message");
+}
+function RedriveDialog(props) {
+  let sources = [...new Set(props.rows.map(sourceOf).filter(Boolean))], to = sources.length === 1 ? sources[0] : plural(sources.length, "queue"), many = plural(props.rows.filter(sourceOf).length, "message");
+  return a(
+    ActDialog,
+    {
+      title: "Redrive selected messages",
+      button: `Redrive ${many} to ${to}`,
+      onClose: props.onClose,
+      act: async () => `Moved ${await takeOut(props, "source")} back to ${to}.`,
+      children: [
+        a("p", { class: "muted", children: AS_NEW }),
+        a("p", { children: [
+          "Each dead letter goes back to where it came from: ",
+          a("b", { children: sources.join(", ") }),
+          "."
+        ] })
+      ]
+    }
+  );
+}
+function MoveDialog(props) {
+  let [to, setTo] = s(""), { name } = props.view, many = plural(props.rows.length, "message"), fifo = name.endsWith(".fifo");
+  return a(
+    ActDialog,
+    {
+      title: "Move selected messages",
+      button: `Move ${many}${to && ` to ${to}`}`,
+      disabled: !/^[\w.-]+$/.test(to),
+      onClose: props.onClose,
+      act: async () => `Moved ${await takeOut(props, queueUrl(to))} to ${to}.`,
+      children: [
+        a(
+          QueueField,
+          {
+            label: "To queue",
+            autofocus: !0,
+            hint: `The name of another ${fifo ? "FIFO" : "standard"} queue.`,
+            fits: (other) => other !== name && other.endsWith(".fifo") === fifo,
+            value: to,
+            onChange: (typed) => setTo(typed.trim())
+          }
+        ),
+        a("p", { class: "muted", children: AS_NEW }),
+        a("p", { children: [
+          "This moves ",
+          many,
+          " from ",
+          a("b", { children: name }),
+          " to",
+          " ",
+          a("b", { children: a(Text, { children: to || "the queue you name" }) }),
+          "."
+        ] })
+      ]
+    }
+  );
+}
+function DeleteDialog(props) {
+  let many = plural(props.rows.length, "message");
+  return a(
+    ActDialog,
+    {
+      danger: !0,
+      title: "Delete selected messages",
+      button: `Delete ${many} for good`,
+      onClose: props.onClose,
+      act: async () => `Deleted ${await takeOut(props, "nowhere")}.`,
+      children: a("p", { children: [
+        "This deletes ",
+        many,
+        " of ",
+        a("b", { children: props.view.name }),
+        " and cannot be undone. Those in flight stay."
+      ] })
+    }
+  );
+}
+function Skipped({ messages, onClose }) {
+  let numbers = (why) => messages.filter((each) => each.why === why).map((each) => each.number);
+  return a(
+    Notice,
+    {
+      tone: "warn",
+      alert: !0,
+      actions: a(Button, { small: !0, onClick: onClose, children: "Dismiss" }),
+      children: [...new Set(messages.map((each) => each.why))].map((why) => a("p", { children: [
+        "Skipped message ",
+        numbers(why).join(", "),
+        ": ",
+        why,
+        "."
+      ] }, why))
+    }
+  );
+}
+
+// src/screens/messages/view.ts
+var STATES = [
+  ["", "All"],
+  ["VISIBLE", "Ready"],
+  ["IN_FLIGHT", "In flight"],
+  ["DELAYED", "Delayed"]
+], whole = (text = "") => /^\d{1,15}$/.test(text) ? Number(text) : 0, viewOf = (name, params) => ({
+  name,
+  part: whole(params.part),
+  search: params.q ?? "",
+  state: STATES.find(([state]) => state === params.state)?.[0] ?? "",
+  newestFirst: params.order === "newest",
+  /** The page begins after this number or, with `back`, ends before it. */
+  from: whole(params.from),
+  back: !!params.back,
+  /** The number of the message that is open. */
+  open: whole(params.message),
+  /** Opens the first that is found, in whichever part. */
+  seek: !!params.seek
+}), ask = (params, how) => setParams({ from: 0, back: !1, seek: !1, ...params }, how);
+
+// src/screens/messages/list.tsx
+function Sent({ millis }) {
+  let today = moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10);
+  return a(Time, { millis, children: today ? clock(millis, "millis") : moment(millis).slice(0, 16) });
+}
+var columnsOf = ({ open, name }) => [
+  {
+    label: "No.",
+    kind: "number",
+    cell: ({ number }) => a("a", { class: "name", id: `message-${number}`, "aria-label": `Message ${number}`, href: hrefWith({ message: number }), children: number })
+  },
+  !open && {
+    label: "Sent",
+    hide: "narrow",
+    cell: ({ message }) => a(Sent, { millis: Number(message.Attributes.SentTimestamp) })
+  },
+  {
+    label: "State",
+    cell: (row) => a("div", { class: "message-state", children: a(State, { row }) })
+  },
+  !open && name.endsWith(".fifo") && {
+    label: "Group",
+    hide: "medium",
+    cell: ({ message }) => a("div", { class: "cut message-group", children: message.Attributes.MessageGroupId })
+  },
+  !open && {
+    label: "Receives",
+    kind: "number",
+    hide: "narrow",
+    cell: ({ message }) => a(Count, { value: Number(message.Attributes.ApproximateReceiveCount) })
+  },
+  !open && { label: "Size", kind: "number", hide: "narrow", cell: (row) => bytes(row.sizeBytes) },
+  {
+    label: "Body",
+    kind: "fill",
+    cell: ({ message }) => a("code", { children: a(Text, { children: message.Body.replace(/[ \t\r\n]+/g, " ") }) })
+  }
+];
+function List({ mayTake, maySend, ...shown }) {
+  let { view, scan, page } = shown, [ids, setIds] = s([]), [skipped, setSkipped] = s([]), rows = page.rows.toSorted((one, other) => (one.number - other.number) * (view.newestFirst ? -1 : 1)), selected = rows.filter((row) => ids.includes(row.message.MessageId)), selection = {
+    keys: selected.map((row) => row.number),
+    onChange: (keys) => setIds(rows.filter((row) => keys.includes(row.number)).map((row) => row.message.MessageId))
+  };
+  function taken(left) {
+    setSkipped(left), setIds([]), scan.refresh();
+  }
+  return a($, { children: [
+    skipped.length > 0 && a(Skipped, { messages: skipped, onClose: () => setSkipped([]) }),
+    page.incomplete && a(Notice, { tone: "warn", children: "Many deleted messages lie here. Look again later, or from the other end." }),
+    a("div", { class: "card", children: [
+      (page.total > 0 || rows.length > 0) && a("header", { children: selected.length > 0 ? a(TakeOutButtons, { view, rows: selected, onTaken: taken }) : a(Tally, { ...shown }) }),
+      a(
+        Table,
+        {
+          label: "Messages",
+          columns: columnsOf(view),
+          rows,
+          rowKey: (row) => row.number,
+          current: view.open,
+          selection: mayTake ? selection : void 0,
+          empty: a(Nothing, { ...shown, maySend })
+        }
+      ),
+      a(Pages, { view, rows, more: page.next > 0 && !isUnfinished(page) })
+    ] })
+  ] });
+}
+function Tally({ view, scan, page }) {
+  let total = Math.max(page.total, page.lookedAt), listed = page.rows.filter((row) => row.state !== "GONE").length, some = listed < page.total ? `${count(listed)} of ` : "";
+  return a($, { children: [
+    a("strong", { children: view.search || view.state ? `Looked at ${count(page.lookedAt)} of ${count(total)}, found ${count(page.rows.length)}` : some + plural(page.total, "message") }),
+    page.parts > 1 && a("span", { class: "muted", children: [
+      "in one of ",
+      page.parts,
+      " parts"
+    ] }),
+    isUnfinished(page) && !scan.loading && a(Button, { small: !0, onClick: scan.running ? scan.stop : scan.goOn, children: scan.running ? "Stop" : "Go on" }),
+    !view.open && a("span", { class: "end muted hide-narrow", children: "Looking hides nothing and counts no receive." })
+  ] });
+}
+function Nothing({ view, page, maySend }) {
+  if (page.next || page.incomplete) return a(Empty, { icon: "search", title: "Nothing found so far" });
+  if (view.from)
+    return a(Empty, { icon: "message", title: "No more messages", actions: a(Button, { onClick: () => ask({}), children: "First page" }) });
+  let part = (view.part + 1) % page.parts, elsewhere = page.parts > 1 && a(Button, { onClick: () => ask({ part, message: 0 }), children: [
+    "Look in part ",
+    part
+  ] });
+  return view.search || view.state ? a(
+    Empty,
+    {
+      icon: "search",
+      title: "No message matches",
+      actions: a($, { children: [
+        elsewhere,
+        a(Button, { onClick: () => ask({ q: "", state: "" }), children: "Show all messages" })
+      ] }),
+      children: view.search && a($, { children: [
+        "Text is found in bodies and attributes, and ",
+        a("code", { children: "order.id = 17" }),
+        " in JSON. What a consumer has deleted is gone."
+      ] })
+    }
+  ) : a(
+    Empty,
+    {
+      icon: "message",
+      title: elsewhere ? "No messages in this part" : "No messages",
+      actions: elsewhere || maySend && a(Button, { icon: "send", href: hrefWith({ act: "send" }), children: "Send a message" }),
+      children: "None is ready, in flight or delayed. New ones appear here until a consumer deletes them."
+    }
+  );
+}
+function Pages({ view, rows, more }) {
+  let [first, last] = [rows[0], rows.at(-1)];
+  if (!first || !last || !(more || view.from)) return null;
+  let [before, after] = view.back ? [more, !0] : [view.from > 0, more];
+  function turn(from, back) {
+    ask({ from, back }), scrollTo(0, 0);
+  }
+  return a("footer", { children: [
+    a("span", { class: "muted", children: [
+      "No. ",
+      first.number,
+      " to ",
+      last.number
+    ] }),
+    a("div", { class: "row end", children: [
+      a(Button, { small: !0, busy: !before, onClick: () => turn(first.number, !0), children: view.newestFirst ? "Newer" : "Older" }),
+      a(Button, { small: !0, busy: !after, onClick: () => turn(last.number, !1), children: view.newestFirst ? "Older" : "Newer" })
+    ] })
+  ] });
+}
+
+// src/screens/messages/messages.lazy.tsx
+function Messages({ name, figures }) {
+  let view = viewOf(name, useRoute().params), may = useMay(queueArn(name), ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:SendMessage"]);
+  return may.known ? may("sqs:ReceiveMessage") ? a(
+    Browser,
+    {
+      view,
+      figures,
+      mayTake: may("sqs:DeleteMessage"),
+      maySend: may("sqs:SendMessage")
+    },
+    name
+  ) : a(Card, { flush: !0, children: a(Empty, { icon: "lock", title: "Messages are not shown", children: session.mode === "figures" ? a($, { children: [
+    "This node shows figures only. Start it with ",
+    a("code", { children: "--console=look" }),
+    " to see messages."
+  ] }) : a($, { children: [
+    "Looking at them needs ",
+    a("code", { children: "sqs:ReceiveMessage" }),
+    " on this queue."
+  ] }) }) }) : a(Loading, {});
+}
+function Browser({
+  view,
+  figures,
+  mayTake,
+  maySend
+}) {
+  let scan = useScan({
+    queueUrl: queueUrl(view.name),
+    part: view.part,
+    contains: view.search,
+    state: view.state || void 0,
+    newestFirst: view.newestFirst !== view.back,
+    beyond: view.from
+  }), page = scan.loading ? void 0 : scan.data;
+  return y(() => {
+    if (!view.seek || !page || scan.running) return;
+    let elsewhere = page.rows.length === 0 && view.part + 1 < page.parts;
+    ask(elsewhere ? { part: view.part + 1, seek: !0 } : { message: page.rows[0]?.number }, "replace");
+  }, [view.seek, page, scan.running]), a("div", { class: classes("messages", view.open > 0 && "with-detail"), children: [
+    a(Toolbar, { view, scan }),
+    a("div", { class: "stack messages-list", children: a(Loaded, { poll: scan, children: (shown) => a(List, { view, scan, page: shown, mayTake, maySend }) }) }),
+    view.open > 0 && a(
+      Detail,
+      {
+        view,
+        listed: page?.rows.find((row) => row.number === view.open),
+        figures,
+        maySend
+      },
+      `${view.part} ${view.open}`
+    )
+  ] });
+}
+function Toolbar({ view, scan }) {
+  let { parts = 1, newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
+  function refresh() {
+    let onThisPage = !view.newestFirst && !view.back && !next && rows.length + newer <= PAGE_ROWS;
+    newer && !onThisPage && ask({ order: "newest" }), scan.refresh();
+  }
+  return a("div", { class: "row messages-toolbar", children: [
+    a(SearchField, { label: "Find text, or path = value", value: view.search, onChange: (q) => ask({ q }, "replace") }),
+    a(Choice, { label: "State", options: STATES, value: view.state, onChange: (state) => ask({ state }) }),
+    a(
+      SelectField,
+      {
+        hideLabel: !0,
+        label: "Order",
+        options: [
+          ["", "Oldest first"],
+          ["newest", "Newest first"]
+        ],
+        value: view.newestFirst ? "newest" : "",
+        onChange: (order) => ask({ order })
+      }
+    ),
+    parts > 1 && a(
+      SelectField,
+      {
+        hideLabel: !0,
+        label: "Part",
+        options: Array.from({ length: parts }, (_2, part) => [String(part), `Part ${part}`]),
+        value: String(view.part),
+        onChange: (part) => ask({ part: Number(part), message: 0 })
+      }
+    ),
+    a("span", { class: classes("end", newer > 0 && "messages-newer"), children: a(Button, { icon: "refresh", onClick: refresh, children: newer ? `${count(newer)}${manyNewer ? "+" : ""} newer` : "Refresh" }) })
+  ] });
+}
+export {
+  Messages
+};
