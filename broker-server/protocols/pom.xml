@@ -16,6 +16,12 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-proto</artifactId>
+      <version>${project.version}</version>
+      <classifier>internal</classifier>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-state-machine</artifactId>
       <version>${project.version}</version>
     </dependency>
