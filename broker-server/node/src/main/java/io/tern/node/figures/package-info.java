@@ -1,4 +1,6 @@
-/** Figures for people: what each node reads of its queues and of itself, and all nodes' together. */
+/**
+ * Figures for people: what each node reads of its queues and of itself, and all nodes' together.
+ */
 @NullMarked
 package io.tern.node.figures;
 
