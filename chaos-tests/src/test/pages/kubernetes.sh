@@ -31,7 +31,9 @@ back() {
 page docs/kubernetes.md
 run with-helm with-helm.2
 says /orders
-run probes zones
+run probes
+kill $!
+run zones
 says tern-2
 kubectl create secret generic shop --from-literal=secret-key="$(openssl rand -hex 20)"
 small >my-values.yaml
@@ -40,6 +42,14 @@ block users-and-keys >>my-values.yaml
 page docs/upgrades.md
 run before-any-of-them
 tern queue send orders kept
+
+page docs/console-access.md
+block on-kubernetes >forward.sh
+bash forward.sh >/dev/null &
+eventually curl --silent http://localhost:9325/health/ready
+CONSOLE_AWS=http://localhost:9324 CONSOLE_ADMIN=http://localhost:9325 node "$root/chaos-tests/src/test/clients/console/forwarded.mjs"
+
+page docs/upgrades.md
 run all-at-once
 serves tern:0.2.0{,,}
 has() { tern access export | grep "$1"; }

@@ -13,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,7 +61,9 @@ final class ConsoleFiles {
         ? send(request, type, known)
         : vertx
             .executeBlocking(() -> load(name), false)
-            .compose(content -> send(request, type, content), _ -> notFound(request));
+            .compose(
+                content -> send(request, type, Objects.requireNonNull(content)),
+                _ -> notFound(request));
   }
 
   private Content load(String name) throws IOException, NoSuchAlgorithmException {

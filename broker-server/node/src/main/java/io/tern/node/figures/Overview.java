@@ -13,6 +13,7 @@ import io.tern.proto.readings.Recollection;
 import io.tern.state.limits.FigureLimits;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,7 @@ final class Overview {
     }
   }
 
-  private static void keep(TreeSet<QueueRow> best, QueueRow row, int most) {
+  private static void keep(NavigableSet<QueueRow> best, QueueRow row, int most) {
     if (best.size() < most
         || Objects.requireNonNull(best.comparator()).compare(row, best.last()) < 0) {
       best.add(row);
@@ -156,9 +157,14 @@ final class Overview {
     if (worse > 0 || (worse == 0 && isUrgent)) {
       result.setSeverity(condition.getSeverity()).setSentence(condition.getSentence());
     } else if (queue.getReasonsCount() > 0) {
+      boolean clusterIsWell =
+          result.getTotals().getNodes() > 0
+              && condition.getSeverity() == Severity.WELL
+              && !result.getIncomplete();
+      String subject = (clusterIsWell ? "The cluster is well, but " : "") + queue.getName();
       result
           .setSeverity(queue.getSeverity())
-          .setSentence(queue.getName() + " " + CareRule.predicate(queue.getReasons(0)) + ".");
+          .setSentence(subject + " " + CareRule.predicate(queue.getReasons(0)) + ".");
     } else if (result.getIncomplete()) {
       result.setSeverity(Severity.LOOK).setSentence("The figures of some queues are missing.");
     } else {
