@@ -60,11 +60,16 @@ final class HealingSimulation {
       sometimes(odds[1] / 2, this::lead);
       sometimes(odds[2] * 2, this::damage);
       sometimes(odds[3] / 4, other -> healings.removeIf(healing -> step(healing, other)));
-      sometimes(
-          odds[4] * 2, _ -> oneSide = random.nextInt(1 << PEERS) & random.nextInt(1 << PEERS));
+      sometimes(odds[4] * 2, _ -> split());
       sometimes(odds[5] * 8, Voter::restart);
     }
     return new Tally(ledTerms.size(), changes, healed);
+  }
+
+  /** Each peer is on the far side with a chance of one in four. */
+  private void split() {
+    int half = random.nextInt(1 << PEERS);
+    oneSide = half & random.nextInt(1 << PEERS);
   }
 
   private void sometimes(int oneIn, Consumer<Voter> act) {

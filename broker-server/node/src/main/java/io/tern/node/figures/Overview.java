@@ -157,14 +157,9 @@ final class Overview {
     if (worse > 0 || (worse == 0 && isUrgent)) {
       result.setSeverity(condition.getSeverity()).setSentence(condition.getSentence());
     } else if (queue.getReasonsCount() > 0) {
-      boolean clusterIsWell =
-          result.getTotals().getNodes() > 0
-              && condition.getSeverity() == Severity.WELL
-              && !result.getIncomplete();
-      String subject = (clusterIsWell ? "The cluster is well, but " : "") + queue.getName();
       result
           .setSeverity(queue.getSeverity())
-          .setSentence(subject + " " + CareRule.predicate(queue.getReasons(0)) + ".");
+          .setSentence(queue.getName() + " " + CareRule.predicate(queue.getReasons(0)) + ".");
     } else if (result.getIncomplete()) {
       result.setSeverity(Severity.LOOK).setSentence("The figures of some queues are missing.");
     } else {
