@@ -71,7 +71,7 @@ const Unknown = () => <span class="muted">Not known</span>;
 
 function Disk({ free = 0, size }: { free?: number; size?: number }) {
   if (!size) return <Unknown />;
-  const words = `${percent(free, size)} free of ${bytes(size)}`;
+  const words = `${percent(free, size)} free of\u00a0${bytes(size).replace(" ", "\u00a0")}`;
   return free < LEAST_FREE * size ? <Status severity="LOOK">{words}</Status> : <span>{words}</span>;
 }
 

@@ -39,7 +39,7 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
               {overview.moves.map((move) => (
                 <RunningRedrive key={move.queue} move={move} />
               ))}
-              {overview.totals && <Sums totals={overview.totals} />}
+              {overview.totals && <Sums totals={overview.totals} incomplete={overview.incomplete} />}
               {overview.totals?.queues ? <Traffic overview={overview} /> : !overview.incomplete && <FirstQueue />}
             </div>
           </>
@@ -126,14 +126,14 @@ function Share({ part, whole }: { part: number; whole: number }) {
   );
 }
 
-function Sums({ totals }: { totals: Totals }) {
+function Sums({ totals, incomplete }: { totals: Totals; incomplete: boolean }) {
   return (
     <Stats>
       <Stat label="Queues" note={`and ${plural(totals.topics, "topic")}`}>
         {count(totals.queues)}
       </Stat>
-      <Stat label="Messages" note="in all queues">
-        {count(totals.messages)}
+      <Stat label="Messages" note={incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues"}>
+        {incomplete ? "?" : count(totals.messages)}
       </Stat>
       <Stat
         label="In, last minute"

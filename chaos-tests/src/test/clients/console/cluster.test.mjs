@@ -97,7 +97,10 @@ test("16: the overview tells of killed leaders, and recovers without a reload", 
     await node.kill();
     const began = Date.now();
     await page.locator(sign).waitFor();
-    await page.getByText(`Node ${node.id} does not answer`).first().waitFor();
+    await page
+      .getByText(new RegExp(`Node ${node.id} does not answer|The same holds for node ${node.id}`))
+      .first()
+      .waitFor();
     t.diagnostic(`the end of ${node.id} was shown after ${Date.now() - began} ms`);
   }
   await page.locator("a.health.bad").waitFor();
@@ -106,6 +109,7 @@ test("16: the overview tells of killed leaders, and recovers without a reload", 
     (await viewed.api("ListQueueFigures")).queues.map(({ name, unknown }) => [name, unknown]),
     [["orders", true]],
   );
+  await page.getByText("0 counted, others unknown").waitFor();
   await picture(page, "overview-without-leaders");
   await own.mend();
   await page.locator("a.health.ok").waitFor();

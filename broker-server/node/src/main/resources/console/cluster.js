@@ -203,7 +203,7 @@ function NodeCard({
 var Unknown = () => a("span", { class: "muted", children: "Not known" });
 function Disk({ free = 0, size }) {
   if (!size) return a(Unknown, {});
-  let words = `${percent(free, size)} free of ${bytes(size)}`;
+  let words = `${percent(free, size)} free of ${bytes(size).replace(" ", " ")}`;
   return free < LEAST_FREE * size ? a(Status, { severity: "LOOK", children: words }) : a("span", { children: words });
 }
 function Restart({ node, cluster }) {

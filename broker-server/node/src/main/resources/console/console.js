@@ -2224,7 +2224,7 @@ function Overview({ poll }) {
     a3("div", { class: classes("stack", overview.incomplete && "stale"), children: [
       a3(Care, { queues: overview.care, total: overview.careTotal }),
       overview.moves.map((move) => a3(RunningRedrive, { move }, move.queue)),
-      overview.totals && a3(Sums, { totals: overview.totals }),
+      overview.totals && a3(Sums, { totals: overview.totals, incomplete: overview.incomplete }),
       overview.totals?.queues ? a3(Traffic, { overview }) : !overview.incomplete && a3(FirstQueue, {})
     ] })
   ] }) }) });
@@ -2290,10 +2290,10 @@ function Share({ part, whole }) {
     ] })
   ] });
 }
-function Sums({ totals }) {
+function Sums({ totals, incomplete }) {
   return a3(Stats, { children: [
     a3(Stat, { label: "Queues", note: `and ${plural(totals.topics, "topic")}`, children: count(totals.queues) }),
-    a3(Stat, { label: "Messages", note: "in all queues", children: count(totals.messages) }),
+    a3(Stat, { label: "Messages", note: incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues", children: incomplete ? "?" : count(totals.messages) }),
     a3(
       Stat,
       {
