@@ -7,8 +7,7 @@ import io.tern.command.CommandTraining;
 import io.tern.disk.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -183,10 +182,7 @@ final class CacheMaker {
 
   private static boolean isReady(int adminPort) {
     try {
-      URI page = URI.create("http://127.0.0.1:" + adminPort + "/health/ready");
-      HttpURLConnection question = (HttpURLConnection) page.toURL().openConnection();
-      question.setReadTimeout(1_000);
-      return question.getResponseCode() == HttpURLConnection.HTTP_OK;
+      return HealthCheck.isReady(HealthCheck.ask(new Socket(), adminPort));
     } catch (IOException notYet) {
       return false;
     }
@@ -194,9 +190,7 @@ final class CacheMaker {
 
   private void publish(Path made) throws IOException {
     for (Path path : List.of(made.resolve("node.aot"), made.resolve("command.aot"), made)) {
-      try (FileChannel file = FileChannel.open(path)) {
-        file.force(true);
-      }
+      Folders.sync(path);
     }
     try (Stream<Path> all = Files.list(cache.resolveSibling("."))) {
       List<Path> old =

@@ -29,10 +29,14 @@ public final class HealthCheck {
     }
     // Docker keeps what is printed here, and shows it with the container's state.
     System.out.println(answer.substring(answer.lastIndexOf("\r\n") + 2).strip());
-    System.exit(answer.startsWith("HTTP/1.1 200 ") ? 0 : 1);
+    System.exit(isReady(answer) ? 0 : 1);
   }
 
-  private static String ask(Socket socket, int port) throws IOException {
+  static boolean isReady(String answer) {
+    return answer.startsWith("HTTP/1.1 200 ");
+  }
+
+  static String ask(Socket socket, int port) throws IOException {
     try (socket) {
       socket.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);

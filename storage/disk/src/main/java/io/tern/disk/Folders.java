@@ -55,7 +55,7 @@ public final class Folders {
   }
 
   /** Makes a file's content, or a folder's list of names, survive a power cut. */
-  static void sync(Path path) throws IOException {
+  public static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }

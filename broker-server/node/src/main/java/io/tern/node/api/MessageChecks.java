@@ -1,5 +1,7 @@
 package io.tern.node.api;
 
+import static io.tern.node.api.Replies.invalid;
+
 import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
@@ -309,9 +311,5 @@ public final class MessageChecks {
             + "' must contain a non-empty value of type '"
             + base
             + "'.");
-  }
-
-  private static TernException invalid(String text) {
-    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 }

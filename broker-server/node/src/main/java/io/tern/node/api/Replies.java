@@ -5,7 +5,7 @@ import io.tern.state.Reply;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 
-/** Replies that are not the one hoped for, and parameters that are not there. */
+/** Replies that are not the one hoped for, and parameters that are wrong or not there. */
 public final class Replies {
   private Replies() {}
 
@@ -43,6 +43,11 @@ public final class Replies {
     if (value.isEmpty()) {
       throw missing(parameter);
     }
+  }
+
+  /** The error for a parameter whose value is wrong. */
+  public static TernException invalid(String text) {
+    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 
   /** The error for a required parameter that is not there. */

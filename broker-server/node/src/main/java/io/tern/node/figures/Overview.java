@@ -104,7 +104,7 @@ final class Overview {
       viewer
           .definitions()
           .mirror()
-          .list(viewer.caller().account(), "", "", FigureLimits.PAGE_QUEUES)
+          .list(viewer.caller().account(), "", "", FigureLimits.PAGE_ROWS)
           .stream()
           .filter(viewer::sees)
           .map(viewer.table()::row)

@@ -42,7 +42,7 @@ final class QueuePage {
     this.viewer = viewer;
     this.request = request;
     this.contains = request.getContains().toLowerCase(Locale.ROOT);
-    this.toSkip = Integer.toUnsignedLong(request.getPage()) * FigureLimits.PAGE_QUEUES;
+    this.toSkip = Integer.toUnsignedLong(request.getPage()) * FigureLimits.PAGE_ROWS;
   }
 
   static ListQueueFiguresResult of(Viewer viewer, ListQueueFiguresRequest request) {
@@ -157,7 +157,7 @@ final class QueuePage {
   }
 
   private boolean hasRoom() {
-    return page.getQueuesCount() < FigureLimits.PAGE_QUEUES;
+    return page.getQueuesCount() < FigureLimits.PAGE_ROWS;
   }
 
   private void offer(QueueDefinition queue) {

@@ -9,8 +9,8 @@ import io.tern.proto.console.ListTopicFiguresResult;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.FigureLimits;
 import io.tern.state.limits.Limits;
-import io.tern.state.limits.TopologyLimits;
 import io.tern.topics.policy.ArnChecks;
 import java.util.List;
 import java.util.Locale;
@@ -86,8 +86,8 @@ record TopicFiguresApi(
 
   private static <T> List<T> page(List<T> all, int number) {
     return all.stream()
-        .skip(Integer.toUnsignedLong(number) * TopologyLimits.PAGE_ROWS)
-        .limit(TopologyLimits.PAGE_ROWS)
+        .skip(Integer.toUnsignedLong(number) * FigureLimits.PAGE_ROWS)
+        .limit(FigureLimits.PAGE_ROWS)
         .toList();
   }
 }

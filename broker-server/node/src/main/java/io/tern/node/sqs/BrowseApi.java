@@ -1,5 +1,7 @@
 package io.tern.node.sqs;
 
+import static io.tern.node.api.Replies.invalid;
+
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.Caller;
 import io.tern.node.api.QueueDirectory;
@@ -135,9 +137,5 @@ final class BrowseApi {
       case DELAYED -> BrowseCall.State.DELAYED;
       case UNRECOGNIZED -> throw invalid("State must be VISIBLE, IN_FLIGHT or DELAYED.");
     };
-  }
-
-  static TernException invalid(String text) {
-    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 }

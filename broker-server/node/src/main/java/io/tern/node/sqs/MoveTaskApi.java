@@ -1,5 +1,6 @@
 package io.tern.node.sqs;
 
+import static io.tern.node.api.Replies.invalid;
 import static io.tern.node.api.Replies.noResource;
 import static io.tern.node.api.Replies.unexpected;
 
@@ -17,7 +18,6 @@ import io.tern.proto.sqs.ListMessageMoveTasksResult;
 import io.tern.proto.sqs.ListMessageMoveTasksResultEntry;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
 import io.tern.proto.sqs.StartMessageMoveTaskResult;
-import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueName;
@@ -193,9 +193,5 @@ final class MoveTaskApi {
                 "You must use this format to specify the "
                     + parameter
                     + ": arn:<partition>:<service>:<region>:<account-id>:<resource-id>"));
-  }
-
-  private static TernException invalid(String text) {
-    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 }

@@ -1,10 +1,11 @@
 package io.tern.node.sqs;
 
+import static io.tern.node.api.Replies.invalid;
+
 import io.tern.node.api.MessageChecks;
 import io.tern.node.api.Replies;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.List;
 
@@ -124,9 +125,5 @@ final class SendChecks {
             + parameter
             + " is invalid. Reason: "
             + WRONG_QUEUE_TYPE);
-  }
-
-  private static TernException invalid(String text) {
-    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 }

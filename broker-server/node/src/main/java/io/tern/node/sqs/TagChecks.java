@@ -1,7 +1,8 @@
 package io.tern.node.sqs;
 
+import static io.tern.node.api.Replies.invalid;
+
 import io.tern.protocols.TernException;
-import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.Locale;
 import java.util.Map;
@@ -57,9 +58,5 @@ final class TagChecks {
 
   private static int characters(String text) {
     return text.codePointCount(0, text.length());
-  }
-
-  private static TernException invalid(String text) {
-    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, text);
   }
 }

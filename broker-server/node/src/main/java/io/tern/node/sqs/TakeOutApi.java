@@ -1,6 +1,6 @@
 package io.tern.node.sqs;
 
-import static io.tern.node.sqs.BrowseApi.invalid;
+import static io.tern.node.api.Replies.invalid;
 
 import io.tern.node.api.ApiTable;
 import io.tern.node.api.AuditLog;

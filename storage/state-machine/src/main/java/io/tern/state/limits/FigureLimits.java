@@ -3,8 +3,8 @@ package io.tern.state.limits;
 /** The numbers of the figures that people look at, beside {@link Limits}. */
 public final class FigureLimits {
 
-  /** Queues of one page. */
-  public static final int PAGE_QUEUES = 100;
+  /** Queues, topics or subscriptions of one page; promised to callers. */
+  public static final int PAGE_ROWS = 100;
 
   /** Queues in need of care, and as many conditions and moves, that the overview names. */
   public static final int OVERVIEW_ROWS = 20;

@@ -2,9 +2,6 @@ package io.tern.state.limits;
 
 /** What bounds a look at topics, their subscriptions, and what feeds what. */
 public final class TopologyLimits {
-  /** Topics or subscriptions on one page; promised to callers. */
-  public static final int PAGE_ROWS = 100;
-
   /** Subscriptions that a dry run names; the others are counted. Promised to callers. */
   public static final int VERDICTS = 200;
 
