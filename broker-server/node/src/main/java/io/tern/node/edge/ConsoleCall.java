@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 final class ConsoleCall implements Exchange.Handler {
   private final Operation operation;
   private final ConsoleMode leastMode;
-  private final Viewer viewer;
+  private final Visit visit;
   private final ConsolePages.Parts node;
 
   /**
@@ -41,23 +41,23 @@ final class ConsoleCall implements Exchange.Handler {
    *
    * @throws TernException for an operation that the mode lacks, or that he must sign in for
    */
-  ConsoleCall(String name, Viewer viewer, ConsolePages.Parts node) {
+  ConsoleCall(String name, Visit visit, ConsolePages.Parts node) {
     ConsoleOperations.Offered offered =
         ConsoleOperations.named(name)
             .orElseThrow(() -> new TernException(ErrorCode.UNKNOWN_OPERATION));
     this.operation = offered.operation();
     this.leastMode = offered.mode();
-    this.viewer = viewer;
+    this.visit = visit;
     this.node = node;
     if (operation.needs().isSaid()) {
-      var _ = viewer.identity();
+      var _ = visit.identity();
     }
-    if (!viewer.mode().includes(leastMode)) {
+    if (!visit.mode().includes(leastMode)) {
       node.metrics().done(operation.name(), ErrorCode.ACCESS_DENIED, 0);
       throw new TernException(
           ErrorCode.ACCESS_DENIED,
           "The console is in the mode %s. %s needs a node with --console %s."
-              .formatted(viewer.mode().text(), operation.name(), leastMode.text()));
+              .formatted(visit.mode().text(), operation.name(), leastMode.text()));
     }
   }
 
@@ -80,7 +80,7 @@ final class ConsoleCall implements Exchange.Handler {
     Supplier<Caller> caller =
         () ->
             new Caller(
-                viewer.identity(), viewer.awsUrl(), null, RequestTrace.NONE, false, home, gone);
+                visit.identity(), visit.awsUrl(), null, RequestTrace.NONE, false, home, gone);
     var _ =
         CompletableFuture.completedFuture(request.body())
             .thenCompose(body -> run(ConsoleJson.read(operation, body), caller))
@@ -105,16 +105,16 @@ final class ConsoleCall implements Exchange.Handler {
 
   private CompletableFuture<Message> run(Message asked, Supplier<Caller> caller) {
     return switch (asked) {
-      case GetSessionRequest _ -> CompletableFuture.completedFuture(viewer.session());
-      case SignInRequest given -> CompletableFuture.completedFuture(viewer.signIn(given));
-      case SignOutRequest _ -> CompletableFuture.completedFuture(viewer.signOut());
+      case GetSessionRequest _ -> CompletableFuture.completedFuture(visit.session());
+      case SignInRequest given -> CompletableFuture.completedFuture(visit.signIn(given));
+      case SignOutRequest _ -> CompletableFuture.completedFuture(visit.signOut());
       case MayRequest may -> CompletableFuture.completedFuture(may(caller.get(), may));
       default -> audited(caller.get(), asked);
     };
   }
 
   private CompletableFuture<Message> audited(Caller caller, Message asked) {
-    return viewer
+    return visit
         .services()
         .operations()
         .handle(operation, caller, asked)
@@ -125,18 +125,18 @@ final class ConsoleCall implements Exchange.Handler {
               if (error != null) {
                 throw error;
               }
-              return viewer.mode() == ConsoleMode.FIGURES ? FiguresOnly.of(result) : result;
+              return visit.mode() == ConsoleMode.FIGURES ? FiguresOnly.of(result) : result;
             },
             caller.home());
   }
 
   private MayResult may(Caller caller, MayRequest asked) {
-    RequestGate gate = viewer.services().gate();
+    RequestGate gate = visit.services().gate();
     return MayResult.newBuilder()
         .addAllAllowed(
             asked.getActionsList().stream()
                 .distinct()
-                .filter(ConsoleOperations.actions(viewer.mode())::contains)
+                .filter(ConsoleOperations.actions(visit.mode())::contains)
                 .filter(action -> gate.allows(caller, action, asked.getResource()))
                 .toList())
         .build();

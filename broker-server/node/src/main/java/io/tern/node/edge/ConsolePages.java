@@ -96,7 +96,7 @@ public final class ConsolePages {
         throw new TernException(
             ErrorCode.THROTTLING, "The console has too many calls at once. Please try again.");
       }
-      exchange(request, new ConsoleCall(name, new Viewer(request, node, services, isClosed), node));
+      exchange(request, new ConsoleCall(name, new Visit(request, node, services, isClosed), node));
     } catch (TernException refusal) {
       send(request, ConsoleJson.renderError(refusal));
     }

@@ -18,8 +18,8 @@ import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The person behind one {@link ConsoleCall}: who his cookie says he is, and how he gets one. */
-final class Viewer {
+/** The browser's side of one {@link ConsoleCall}: whose cookie it brings, and how it gets one. */
+final class Visit {
   private final HttpServerRequest request;
   private final ConsolePages.Parts node;
   private final @Nullable Services services;
@@ -27,7 +27,7 @@ final class Viewer {
   private final Origin origin;
   private final @Nullable Identity signedIn;
 
-  Viewer(
+  Visit(
       HttpServerRequest request,
       ConsolePages.Parts node,
       @Nullable Services services,
