@@ -115,6 +115,7 @@ test("16: the overview tells of killed leaders, and recovers without a reload", 
   await page.locator("a.health.ok").waitFor();
   await page.locator(".stale").first().waitFor({ state: "detached" });
   assert.equal((await viewed.api("GetOverview")).totals.messages, 1);
+  assert.equal((await viewed.sqs.receiveMessage({ QueueUrl, WaitTimeSeconds: 20 })).Messages[0].Body, "tea");
 });
 
 test("18: a node is drained from the map, and no send fails", { ...THREE, slow: true }, async ({ t, page, open }) => {

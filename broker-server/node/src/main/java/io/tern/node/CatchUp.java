@@ -1,6 +1,7 @@
 package io.tern.node;
 
 import io.tern.state.PartitionId;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,18 +25,18 @@ final class CatchUp {
   private final Supplier<Set<PartitionId>> partitions;
   private final ConcurrentSkipListSet<PartitionId> behind = new ConcurrentSkipListSet<>();
   private final Function<PartitionId, CompletableFuture<Void>> barrier;
-  private final Consumer<PartitionId> passed;
+  private final List<Consumer<PartitionId>> passed;
   private final ScheduledExecutorService timer;
 
   /**
    * @param partitions those that have a replica here
    * @param barrier ends when this node's replica has all that was acknowledged before
-   * @param passed is told of each, before the node is ready
+   * @param passed are told of each, before the node is ready
    */
   CatchUp(
       Supplier<Set<PartitionId>> partitions,
       Function<PartitionId, CompletableFuture<Void>> barrier,
-      Consumer<PartitionId> passed,
+      List<Consumer<PartitionId>> passed,
       ScheduledExecutorService timer) {
     this.partitions = partitions;
     this.barrier = barrier;
@@ -53,7 +54,7 @@ final class CatchUp {
     var _ =
         barrier
             .apply(partition)
-            .thenRun(() -> passed.accept(partition))
+            .thenRun(() -> passed.forEach(each -> each.accept(partition)))
             .whenComplete((_, failure) -> {
               // A replica that was moved away meanwhile has nothing to catch up with.
               if (failure == null || !partitions.get().contains(partition)) {

@@ -26,6 +26,7 @@ import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftNode;
 import io.tern.proto.console.NodeFigures;
+import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -89,6 +90,13 @@ public final class NodeReadings implements AutoCloseable {
   /** Who makes figures of what is read of queues. */
   QueueObserver queues() {
     return led;
+  }
+
+  /** A replica has had all that was acknowledged before this start. */
+  void caughtUp(PartitionId partition) {
+    if (partition.isCatalogue()) {
+      led.mirrorCaughtUp();
+    }
   }
 
   /** Answers the other nodes. */

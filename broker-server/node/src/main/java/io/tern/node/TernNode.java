@@ -161,7 +161,9 @@ public final class TernNode {
             keys, new KeyKeeper.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
-    this.catchUp = new CatchUp(raft::partitions, raft::barrier, access::caughtUp, timer);
+    this.catchUp =
+        new CatchUp(
+            raft::partitions, raft::barrier, List.of(access::caughtUp, readings::caughtUp), timer);
     this.departures = new PeerDepartures(peers, mirror::cluster);
     this.departure = departure(stopTimes);
     this.peerServer = peerServer();

@@ -3,6 +3,7 @@ package io.tern.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.state.PartitionId;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,7 @@ class CatchUpTest {
     here.add(ONE);
     CompletableFuture<Void> barrier = new CompletableFuture<>();
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-      CatchUp catchUp = new CatchUp(() -> here, _ -> barrier, _ -> {}, timer);
+      CatchUp catchUp = new CatchUp(() -> here, _ -> barrier, List.of(), timer);
       catchUp.begin();
       assertThat(catchUp.behind()).contains(ONE);
       here.clear();

@@ -58,6 +58,8 @@ public final class LedFigures implements QueueObserver {
   private Map<QueueId, Trend> trends = new HashMap<>();
   private List<Seen> seen = new ArrayList<>();
   private int nextLook;
+  private volatile boolean mirrorIsCaughtUp;
+  private boolean seesAllQueues;
   private volatile @Nullable Published published;
 
   public LedFigures(QueueEnds ends, FigureRoom room, WallClock clock) {
@@ -85,8 +87,17 @@ public final class LedFigures implements QueueObserver {
     }
   }
 
+  /**
+   * A mirror that still replays its log lacks queues, and they would pass for empty. So only
+   * readings that begin after this call are published. On any thread.
+   */
+  public void mirrorCaughtUp() {
+    mirrorIsCaughtUp = true;
+  }
+
   @Override
   public void begin() {
+    seesAllQueues = mirrorIsCaughtUp;
     seen = new ArrayList<>();
     unread.clear();
     read.clear();
@@ -119,7 +130,9 @@ public final class LedFigures implements QueueObserver {
     histories.add(points, now);
     // A term has the gauges of all its queues or of none; but for one that is just being made.
     unread.removeAll(read);
-    published = new Published(reading.build(), Set.copyOf(unread));
+    if (seesAllQueues) {
+      published = new Published(reading.build(), Set.copyOf(unread));
+    }
     seen = new ArrayList<>();
   }
 
@@ -161,7 +174,7 @@ public final class LedFigures implements QueueObserver {
     return reading.build();
   }
 
-  /** Empty before the first reading. On any thread. */
+  /** Empty before the first reading of all queues. On any thread. */
   Optional<Published> published() {
     return Optional.ofNullable(published);
   }

@@ -44,6 +44,15 @@ class LedFiguresTest {
           new QueueEnds(_ -> Optional.empty(), _ -> false, clock), new FigureRoom(3, 2), clock);
 
   @Test
+  void aReadingThatBeganBeforeTheMirrorCaughtUpIsNotPublished() {
+    led.begin();
+    led.mirrorCaughtUp();
+    led.sawAll();
+    assertThat(led.published()).isEmpty();
+    assertThat(read(7).getParts(0).getVisible()).isEqualTo(7);
+  }
+
+  @Test
   void aQueueTakesRoomForAnHourAfterItsLastMessage() {
     assertThat(read(0, 0).getPartsList()).isEmpty();
     read(7, 0);
@@ -132,6 +141,7 @@ class LedFiguresTest {
 
   private Reading read(long... visible) {
     millis += 5_000;
+    led.mirrorCaughtUp();
     led.begin();
     for (int number = 0; number < visible.length; number++) {
       led.saw(queue(number), queue(number).part(0), gauge(number, visible[number]), QueueFlow.NONE);
