@@ -11,7 +11,7 @@
   <description>Runs the tests of the module state-machine while others are compiled: see the profile beside</description>
   <properties>
     <spotless.check.skip>true</spotless.check.skip>
-    <tern.test.jvm>-XX:+UseCompactObjectHeaders -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tern.test.jvm>
+    <tern.test.jvm>-XX:+UseCompactObjectHeaders -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</tern.test.jvm>
   </properties>
   <dependencies>
     <dependency>

@@ -9,8 +9,8 @@
   <artifactId>tern-state-machine</artifactId>
   <name>Tern state machine: the rules</name>
   <properties>
-    <!-- Objects as small as in a node, for tests that measure what an index takes of the heap. -->
-    <tern.test.jvm>-XX:+UseCompactObjectHeaders -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tern.test.jvm>
+    <!-- Objects as small as in a node, and no dead ones after a collection, for tests that measure what an index takes of the heap. -->
+    <tern.test.jvm>-XX:+UseCompactObjectHeaders -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0</tern.test.jvm>
   </properties>
   <dependencies>
     <dependency>
