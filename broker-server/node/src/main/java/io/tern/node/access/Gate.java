@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
@@ -29,6 +30,7 @@ public final class Gate {
   private final String organization;
   private final Pace pace;
   private final ReadyPolicies policies = new ReadyPolicies();
+  private final RecentGrants grants = new RecentGrants();
 
   /**
    * @param organization what the cluster is called in policies; empty for nothing
@@ -72,7 +74,13 @@ public final class Gate {
       return;
     }
     Identity who = mode == AccessMode.CLOSED ? proven(caller) : provenIfHeIs(caller);
+    if (grants.has(who, wish)) {
+      return;
+    }
     Answer answer = ask(who, wish);
+    if (answer.verdict().isAllowed() && answer.holdsAlways()) {
+      grants.keep(who, wish);
+    }
     if (answer.verdict().isAllowed()
         || (isImplied && !answer.verdict().isForbidden() && who.account().equals(wish.owner()))) {
       return;
@@ -121,8 +129,12 @@ public final class Gate {
     }
   }
 
-  /** A question and what the policies say to it. */
-  public record Answer(Question question, Verdict verdict) {}
+  /**
+   * A question and what the policies say to it.
+   *
+   * @param holdsAlways whether no fact was looked at, such as the time, an address or a tag
+   */
+  public record Answer(Question question, Verdict verdict, boolean holdsAlways) {}
 
   /**
    * Asks for somebody who does not call at the moment; empty when there is no such one.
@@ -161,13 +173,18 @@ public final class Gate {
 
   /** What the policies say of somebody's wish, whatever the mode is. */
   Answer ask(Principal principal, Identity.Proof proof, Wish wish, Origin origin, String region) {
+    Facts facts = new Facts(wish, proof, origin, region, organization, clock);
+    AtomicBoolean isLookedAt = new AtomicBoolean();
     Question question =
         new Question(
             principal,
             wish.action(),
             wish.resource(),
             wish.owner(),
-            new Facts(wish, proof, origin, region, organization, clock),
+            key -> {
+              isLookedAt.setPlain(true);
+              return facts.apply(key);
+            },
             isOfQueues(wish.action()));
     Holder holder = proof.holder();
     PolicyDocument resource = policies.of(wish.policy());
@@ -176,15 +193,15 @@ public final class Gate {
         principal instanceof Principal.Root root
             && root.account().equals(wish.owner())
             && ReadyPolicies.isUnreadable(resource);
-    return new Answer(
-        question,
+    Verdict verdict =
         AccessRules.decide(
             question,
             new Policies(
                 holder == null ? List.of() : holder.policies(),
                 holder == null ? null : holder.boundary(),
                 proof.session(),
-                isSpared ? null : resource)));
+                isSpared ? null : resource));
+    return new Answer(question, verdict, !isLookedAt.getPlain());
   }
 
   private static boolean isOfQueues(String action) {

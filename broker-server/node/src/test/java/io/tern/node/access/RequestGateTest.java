@@ -3,6 +3,7 @@ package io.tern.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.api.Failures;
+import io.tern.node.api.RequestGate;
 import io.tern.node.api.TestCaller;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.protocols.Decoded;
@@ -26,6 +27,7 @@ class RequestGateTest {
   private static final WireCodec CODEC = new WireCodec(OperationTable.sqs(), OperationTable.sns());
   private static final String POLICY =
       "{\"Statement\":{\"Effect\":\"%s\",\"Action\":\"%s\",\"Resource\":\"*\"}}";
+  private static final String SEND = "Action=SendMessage&QueueUrl=orders&MessageBody=tea";
   private static final String SUBSCRIBE =
       "Action=Subscribe&Protocol=sqs&TopicArn=arn:aws:sns:us-east-1:000000000000:news"
           + "&Endpoint=arn:aws:sqs:us-east-1:000000000000:orders";
@@ -95,16 +97,51 @@ class RequestGateTest {
     assertThat(answer("ann", "sqs", "Action=ListQueues")).isEqualTo("ServiceUnavailable");
   }
 
+  @Test
+  void whatWasAllowedIsAskedAgainAfterEachChangeOfAPolicy() {
+    access.orders(Map.of());
+    access
+        .user("ann", POLICY.formatted("Allow", "sqs:SendMessage"))
+        .user("bob", POLICY.formatted("Allow", "none:None"));
+    RequestGate gate = access.requests(news);
+    assertThat(answer(gate, "ann", "sqs", SEND)).isEqualTo("yes");
+    assertThat(answer(gate, "bob", "sqs", SEND)).isEqualTo("AccessDenied");
+    assertThat(answer(gate, "ann", "sqs", "Action=PurgeQueue&QueueUrl=orders"))
+        .isEqualTo("AccessDenied");
+    access.user("ann", POLICY.formatted("Allow", "sns:*"));
+    assertThat(answer(gate, "ann", "sqs", SEND)).isEqualTo("AccessDenied");
+    access.user("ann", POLICY.formatted("Allow", "*"));
+    assertThat(answer(gate, "ann", "sqs", SEND)).isEqualTo("yes");
+    access.orders(Map.of("Policy", POLICY.formatted("Deny", "*").replace("Resource", "Principal")));
+    assertThat(answer(gate, "ann", "sqs", SEND)).isEqualTo("AccessDenied");
+  }
+
+  @Test
+  void whatAConditionAllowedIsAskedEachTime() {
+    access.user(
+        "ann",
+        """
+        {"Statement": {"Effect": "Allow", "Action": "*", "Resource": "*",
+          "Condition": {"StringEquals": {"aws:RequestTag/team": "shop"}}}}\
+        """);
+    RequestGate gate = access.requests(news);
+    String create = "Action=CreateQueue&QueueName=orders&Tag.1.Key=team&Tag.1.Value=";
+    assertThat(answer(gate, "ann", "sqs", create + "shop")).isEqualTo("yes");
+    assertThat(answer(gate, "ann", "sqs", create + "bank")).isEqualTo("AccessDenied");
+  }
+
   private static void cutOff() {
     throw new TernException(ErrorCode.SERVICE_UNAVAILABLE);
   }
 
   private String answer(String key, String service, String form) {
+    return answer(access.requests(news), key, service, form);
+  }
+
+  private String answer(RequestGate gate, String key, String service, String form) {
     Decoded call = CODEC.decode(SignedRequests.query(service, form, key, "secret-" + key, ""));
     try {
-      access
-          .requests(news)
-          .admit(
+      gate.admit(
               call.operation().needs(),
               TestCaller.of(TestIdentities.of(access, key)),
               call.request())

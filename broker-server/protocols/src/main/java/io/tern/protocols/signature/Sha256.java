@@ -1,12 +1,14 @@
 package io.tern.protocols.signature;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** The one hash of Signature Version 4; with a key it is a {@link SigningKey}. */
 public final class Sha256 {
-  private static final HexFormat HEX = HexFormat.of();
+  private static final byte[] DIGITS = "0123456789abcdef".getBytes(US_ASCII);
 
   /** Never fed, only cloned: cheaper than looking the algorithm up, and safe between threads. */
   private static final MessageDigest FRESH = fresh();
@@ -23,11 +25,17 @@ public final class Sha256 {
 
   /** In hexadecimal digits. */
   public static String digest(byte[] bytes) {
-    return HEX.formatHex(begin().digest(bytes));
+    return new String(digits(begin().digest(bytes)), ISO_8859_1);
   }
 
-  static String hex(byte[] digest) {
-    return HEX.formatHex(digest);
+  /** Hexadecimal, in lower case, one byte each. */
+  static byte[] digits(byte[] digest) {
+    byte[] digits = new byte[2 * digest.length];
+    for (int i = 0; i < digest.length; i++) {
+      digits[2 * i] = DIGITS[digest[i] >> 4 & 15];
+      digits[2 * i + 1] = DIGITS[digest[i] & 15];
+    }
+    return digits;
   }
 
   static MessageDigest begin() {

@@ -1,5 +1,6 @@
 package io.tern.protocols.signature;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -52,6 +53,11 @@ public record SignatureScope(String day, String region, String service) {
    * @param moment as X-Amz-Date has it
    */
   public String sign(SigningKey key, String moment, String canonicalRequest) {
-    return Sha256.hex(key.sign(toSign(moment, canonicalRequest)));
+    return new String(digits(key, moment, canonicalRequest), ISO_8859_1);
+  }
+
+  /** The same in bytes, to be compared. */
+  byte[] digits(SigningKey key, String moment, String canonicalRequest) {
+    return Sha256.digits(key.sign(toSign(moment, canonicalRequest)));
   }
 }

@@ -61,8 +61,8 @@ public final class SignatureV4 {
                 names,
                 name -> name.equals(HOST) ? CanonicalRequest.value(host) : value(request, name),
                 bodyDigest);
-        String signature = claim.scope().sign(key.key(), claim.moment(), canonical);
-        boolean isRight = MessageDigest.isEqual(signature.getBytes(US_ASCII), given);
+        byte[] signature = claim.scope().digits(key.key(), claim.moment(), canonical);
+        boolean isRight = MessageDigest.isEqual(signature, given);
         if (isRight && (toldDigest.isEmpty() || toldDigest.equalsIgnoreCase(bodyDigest))) {
           keys.keep(key);
           if (known == null) {

@@ -92,6 +92,12 @@ public final class AccessLimits {
   /** Characters of the policies of queues and topics that are kept ready to be asked. */
   public static final int READY_POLICY_CHARACTERS = 4_194_304;
 
+  /** What was allowed lately, and is not put to the policies again. */
+  public static final int RECENT_GRANTS = 1_024;
+
+  /** Characters of a resource's ARN and policy in one of those; longer ones are asked each time. */
+  public static final int GRANT_CHARACTERS = 2_048;
+
   /** Users, groups, keys, roles, policies, providers and accounts of a cluster, all together. */
   public static final int ACCESS_OBJECTS = 100_000;
 
