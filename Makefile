@@ -71,10 +71,10 @@ zone-return: build ## Measures calls a second while a zone is lost and comes bac
 	@$(JDK) chaos-tests/chaos.sh ZoneReturnMain -Dtern.jar=../broker-server/node/target/tern.jar -Dtern.jvmOptions=../broker-server/node/src/main/launch/jvm.options $(ARGS)
 
 kubernetes: ## Installs and upgrades the chart on the Kubernetes of KUBECONFIG: make kubernetes IMAGE=registry.example.org/tern:0.1.0
-	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(MVN) verify -pl chaos-tests -am -Dtest='KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance
+	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(MVN) verify -pl chaos-tests -am -Dtest='KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest,NetworkPolicyTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance
 
 kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/kubernetes.md.
-	@$(MVN) verify -pl chaos-tests -am -Dtest='WalksTest#kubernetes' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.pagesOnKubernetes=true
+	@$(MVN) verify -pl chaos-tests -am -Dtest='WalksTest#kubernetes*' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.pagesOnKubernetes=true
 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local
 	@deploy/image/build.sh $(or $(TAG),tern:local)

@@ -1,19 +1,6 @@
 # Installing, and each way to upgrade, on the Kubernetes of KUBECONFIG. Its machines must have an image of Tern under
 # the names that the pages print.
-[ -z "$(kubectl get namespace tern --ignore-not-found)" ] || { echo 'the namespace tern is in use'; exit 2; }
-kubectl config view --raw --flatten >config
-export KUBECONFIG=$PWD/config
-kubectl config set-context --current --namespace tern
-remove() {
-  helm list --short | xargs -r helm uninstall
-  kubectl delete --ignore-not-found -f deploy/kubernetes/install.yaml
-  kubectl delete --ignore-not-found namespace tern
-}
-trap remove EXIT
-small() {
-  echo 'resources: {requests: {cpu: 50m, memory: 512Mi}}'
-  echo 'stop: {noticeSeconds: 1}'
-}
+source "$root/chaos-tests/src/test/pages/namespace.bash"
 versions() { [ "$(kubectl get pod -l app.kubernetes.io/component=node -o 'jsonpath={..spec.containers[0].image}')" = "$*" ]; }
 # serves IMAGE...: these nodes run, and have the message that was sent at the beginning.
 serves() {

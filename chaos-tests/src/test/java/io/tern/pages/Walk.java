@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * the machine. Its words are in reader.bash.
  */
 record Walk(String name) {
-  /** The one walk that keeps the machine's network, to reach its cluster. */
+  /** Walks whose names begin so keep the machine's network, to reach their cluster. */
   private static final String ON_KUBERNETES = "kubernetes";
 
   static final Path FOLDER = Page.ROOT.resolve("chaos-tests/src/test/pages");
@@ -57,7 +57,7 @@ record Walk(String name) {
         Files.writeString(file, block.code());
       }
     }
-    boolean onKubernetes = name.equals(ON_KUBERNETES);
+    boolean onKubernetes = name.startsWith(ON_KUBERNETES);
     if (!onKubernetes) {
       CommandCache.ensure();
     }

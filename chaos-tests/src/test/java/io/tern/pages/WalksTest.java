@@ -3,13 +3,21 @@ package io.tern.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tern.conformance.PrintedCommands;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the pages print works as it is printed. The output of a walk is in target/clients. */
 class WalksTest {
+  private static final Map<String, String> JAVA =
+      Map.of("JAVA_HOME", System.getProperty("java.home"));
+
+  /** For what is built or fetched first: a walk has no way to the network. */
+  private static final int SETUP_SECONDS = 600;
+
   @TempDir private Path folder = Path.of("");
 
   @Test
@@ -47,11 +55,40 @@ class WalksTest {
     walk("terraform");
   }
 
-  /** Only when asked for, because it takes the namespace that the pages print. */
+  @Tag("nightly")
+  @Test
+  void backlog() throws Exception {
+    PrintedCommands.run("sqsload", "chaos-tests/load/bench.sh --help", JAVA, SETUP_SECONDS);
+    walk("backlog");
+  }
+
+  @Tag("nightly")
+  @Test
+  void spring() throws Exception {
+    PrintedCommands.run(
+        "spring-libraries",
+        "./mvnw -q -f chaos-tests/src/test/clients/spring dependency:copy-dependencies"
+            + " -DincludeScope=runtime",
+        JAVA,
+        SETUP_SECONDS);
+    walk("spring");
+  }
+
   @Test
   void kubernetes() throws Exception {
-    assumeTrue(Boolean.getBoolean("tern.pagesOnKubernetes"), "make kubernetes-pages runs it");
+    assumeKubernetes();
     walk("kubernetes");
+  }
+
+  @Test
+  void kubernetesNeighbours() throws Exception {
+    assumeKubernetes();
+    walk("kubernetes_neighbours");
+  }
+
+  /** Only when asked for, because they take the namespace that the pages print. */
+  private static void assumeKubernetes() {
+    assumeTrue(Boolean.getBoolean("tern.pagesOnKubernetes"), "make kubernetes-pages runs it");
   }
 
   private void walk(String name) throws Exception {

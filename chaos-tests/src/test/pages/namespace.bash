@@ -1,0 +1,15 @@
+# What the walks on Kubernetes share: the namespace that the pages print, which is removed at the end.
+[ -z "$(kubectl get namespace tern --ignore-not-found)" ] || { echo 'the namespace tern is in use'; exit 2; }
+kubectl config view --raw --flatten >config
+export KUBECONFIG=$PWD/config
+kubectl config set-context --current --namespace tern
+remove() {
+  helm list --short | xargs -r helm uninstall
+  kubectl delete --ignore-not-found -f deploy/kubernetes/install.yaml
+  kubectl delete --ignore-not-found namespace tern
+}
+trap remove EXIT
+small() {
+  echo 'resources: {requests: {cpu: 50m, memory: 512Mi}}'
+  echo 'stop: {noticeSeconds: 1}'
+}
