@@ -60,6 +60,10 @@ public record PeekedRows(List<PeekedRow> rows, boolean complete) {
             open.get(
                 database.family(Table.DELIVERIES), rowOptions, Keys.message(look.queue(), number));
         found.add(PeekedRow.of(look.queue(), number, row, delivery));
+        if (bytes >= look.bytes()) {
+          // The next row would be read from the disk for nothing, and again by the next look.
+          break;
+        }
       }
       return new PeekedRows(found, isComplete(rows));
     }
