@@ -35,7 +35,7 @@ jobs:
       - name: What README.md names
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends maven make gcc libc6-dev libfuse3-dev fuse3 libnetfilter-queue-dev pkg-config iptables e2fsprogs buildah
+          sudo apt-get install -y --no-install-recommends maven make gcc libc6-dev libfuse3-dev fuse3 libnetfilter-queue-dev pkg-config iptables e2fsprogs buildah prometheus libssl-dev
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
