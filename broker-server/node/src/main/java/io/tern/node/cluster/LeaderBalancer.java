@@ -11,7 +11,6 @@ import io.tern.state.placement.ClusterView;
 import io.tern.state.placement.LeaderPlan;
 import io.tern.state.placement.LeaderPlan.Transfer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,13 +52,17 @@ final class LeaderBalancer {
     this.restartOverNanos = unrestNanos;
   }
 
-  /** Begins the next transfer if it is time. Returns at once. */
-  void round(ClusterView view, SortedMap<PartitionId, PeerId> now) {
+  /**
+   * Begins the next transfer if it is time. Returns at once.
+   *
+   * @param unsettled nodes that are away, stop or start; a quick restart is never silent for long
+   */
+  void round(ClusterView view, SortedMap<PartitionId, PeerId> now, List<PeerId> unsettled) {
     if (!transferring.isDone()) {
       return;
     }
     noteElections(now);
-    noteRestarts(view);
+    noteRestarts(view, unsettled);
     Optional<Transfer> next = LeaderPlan.next(view, now);
     if (next.isPresent() && isTimely(view, next.get())) {
       begin(next.get());
@@ -89,12 +92,7 @@ final class LeaderBalancer {
   }
 
   /** In a rolling restart each node hands over what it leads anyway. */
-  private void noteRestarts(ClusterView view) {
-    List<PeerId> now =
-        view.health().awayMillis().entrySet().stream()
-            .filter(node -> node.getValue() > 0)
-            .map(Map.Entry::getKey)
-            .toList();
+  private void noteRestarts(ClusterView view, List<PeerId> now) {
     returning.addAll(now);
     List<PeerId> behind = view.health().behind().stream().map(ReplicaOf::peer).toList();
     boolean caughtUp = returning.removeIf(peer -> !now.contains(peer) && !behind.contains(peer));

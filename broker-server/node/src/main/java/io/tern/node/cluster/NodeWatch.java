@@ -134,7 +134,7 @@ final class NodeWatch {
       return false;
     }
     ReplicaStatus replica = node.replicas.get(partition);
-    if (replica == null || replica.role() == Role.HEALING || replica.role() == Role.STOPPED) {
+    if (replica == null || isClosed(replica)) {
       return true;
     }
     Watched leading = leader == null ? null : nodes.get(leader);
@@ -196,6 +196,24 @@ final class NodeWatch {
         .filter(node -> node.getValue().heard && silentMillis(node.getValue()) == 0)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Nodes that are away, or whose replicas are not all open: they stop, or start. */
+  List<PeerId> unsettled() {
+    return nodes.entrySet().stream()
+        .filter(node -> silentMillis(node.getValue()) > 0 || hasClosedReplicas(node.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static boolean hasClosedReplicas(Watched node) {
+    return node.heard
+        && (node.replicas.isEmpty()
+            || node.replicas.values().stream().anyMatch(NodeWatch::isClosed));
+  }
+
+  private static boolean isClosed(ReplicaStatus replica) {
+    return replica.role() == Role.HEALING || replica.role() == Role.STOPPED;
   }
 
   /** The partition's replicas on the nodes that answer. */

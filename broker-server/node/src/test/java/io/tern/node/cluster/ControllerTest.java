@@ -70,6 +70,21 @@ class ControllerTest {
   }
 
   @Test
+  void soDoesOneThatRestartedTooQuicklyToBeAway() {
+    World world = started(1, 6, "a1", "b1", "c1");
+    rest(world);
+    world.replicas.handOver(peer("c1"), peer("a1"));
+    world.pass(ClusterLimits.CALM_MILLIS / 2);
+    world.replicas.restart(peer("c1"), ClusterLimits.NODE_SILENCE_MILLIS);
+    world.pass(ClusterLimits.NODE_SILENCE_MILLIS);
+    long backMillis = world.wallMillis();
+    world.await("c1 leads", () -> led(world).containsKey(peer("c1")));
+    assertThat(world.wallMillis() - backMillis)
+        .isGreaterThanOrEqualTo(ClusterLimits.RESTART_MILLIS);
+    rest(world);
+  }
+
+  @Test
   void theGateStaysClosedWhileOneNodeKnowsLess() {
     World world = new World(2, 3, "a1", "b1", "c1");
     world.register("a1", "a1");

@@ -34,6 +34,7 @@ final class Replicas implements ReplicaWork {
     private final String zone;
     private boolean up = true;
     private long changedMillis;
+    private long openMillis;
     private final TreeMap<PartitionId, Long> held = new TreeMap<>();
 
     Host(String zone) {
@@ -70,6 +71,21 @@ final class Replicas implements ReplicaWork {
   void set(PeerId peer, boolean up) {
     host(peer).up = up;
     host(peer).changedMillis = world.wallMillis();
+  }
+
+  /** The node answers throughout, but its replicas are closed for so long. */
+  void restart(PeerId peer, long closedMillis) {
+    host(peer).openMillis = world.wallMillis() + closedMillis;
+  }
+
+  /** Others get what the node leads, as when it is told to stop. */
+  void handOver(PeerId peer, PeerId successor) {
+    for (Group group : groups.values()) {
+      if (peer.equals(group.leader)) {
+        group.leader = successor;
+        group.term++;
+      }
+    }
   }
 
   boolean isUp(PeerId peer) {
@@ -277,9 +293,10 @@ final class Replicas implements ReplicaWork {
   private ReplicaStatus status(PartitionId partition, PeerId node, long applied) {
     Group group = group(partition);
     boolean leads = node.equals(group.leader);
+    Role following = world.wallMillis() < host(node).openMillis ? Role.STOPPED : Role.FOLLOWER;
     return new ReplicaStatus(
         partition,
-        leads ? Role.LEADER : Role.FOLLOWER,
+        leads ? Role.LEADER : following,
         leads,
         group.term,
         group.leader == null ? null : group.leader.text(),
