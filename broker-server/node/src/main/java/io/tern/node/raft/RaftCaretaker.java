@@ -3,20 +3,23 @@ package io.tern.node.raft;
 import io.tern.disk.StoreClosed;
 import io.tern.node.config.WallClock;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the replicas of this node once a second: has checkpoints taken when the log grew or
- * time went by, helps followers that Ratis leaves behind, and looks whether disk and logs are
- * sound. Started and closed by {@link RaftNode}.
+ * Looks after the replicas of this node once a second: has checkpoints taken when the log grew,
+ * time went by or the node stops, helps followers that Ratis leaves behind, and looks whether disk
+ * and logs are sound. Started and closed by {@link RaftNode}.
  */
 final class RaftCaretaker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftCaretaker.class);
@@ -42,6 +45,7 @@ final class RaftCaretaker implements AutoCloseable {
   private final Map<PartitionId, StalledFollowers> stalled = new HashMap<>();
   private long rounds;
 
+  private volatile boolean started;
   private volatile boolean closing;
 
   RaftCaretaker(RaftSettings settings, RaftNode node, RaftPorts ports) {
@@ -52,6 +56,7 @@ final class RaftCaretaker implements AutoCloseable {
   }
 
   void start() {
+    started = true;
     long startNanos = clock.monotonicNanos();
     var _ =
         timer.scheduleWithFixedDelay(
@@ -128,15 +133,42 @@ final class RaftCaretaker implements AutoCloseable {
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("The replica is being replaced"));
     } catch (RuntimeException failure) {
-      ports.fatal().accept(failure);
+      if (!closing) {
+        ports.fatal().accept(failure);
+      }
       return CompletableFuture.failedFuture(failure);
     }
     return node.askForSnapshot(partition, CHECKPOINT_TIMEOUT_MILLIS);
   }
 
+  /** Spares the next start the replay of long logs, which takes a cold JVM many seconds. */
+  private void takeLastCheckpoints() {
+    for (PartitionId partition : node.partitions()) {
+      if (!timer.isShutdown()
+          && !node.isHealing(partition)
+          && node.isOpen(partition)
+          && node.replica(partition)
+              .checkpointIsDue(ClusterLimits.LAST_CHECKPOINT_LOG_BYTES, false)) {
+        checkpoint(partition).join();
+      }
+    }
+  }
+
   @Override
   public void close() {
     closing = true;
-    timer.shutdownNow();
+    try {
+      if (started) {
+        timer
+            .submit(this::takeLastCheckpoints)
+            .get(ClusterLimits.LAST_CHECKPOINTS_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    } catch (ExecutionException | TimeoutException unfinished) {
+      LOG.debug("the next start replays what has no checkpoint", unfinished);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      timer.shutdownNow();
+    }
   }
 }

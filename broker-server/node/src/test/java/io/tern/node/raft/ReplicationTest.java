@@ -72,6 +72,24 @@ class ReplicationTest {
   }
 
   @Test
+  void aNodeThatStopsLeavesNoLongLogToReplay() throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
+      TestNode node = cluster.leader();
+      fill(cluster, 5, 1_000_000);
+      long applied = node.applied();
+      long hash = node.hash();
+      assertThat(node.checkpointIndex()).isNegative();
+      cluster.stop(node);
+
+      TestNode again = cluster.start("n0");
+      TestCluster.until(again::leads);
+      assertThat(again.events).startsWith("opened " + applied);
+      assertThat(again.appliedCommands).hasValue(0);
+      assertThat(again.hash()).isEqualTo(hash);
+    }
+  }
+
+  @Test
   @Tag("nightly")
   void a_grown_log_is_kept_short_by_checkpoints() throws Exception {
     try (TestCluster cluster = cluster(1, 2 << 20)) {

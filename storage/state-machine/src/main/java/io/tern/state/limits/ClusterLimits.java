@@ -95,6 +95,12 @@ public final class ClusterLimits {
    */
   public static final int SPARE_FOLLOWER_MILLIS = 20;
 
+  /** A node that stops takes a checkpoint of each log that has grown by so much since its last. */
+  public static final long LAST_CHECKPOINT_LOG_BYTES = 4 * 1_048_576;
+
+  /** And waits so long at most for them all; what they lack is replayed at the next start. */
+  public static final long LAST_CHECKPOINTS_MILLIS = 3_000;
+
   /** How long a node may work on one order about a replica; a new one catches up in that time. */
   public static final long ORDER_MILLIS = 600_000;
 
