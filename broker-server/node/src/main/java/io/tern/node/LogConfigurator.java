@@ -6,7 +6,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
-import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
@@ -14,14 +13,10 @@ import ch.qos.logback.core.status.NopStatusListener;
 import io.tern.node.raft.ClosedPartitionFilter;
 
 /**
- * What is logged, and where. Logback finds it by its services file, and asks it when there is no
- * file of the operator's, {@code -Dlogback.configurationFile}. To read one of ours would take a
- * tenth of a second of each start.
+ * What is logged, and where. Logback finds it by its services file, and then reads no file of
+ * settings: that would take a tenth of a second of each start.
  */
-@ConfiguratorRank(LogConfigurator.AFTER_FILES)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
-  static final int AFTER_FILES = ConfiguratorRank.NOMINAL - 1;
-
   /** A message is one line: strangers' servers have their words in some. */
   static final String LINE =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0}"
