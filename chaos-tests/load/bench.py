@@ -22,7 +22,7 @@ from servers import DEFAULT_SERVERS, KINDS
 
 WARMUP_ROUND_SECONDS = 10
 STILL_CHEAPER = 0.95  # a round of the warm-up costs less than this part of the one before
-STILL_COMPILING = 0.05  # of a server's CPU time
+STILL_COMPILING = 0.02  # of a server's CPU time
 IDLE_CORES_A_NODE = 0.1
 SETTLE_STEP_SECONDS = 0.1
 SETTLE_LIMIT_SECONDS = 15
