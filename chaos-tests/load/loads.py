@@ -14,6 +14,7 @@ from processes import TARGET, cpu_seconds, end_with_parent, host_seconds, java, 
 GENERATOR_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Xmx1g"]
 LEAD_IN_SECONDS = 0.5  # a fresh queue settles; the server itself is warm by then
 JVM_LEAD_IN_SECONDS = 3  # a generator that has just started batches badly
+IDLE_LEAD_IN_SECONDS = 4  # Ratis has a timer for each append, which runs out three seconds after the load
 PREFILL_A_SECOND = 40_000  # messages loaded for each second of receive-delete; it may end early
 SLOWEST_RUN_SECONDS = 300  # beyond its duration: prefill, drain
 FIRST_PARTITION = 1  # where an empty cluster puts a queue
@@ -98,6 +99,7 @@ def at_one_node(row, server, queue, duration, lead_in):
 
 
 def idle(server, duration):
+    time.sleep(IDLE_LEAD_IN_SECONDS)
     began, before = time.monotonic(), [node.cpu_seconds() for node in server.nodes]
     time.sleep(duration)
     seconds = time.monotonic() - began
