@@ -62,26 +62,18 @@ class ControllerTest {
     world.replicas.set(peer("c1"), false);
     world.pass(3 * ClusterLimits.LEADER_REST_MILLIS);
     world.replicas.set(peer("c1"), true);
-    long backMillis = world.wallMillis();
-    world.await("c1 leads", () -> led(world).containsKey(peer("c1")));
-    assertThat(world.wallMillis() - backMillis)
-        .isGreaterThanOrEqualTo(ClusterLimits.RESTART_MILLIS);
-    rest(world);
+    assertLeadsOnlyAfterAWhile(world, "c1");
   }
 
   @Test
-  void soDoesOneThatRestartedTooQuicklyToBeAway() {
+  void aNodeThatRestartedTooQuicklyToBeAwayLeadsOnlyAfterAWhile() {
     World world = started(1, 6, "a1", "b1", "c1");
     rest(world);
     world.replicas.handOver(peer("c1"), peer("a1"));
     world.pass(ClusterLimits.CALM_MILLIS / 2);
     world.replicas.restart(peer("c1"), ClusterLimits.NODE_SILENCE_MILLIS);
     world.pass(ClusterLimits.NODE_SILENCE_MILLIS);
-    long backMillis = world.wallMillis();
-    world.await("c1 leads", () -> led(world).containsKey(peer("c1")));
-    assertThat(world.wallMillis() - backMillis)
-        .isGreaterThanOrEqualTo(ClusterLimits.RESTART_MILLIS);
-    rest(world);
+    assertLeadsOnlyAfterAWhile(world, "c1");
   }
 
   @Test
@@ -243,6 +235,14 @@ class ControllerTest {
     present(world).forEach(each -> world.replicas.set(each.peer(), true));
     world.lostPercent = 0;
     world.crashPercent = 0;
+    rest(world);
+  }
+
+  private static void assertLeadsOnlyAfterAWhile(World world, String name) {
+    long backMillis = world.wallMillis();
+    world.await(name + " leads", () -> led(world).containsKey(peer(name)));
+    assertThat(world.wallMillis() - backMillis)
+        .isGreaterThanOrEqualTo(ClusterLimits.RESTART_MILLIS);
     rest(world);
   }
 

@@ -29,12 +29,8 @@ class ReplicationTest {
     try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
       TestNode node = cluster.leader();
       fill(cluster, 100, 100);
-      long hash = node.hash();
-      cluster.stop(node);
 
-      TestNode again = cluster.start("n0");
-      TestCluster.until(again::leads);
-      assertThat(again.hash()).isEqualTo(hash);
+      TestNode again = restartedAsItWas(cluster, node);
       assertThat(again.fatal).isEmpty();
     }
   }
@@ -61,13 +57,9 @@ class ReplicationTest {
       long checkpoint = node.checkpointIndex();
       assertThat(checkpoint).isGreaterThanOrEqualTo(50);
       more(cluster, 20, 100);
-      long hash = node.hash();
-      cluster.stop(node);
 
-      TestNode again = cluster.start("n0");
-      TestCluster.until(again::leads);
+      TestNode again = restartedAsItWas(cluster, node);
       assertThat(again.events).startsWith("opened " + checkpoint, "applied " + (checkpoint + 1));
-      assertThat(again.hash()).isEqualTo(hash);
     }
   }
 
@@ -77,16 +69,22 @@ class ReplicationTest {
       TestNode node = cluster.leader();
       fill(cluster, 5, 1_000_000);
       long applied = node.applied();
-      long hash = node.hash();
       assertThat(node.checkpointIndex()).isNegative();
-      cluster.stop(node);
 
-      TestNode again = cluster.start("n0");
-      TestCluster.until(again::leads);
+      TestNode again = restartedAsItWas(cluster, node);
       assertThat(again.events).startsWith("opened " + applied);
       assertThat(again.appliedCommands).hasValue(0);
-      assertThat(again.hash()).isEqualTo(hash);
     }
+  }
+
+  /** Stops and starts a node alone, which must lead again with the same state. */
+  private static TestNode restartedAsItWas(TestCluster cluster, TestNode node) {
+    long hash = node.hash();
+    cluster.stop(node);
+    TestNode again = cluster.start(node.id);
+    TestCluster.until(again::leads);
+    assertThat(again.hash()).isEqualTo(hash);
+    return again;
   }
 
   @Test
