@@ -97,7 +97,7 @@ final class Controller {
             .filter(step -> !repairs.concern(step.before().partition()))
             .map(step -> needsNoWork(known, step) ? recorded(step) : step)
             .toList());
-    leaders.round(view, watch.leaders(), watch.unsettled());
+    leaders.round(view, watch.leaders(), watch.awayOrRestarting());
   }
 
   /**

@@ -34,12 +34,12 @@ final class LeaderBalancer {
   private final Runnable ended;
   private final TreeMap<PartitionId, Long> movedNanos = new TreeMap<>();
 
-  /** Nodes that were away and have not caught up since. */
+  /** Nodes that were absent and have not caught up since. */
   private final TreeSet<PeerId> returning = new TreeSet<>();
 
   private SortedMap<PartitionId, PeerId> leaders = new TreeMap<>();
   private long unrestNanos;
-  private List<PeerId> away = List.of();
+  private List<PeerId> lastAbsent = List.of();
   private long restartOverNanos;
   private @Nullable Transfer transfer;
   private CompletableFuture<Void> transferring = CompletableFuture.completedFuture(null);
@@ -55,14 +55,14 @@ final class LeaderBalancer {
   /**
    * Begins the next transfer if it is time. Returns at once.
    *
-   * @param unsettled nodes that are away, stop or start; a quick restart is never silent for long
+   * @param absent nodes that are away, stop or start; a quick restart is never silent for long
    */
-  void round(ClusterView view, SortedMap<PartitionId, PeerId> now, List<PeerId> unsettled) {
+  void round(ClusterView view, SortedMap<PartitionId, PeerId> now, List<PeerId> absent) {
     if (!transferring.isDone()) {
       return;
     }
     noteElections(now);
-    noteRestarts(view, unsettled);
+    noteRestarts(view, absent);
     Optional<Transfer> next = LeaderPlan.next(view, now);
     if (next.isPresent() && isTimely(view, next.get())) {
       begin(next.get());
@@ -96,8 +96,8 @@ final class LeaderBalancer {
     returning.addAll(now);
     List<PeerId> behind = view.health().behind().stream().map(ReplicaOf::peer).toList();
     boolean caughtUp = returning.removeIf(peer -> !now.contains(peer) && !behind.contains(peer));
-    if (caughtUp || !now.equals(away)) {
-      away = now;
+    if (caughtUp || !now.equals(lastAbsent)) {
+      lastAbsent = now;
       restartOverNanos =
           clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(ClusterLimits.RESTART_MILLIS);
     }

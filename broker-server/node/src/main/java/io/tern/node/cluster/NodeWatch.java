@@ -199,7 +199,7 @@ final class NodeWatch {
   }
 
   /** Nodes that are away, or whose replicas are not all open: they stop, or start. */
-  List<PeerId> unsettled() {
+  List<PeerId> awayOrRestarting() {
     return nodes.entrySet().stream()
         .filter(node -> silentMillis(node.getValue()) > 0 || hasClosedReplicas(node.getValue()))
         .map(Map.Entry::getKey)
