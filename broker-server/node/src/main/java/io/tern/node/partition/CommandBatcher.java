@@ -40,7 +40,7 @@ public final class CommandBatcher implements AutoCloseable {
 
   /**
    * Sees each entry after it was applied, on the thread that forms entries: the apply thread has
-   * better things to do. Must not fail.
+   * better things to do. That one shows only entries too small to wake a thread for. Must not fail.
    */
   @FunctionalInterface
   public interface Witness {
@@ -48,6 +48,9 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private record Applied(List<Command> commands, AppliedEntry entry) {}
+
+  /** To count an entry of so many commands and changes is quicker than to wake a thread. */
+  private static final int SMALL_ENTRY_PARTS = 32;
 
   private final EntryLog log;
   private final EntryClock clock;
@@ -299,13 +302,28 @@ public final class CommandBatcher implements AutoCloseable {
         log.submit(entry.stamped(clock.now()))
             .whenComplete((applied, failure) -> {
               if (applied != null) {
-                unseen.add(new Applied(entry.commands(), applied));
+                show(entry.commands(), applied);
                 expectBack(callers, beganNanos);
               }
               inFlight.decrementAndGet();
-              wake();
+              if (hasWork()) {
+                wake();
+              }
               Burst.of(() -> answer(entry.callers(), applied, failure));
             });
+  }
+
+  private void show(List<Command> commands, AppliedEntry applied) {
+    if (commands.size() + applied.changes().size() <= SMALL_ENTRY_PARTS) {
+      witness.applied(commands, applied);
+    } else {
+      unseen.add(new Applied(commands, applied));
+    }
+  }
+
+  /** After an entry. Where several callers are expected, the thread must watch their time. */
+  private boolean hasWork() {
+    return !waiting.isEmpty() || !unseen.isEmpty() || quiet != null || expected.areSeveral();
   }
 
   private FormingEntry gather() {

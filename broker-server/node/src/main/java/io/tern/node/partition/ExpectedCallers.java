@@ -51,6 +51,11 @@ final class ExpectedCallers {
     return waiting >= expected ? 0 : Math.max(0, untilNanos - nowNanos);
   }
 
+  /** From any thread: whether the first caller to come may have to wait for another. */
+  boolean areSeveral() {
+    return expected > 1;
+  }
+
   /** The next entry goes, with so many callers. */
   synchronized void entryFormed(int callers, long nowNanos) {
     if (callers < expected && nowNanos - untilNanos >= 0) {

@@ -45,7 +45,7 @@ public interface TermDuty {
    */
   default void applied(AppliedEntry entry, ReplicatedMachine machine) {}
 
-  /** Sees the entry once more for metrics, off the apply thread. */
+  /** Sees the entry once more for metrics; a large one off the apply thread. */
   default void count(List<Command> commands, AppliedEntry entry) {}
 
   /** The term is over; nothing more will come of what the duty asks. */

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * What goes through the queues that this node leads, for its metrics. Counted by the batchers'
- * threads after each entry, and taken by a thread that makes all readings.
+ * What goes through the queues that this node leads, for its metrics. Counted after each entry, and
+ * taken by a thread that makes all readings.
  */
 final class QueueTraffic {
 

@@ -35,8 +35,16 @@ class CommandBatcherTest {
 
   private final Log log = new Log();
   private final Clock clock = new Clock();
+  private final LinkedBlockingQueue<Thread> witnesses = new LinkedBlockingQueue<>();
   private final CommandBatcher batcher =
-      new CommandBatcher("batcher", log, clock, 5_000, 2, _ -> {}, (_, _) -> {});
+      new CommandBatcher(
+          "batcher",
+          log,
+          clock,
+          5_000,
+          2,
+          _ -> {},
+          (_, _) -> witnesses.add(Thread.currentThread()));
 
   /** A log whose entries the test applies by hand, in order. */
   private static final class Log implements CommandBatcher.EntryLog {
@@ -56,6 +64,12 @@ class CommandBatcherTest {
       Submitted next = submitted.poll(10, TimeUnit.SECONDS);
       assertThat(next).isNotNull();
       return next;
+    }
+
+    /** What the batcher does about the outcome then runs on this thread. */
+    void applyWhenAwaited(Submitted taken) {
+      await().until(() -> taken.outcome().getNumberOfDependents() > 0);
+      apply(taken);
     }
 
     void apply(Submitted taken) {
@@ -113,6 +127,36 @@ class CommandBatcherTest {
     log.take();
     var _ = batcher.submitAll(many());
     assertThat(log.take().entry().entry().commands()).hasSize(Limits.PIPELINED_COMMANDS);
+  }
+
+  @Test
+  void a_small_entry_is_counted_where_it_was_applied_and_a_large_one_elsewhere() throws Exception {
+    var _ = batcher.submit(send(10));
+    log.applyWhenAwaited(log.take());
+    assertThat(witnesses.poll()).isSameAs(Thread.currentThread());
+
+    var _ = batcher.submitAll(Collections.nCopies(Limits.ENTRY_COMMANDS, send(10)));
+    log.applyWhenAwaited(log.take());
+    assertThat(witnesses.poll(10, TimeUnit.SECONDS))
+        .isNotNull()
+        .isNotSameAs(Thread.currentThread());
+  }
+
+  @Test
+  void a_caller_that_comes_back_without_the_others_goes_when_their_time_is_over() throws Exception {
+    batcher.hold().get(10, TimeUnit.SECONDS);
+    for (int i = 0; i < 3; i++) {
+      var _ = batcher.submit(send(10));
+    }
+    batcher.release();
+    Log.Submitted three = log.take();
+    clock.nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    log.applyWhenAwaited(three);
+
+    var _ = batcher.submit(send(10));
+    assertThat(log.submitted).isEmpty();
+    clock.nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    assertThat(log.take().entry().entry().commands()).hasSize(1);
   }
 
   @Test
