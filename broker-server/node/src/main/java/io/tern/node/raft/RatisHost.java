@@ -29,6 +29,7 @@ import org.apache.ratis.util.ExitUtils;
 final class RatisHost {
   static {
     QuickReplies.install();
+    RatisTimers.relax();
   }
 
   private final RaftSettings settings;

@@ -95,6 +95,9 @@ public final class ClusterLimits {
    */
   public static final int SPARE_FOLLOWER_MILLIS = 20;
 
+  /** Ratis may notice so much later that an append, a read or a hand-over has taken too long. */
+  public static final int LATE_TIMEOUT_MILLIS = 100;
+
   /** A node that stops takes a checkpoint of each log that has grown by so much since its last. */
   public static final long LAST_CHECKPOINT_LOG_BYTES = 4 * 1_048_576;
 
