@@ -268,15 +268,22 @@ public final class CommandBatcher implements AutoCloseable {
   /**
    * An idle log takes what waits as soon as the {@link ExpectedCallers} are there. While entries
    * are on their way a further one goes only when it is worth its cost: an entry costs the same for
-   * one command as for many.
+   * one command as for many. An idle log takes as much without the others too, unless these are the
+   * last few, who would only lose a whole round.
    */
   private boolean mayPropose() {
     int underWay = inFlight.get();
     if (quiet != null) {
       return false;
     }
-    if (underWay == 0 && expected.waitNanos(waitingCallers.get(), clock.nanos()) == 0) {
-      return !waiting.isEmpty();
+    if (underWay == 0) {
+      int callers = waitingCallers.get();
+      if (expected.waitNanos(callers, clock.nanos()) == 0) {
+        return !waiting.isEmpty();
+      }
+      if (expected.areNearlyAll(callers) && waitingCommands.get() < 2 * Limits.PIPELINED_COMMANDS) {
+        return waitingBytes.get() >= Limits.PIPELINED_BYTES;
+      }
     }
     return underWay < entriesInFlight
         && (waitingCommands.get() >= Limits.PIPELINED_COMMANDS

@@ -56,6 +56,11 @@ final class ExpectedCallers {
     return expected > 1;
   }
 
+  /** From any thread: whether no more than a quarter is missing when so many are there. */
+  boolean areNearlyAll(int waiting) {
+    return 4 * waiting >= 3 * expected;
+  }
+
   /** The next entry goes, with so many callers. */
   synchronized void entryFormed(int callers, long nowNanos) {
     if (callers < expected && nowNanos - untilNanos >= 0) {

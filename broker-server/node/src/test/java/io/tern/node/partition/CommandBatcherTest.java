@@ -144,19 +144,27 @@ class CommandBatcherTest {
 
   @Test
   void a_caller_that_comes_back_without_the_others_goes_when_their_time_is_over() throws Exception {
-    batcher.hold().get(10, TimeUnit.SECONDS);
-    for (int i = 0; i < 3; i++) {
-      var _ = batcher.submit(send(10));
-    }
-    batcher.release();
-    Log.Submitted three = log.take();
-    clock.nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-    log.applyWhenAwaited(three);
-
+    expectBack(3);
     var _ = batcher.submit(send(10));
     assertThat(log.submitted).isEmpty();
     clock.nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
     assertThat(log.take().entry().entry().commands()).hasSize(1);
+  }
+
+  @Test
+  void enough_commands_for_an_entry_wait_for_the_last_few_callers() throws Exception {
+    expectBack(8);
+    callWithTen(7);
+    await().during(Duration.ofMillis(100)).until(log.submitted::isEmpty);
+    callWithTen(1);
+    assertThat(log.take().entry().entry().commands()).hasSize(80);
+  }
+
+  @Test
+  void enough_commands_for_an_entry_do_not_wait_for_many_callers() throws Exception {
+    expectBack(16);
+    callWithTen(7);
+    assertThat(log.take().entry().entry().commands()).hasSize(70);
   }
 
   @Test
@@ -263,6 +271,24 @@ class CommandBatcherTest {
     assertThat(kindOf(waiting)).isEqualTo(RaftFailure.Kind.NOT_LEADER);
     assertThat(log.submitted).isEmpty();
     assertThat(batcher.hold()).succeedsWithin(Duration.ofSeconds(10));
+  }
+
+  /** One entry answers so many callers; the next waits for them until the clock is moved. */
+  private void expectBack(int callers) throws Exception {
+    batcher.hold().get(10, TimeUnit.SECONDS);
+    for (int i = 0; i < callers; i++) {
+      var _ = batcher.submit(send(10));
+    }
+    batcher.release();
+    Log.Submitted all = log.take();
+    clock.nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    log.applyWhenAwaited(all);
+  }
+
+  private void callWithTen(int callers) {
+    for (int i = 0; i < callers; i++) {
+      var _ = batcher.submitAll(Collections.nCopies(10, send(10)));
+    }
   }
 
   /** Two entries in flight: whatever comes now gathers until {@link #next} lets one go. */
