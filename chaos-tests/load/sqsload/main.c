@@ -197,7 +197,7 @@ static void warm_up_and_measure(struct run *run, struct outcome *outcome) {
 
 // Empty answers alone would not do: they come at once, and overtake the receives that have the last messages.
 static bool all_received(const struct run *run) {
-  return run->ledger.unique >= run->ledger.acknowledged && workload_drained(run);
+  return !run->ledger.missing && workload_drained(run);
 }
 
 // Receives what is left, to see that every acknowledged message comes.
@@ -208,7 +208,7 @@ static void drain(struct run *run, struct outcome *outcome) {
   run->ledger.empty_in_a_row = 0;
   workload_start_phase(run);
   loop_until(run, in_seconds(DRAIN_LIMIT_SECONDS), all_received);
-  outcome->lost = (long)run->ledger.acknowledged - (long)run->ledger.unique;
+  outcome->lost = (long)run->ledger.missing;
 }
 
 // Lets the last requests end, so that none is left running in the server when its queue is deleted.
@@ -233,7 +233,7 @@ static void release(struct run *run) {
   free(run->connections);
   free(run->waiting);
   free(run->scratch);
-  free(run->ledger.seen);
+  free(run->ledger.marks);
 }
 
 int main(int argc, char **argv) {

@@ -24,6 +24,7 @@ struct connection {
   bool busy;  // a request is unanswered
   enum operation operation;
   int64_t due_nanos;  // when the request was due (open loop) or issued (closed loop)
+  uint64_t first_sequence;
   int messages_sent;
   char *out;
   size_t out_bytes, out_written;
@@ -46,14 +47,14 @@ struct tally {
 struct ledger {
   uint64_t next_sequence;
   uint64_t acknowledged;  // messages whose send was answered with success
-  uint64_t unique;        // sequence numbers received, with --verify
+  uint64_t missing;       // with --verify: acknowledged, and not yet received
   uint64_t duplicates;
   uint64_t foreign;       // messages of another run
   uint64_t reconnects;
   uint64_t empty_in_a_row;
   int64_t last_message_nanos;
-  uint8_t *seen;  // by sequence number
-  uint64_t seen_capacity;
+  uint8_t *marks;  // by sequence number
+  uint64_t marks_capacity;
 };
 
 struct run {

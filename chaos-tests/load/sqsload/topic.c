@@ -108,7 +108,7 @@ static long messages_of(struct run *run, int index) {
 // Queues are asked in turn and each only until it has all, so that asking costs the server little.
 long topic_await_deliveries(struct run *run) {
   long expected = (long)run->ledger.acknowledged;
-  long missing = 0;
+  long missing = 0, surplus = 0;  // apart, or too many in one queue would hide too few in another
   int64_t deadline = now_nanos() + (int64_t)DELIVERY_LIMIT_SECONDS * 1000000000;
   for (int i = 0; i < run->options.queue_count; i++) {
     long there = messages_of(run, i);
@@ -116,7 +116,9 @@ long topic_await_deliveries(struct run *run) {
       nanosleep(&(struct timespec){.tv_nsec = POLL_NANOS}, NULL);
       there = messages_of(run, i);
     }
-    missing += expected - there;
+    if (there < expected) missing += expected - there;
+    else surplus += there - expected;
   }
+  run->ledger.duplicates = (uint64_t)surplus;
   return missing;
 }

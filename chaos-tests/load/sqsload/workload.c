@@ -46,6 +46,7 @@ static size_t write_body(struct run *run, struct connection *connection, const c
 
 static size_t write_request(struct run *run, struct connection *connection) {
   const struct endpoint *endpoint = &run->options.endpoints[connection->endpoint];
+  connection->first_sequence = run->ledger.next_sequence;
   if (run->options.workload == WORKLOAD_PUBLISH) {
     connection->messages_sent = 1;
     size_t form_bytes =
@@ -97,18 +98,30 @@ static enum operation next_operation(const struct run *run, const struct connect
   return first_operation(run, connection);
 }
 
-static void mark_seen(struct ledger *ledger, uint64_t sequence) {
+enum mark { ACKNOWLEDGED = 1, RECEIVED = 2 };
+
+// Message by message, in either order: in a count, one that came without being acknowledged would hide a lost one.
+static void mark(struct ledger *ledger, uint64_t sequence, enum mark what) {
   if (sequence >= ledger->next_sequence) return;  // not a number we gave out
-  if (sequence >= ledger->seen_capacity) {
+  if (sequence >= ledger->marks_capacity) {
     uint64_t capacity = sequence * 2 + 65536;
-    ledger->seen = realloc(ledger->seen, capacity);
-    if (!ledger->seen) die("out of memory");
-    memset(ledger->seen + ledger->seen_capacity, 0, capacity - ledger->seen_capacity);
-    ledger->seen_capacity = capacity;
+    ledger->marks = realloc(ledger->marks, capacity);
+    if (!ledger->marks) die("out of memory");
+    memset(ledger->marks + ledger->marks_capacity, 0, capacity - ledger->marks_capacity);
+    ledger->marks_capacity = capacity;
   }
-  if (ledger->seen[sequence]) ledger->duplicates++;
-  else ledger->unique++;
-  ledger->seen[sequence] = 1;
+  uint8_t *marks = &ledger->marks[sequence];
+  if (*marks & what) ledger->duplicates++;
+  else if (*marks == ACKNOWLEDGED) ledger->missing--;
+  else if (!*marks && what == ACKNOWLEDGED) ledger->missing++;
+  *marks |= (uint8_t)what;
+}
+
+// A batch with failed entries is left out: it fails the run anyway.
+static void book_send(struct run *run, const struct connection *connection, int messages) {
+  run->ledger.acknowledged += (uint64_t)messages;
+  if (!run->options.verify || messages < connection->messages_sent) return;
+  for (int i = 0; i < messages; i++) mark(&run->ledger, connection->first_sequence + (uint64_t)i, ACKNOWLEDGED);
 }
 
 static void keep_handles(struct connection *connection, const char *body, const char *end) {
@@ -142,7 +155,7 @@ static int book_receive(struct run *run, struct connection *connection, const ch
       continue;
     }
     if (measuring(run)) histogram_add(&run->tally.end_to_end, nanos - header.due_nanos);
-    if (run->options.verify) mark_seen(&run->ledger, header.sequence);
+    if (run->options.verify) mark(&run->ledger, header.sequence, RECEIVED);
   }
   if (connection->handle_count) {
     run->ledger.empty_in_a_row = 0;
@@ -165,7 +178,7 @@ static void book_success(struct run *run, struct connection *connection, const s
     int entries = operation == SEND ? connection->messages_sent : connection->handle_count;
     failed = entries > 1 ? sqs_failed_entries(reply->body, reply->body_bytes) : 0;
     messages = entries - failed;
-    if (operation == SEND) run->ledger.acknowledged += (uint64_t)messages;
+    if (operation == SEND) book_send(run, connection, messages);
     else connection->handle_count = 0;
   }
   if (!measuring(run)) return;
