@@ -113,6 +113,22 @@ public final class NodeProcess {
     awaitExit(running);
   }
 
+  /** SIGSTOP while something is done: the node loses its leaderships and keeps its memory. */
+  public void pausedFor(Runnable meanwhile) throws IOException, InterruptedException {
+    signal("STOP");
+    try {
+      meanwhile.run();
+    } finally {
+      signal("CONT");
+    }
+  }
+
+  private void signal(String name) throws IOException, InterruptedException {
+    if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid()).start().waitFor() != 0) {
+      throw new IllegalStateException(address.nodeId() + " takes no SIG" + name);
+    }
+  }
+
   /** What the node says of its replicas; empty while it cannot be asked. */
   List<ReplicaState> replicas() {
     try {

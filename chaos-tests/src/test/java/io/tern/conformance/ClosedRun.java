@@ -1,6 +1,9 @@
 package io.tern.conformance;
 
 import io.grpc.ClientInterceptor;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.client.CallSigner;
@@ -88,6 +91,13 @@ public final class ClosedRun {
         owner.call(AccessGrpc.getApplyAccessMethod(), request);
       }
     }
+  }
+
+  /** gRPC to a node, signed if it has to be. */
+  public static ManagedChannel channel(String target) {
+    return Grpc.newChannelBuilder(target, InsecureChannelCredentials.create())
+        .intercept(signers())
+        .build();
   }
 
   public static List<ClientInterceptor> signers() {

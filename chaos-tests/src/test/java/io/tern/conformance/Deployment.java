@@ -2,8 +2,6 @@ package io.tern.conformance;
 
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.tern.chaos.SdkClient;
 import java.net.URI;
@@ -41,13 +39,7 @@ public final class Deployment {
     this.name = name;
     this.endpoints = List.copyOf(endpoints);
     this.clients = endpoints.stream().map(SdkClient::patient).toList();
-    this.channels =
-        grpcTargets.stream()
-            .map(target ->
-                Grpc.newChannelBuilder(target, InsecureChannelCredentials.create())
-                    .intercept(ClosedRun.signers())
-                    .build())
-            .toList();
+    this.channels = grpcTargets.stream().map(ClosedRun::channel).toList();
   }
 
   /** The Java SDK, connected to some node. */

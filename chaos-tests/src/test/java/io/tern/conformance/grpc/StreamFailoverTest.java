@@ -3,16 +3,11 @@ package io.tern.conformance.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.conformance.ClosedRun;
-import io.tern.proto.messaging.LocateRequest;
-import io.tern.proto.messaging.LocateResult;
-import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.messaging.ProduceResult;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
@@ -34,20 +29,13 @@ class StreamFailoverTest {
   @Test
   void bothStreamsOutliveALeader() throws Exception {
     try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("stream-failover", 3))) {
-      ManagedChannel first = channel(cluster.grpcTargets().getFirst());
+      ManagedChannel first = ClosedRun.channel(cluster.grpcTargets().getFirst());
       String url =
           SqsGrpc.newBlockingStub(first)
               .createQueue(CreateQueueRequest.newBuilder().setQueueName("streams").build())
               .getQueueUrl();
-      NodeProcess leader = leader(cluster, first, url);
-      ManagedChannel other =
-          channel(
-              cluster.nodes().stream()
-                  .filter(node -> node != leader)
-                  .findFirst()
-                  .orElseThrow()
-                  .address()
-                  .grpc());
+      NodeProcess leader = Leaders.of(cluster, first, url);
+      ManagedChannel other = Leaders.beside(cluster, leader);
       try {
         sendThroughADeath(other, url, leader);
       } finally {
@@ -107,22 +95,5 @@ class StreamFailoverTest {
     return IntStream.range(0, IN_BATCH)
         .mapToObj(i -> ProduceClient.message(batch + "-" + i))
         .toList();
-  }
-
-  private static NodeProcess leader(TernCluster cluster, ManagedChannel channel, String url) {
-    MessagingGrpc.MessagingBlockingStub stub = MessagingGrpc.newBlockingStub(channel);
-    LocateRequest request = LocateRequest.newBuilder().setQueueUrl(url).build();
-    await().atMost(PATIENCE).until(() -> !stub.locate(request).getNodeId().isEmpty());
-    LocateResult found = stub.locate(request);
-    return cluster.nodes().stream()
-        .filter(node -> node.address().nodeId().equals(found.getNodeId()))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static ManagedChannel channel(String target) {
-    return Grpc.newChannelBuilder(target, InsecureChannelCredentials.create())
-        .intercept(ClosedRun.signers())
-        .build();
   }
 }

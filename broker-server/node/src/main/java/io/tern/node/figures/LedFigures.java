@@ -74,9 +74,12 @@ public final class LedFigures implements QueueObserver {
       QueueDefinition queue, QueuePart part, @Nullable QueueGauge gauge, QueueFlow flow) {
     (gauge == null ? unread : read).add(part.partition());
     Trend trend = trends.get(part.queue());
-    if (trend == null && gauge != null && Trend.stirs(gauge, flow)) {
+    if (trend == null && Trend.stirs(gauge, flow)) {
       if (trends.size() >= mostParts) {
-        cut.add(part.partition().number());
+        // A former leader without room must not make unknown what the present one knows.
+        if (gauge != null) {
+          cut.add(part.partition().number());
+        }
         return;
       }
       trend = new Trend(nowMillis());
@@ -167,10 +170,7 @@ public final class LedFigures implements QueueObserver {
             .setName(each.queue().name().name())
             .setQueue(each.queue().queue().number())
             .setPartition(each.part().partition().number());
-    QueueGauge gauge = each.gauge();
-    if (gauge != null) {
-      each.trend().tell(reading, gauge, now);
-    }
+    each.trend().tell(reading, each.gauge(), now);
     return reading.build();
   }
 

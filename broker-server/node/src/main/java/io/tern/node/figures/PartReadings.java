@@ -21,6 +21,15 @@ final class PartReadings {
     return (long) reading.getSent() + reading.getReceived() + reading.getDeleted();
   }
 
+  /** What still holds of a reading when another node leads the part. */
+  static PartReading onlyTraffic(PartReading reading) {
+    return PartReading.newBuilder()
+        .setSent(reading.getSent())
+        .setReceived(reading.getReceived())
+        .setDeleted(reading.getDeleted())
+        .build();
+  }
+
   /** Two parts of a queue as one. */
   static PartReading plus(PartReading one, PartReading other) {
     PartReading.Builder both =

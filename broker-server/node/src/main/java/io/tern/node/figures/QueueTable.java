@@ -58,6 +58,10 @@ final class QueueTable {
     Sum(PartReading first) {
       this.first = first;
     }
+
+    void add(PartReading part) {
+      reading = parts++ == 0 ? part : PartReadings.plus(reading, part);
+    }
   }
 
   private final Origin origin;
@@ -108,11 +112,14 @@ final class QueueTable {
     }
   }
 
+  /** How a part is, says its leader; what went through it, each node that led it meanwhile. */
   private void count(Reading reading, PartReading part, Map<Long, Sum> sums) {
     Sum sum = sums.computeIfAbsent(part.getQueue(), _ -> new Sum(part));
     if (origin.takes(reading, part.getPartition())) {
-      sum.reading = sum.parts++ == 0 ? part : PartReadings.plus(sum.reading, part);
+      sum.add(part);
       sum.partsOfCut += cut.contains(part.getPartition()) ? 1 : 0;
+    } else if (PartReadings.traffic(part) > 0) {
+      sum.add(PartReadings.onlyTraffic(part));
     }
   }
 

@@ -40,12 +40,12 @@ final class Trend {
   }
 
   /** Whether there is anything to tell of such a part. */
-  static boolean stirs(QueueGauge gauge, QueueFlow flow) {
+  static boolean stirs(@Nullable QueueGauge gauge, QueueFlow flow) {
     return messages(gauge) + flow.sent() + flow.received() + flow.deleted() > 0;
   }
 
-  private static long messages(QueueGauge gauge) {
-    return gauge.visible() + gauge.inFlight() + gauge.delayed();
+  private static long messages(@Nullable QueueGauge gauge) {
+    return gauge == null ? 0 : gauge.visible() + gauge.inFlight() + gauge.delayed();
   }
 
   /** Takes a reading; without a gauge the part counts as empty. */
@@ -56,7 +56,7 @@ final class Trend {
     flows[2] = (int) flow.deleted();
     readings++;
     long before = messages;
-    messages = gauge == null ? 0 : messages(gauge);
+    messages = messages(gauge);
     needsLook |= messages != before || flow.sent() + flow.received() + flow.deleted() > 0;
     if (messages == 0) {
       needsLook = false;
@@ -66,7 +66,7 @@ final class Trend {
     } else if (before > 0 && messages > before) {
       grownMillis = nowMillis;
     }
-    if (gauge != null && stirs(gauge, flow)) {
+    if (stirs(gauge, flow)) {
       stirredMillis = nowMillis;
     }
     if (gauge == null || gauge.visible() == 0 || flow.received() + flow.emptyReceives() > 0) {
@@ -112,8 +112,15 @@ final class Trend {
     return nowMillis - stirredMillis;
   }
 
-  /** Adds what it knows to a reading. While a look is owed the age stands still. */
-  void tell(PartReading.Builder reading, QueueGauge gauge, long nowMillis) {
+  /**
+   * Adds what it knows to a reading; without a gauge that is this node's share of the last minute.
+   * While a look is owed the age stands still.
+   */
+  void tell(PartReading.Builder reading, @Nullable QueueGauge gauge, long nowMillis) {
+    reading.setSent(lastMinute(0)).setReceived(lastMinute(1)).setDeleted(lastMinute(2));
+    if (gauge == null) {
+      return;
+    }
     if (!needsLook && firstSentMillis != NEVER) {
       ageMillis = nowMillis - firstSentMillis;
     }
@@ -122,9 +129,6 @@ final class Trend {
         .setInFlight(gauge.inFlight())
         .setDelayed(gauge.delayed())
         .setCrowded(CareRule.isCrowded(gauge.inFlight()))
-        .setSent(lastMinute(0))
-        .setReceived(lastMinute(1))
-        .setDeleted(lastMinute(2))
         .setOldestSeconds(seconds(ageMillis))
         .setUnaskedSeconds(seconds(nowMillis - askedMillis))
         .setBehindSeconds(ageMillis > keptUpAgeMillis ? seconds(nowMillis - keptUpMillis) : 0);

@@ -16,7 +16,7 @@ public interface QueueObserver {
    * Told of every part of every queue, by name.
    *
    * @param gauge null where this node does not lead the part, or knows nothing of it yet
-   * @param flow since the last reading
+   * @param flow since the last reading, also of a term that has ended meanwhile
    */
   void saw(QueueDefinition queue, QueuePart part, @Nullable QueueGauge gauge, QueueFlow flow);
 

@@ -97,20 +97,25 @@ final class QueueReadings {
     for (int index = 0; index < queue.parts(); index++) {
       QueuePart part = queue.part(index);
       Optional<QueueDuty> duty = duties.apply(part.partition());
+      QueueFlow flow = traffic.take(part.queue());
       if (duty.isPresent()) {
         QueueGauge gauge = duty.get().gauge(part.queue()).orElse(null);
         if (gauge == null || gauge.nextVisibleAtMillis() <= duty.get().queueMillis()) {
           round.stale.putIfAbsent(part.partition(), part.queue());
         }
-        QueueReading reading = read(name, gauge, duty.get(), traffic.take(part.queue()));
-        observer.saw(queue, part, gauge, reading.flow());
+        QueueReading reading = read(name, gauge, duty.get(), flow);
+        observer.saw(queue, part, gauge, flow);
         sum = sum == null ? reading : sum.plus(reading);
         round.parts.add(part.queue());
         if (reading.messages() > 0) {
           round.filled.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part);
         }
       } else {
-        observer.saw(queue, part, null, QueueFlow.NONE);
+        observer.saw(queue, part, null, flow);
+        if (!flow.equals(QueueFlow.NONE)) {
+          // The last seconds of a term that is over.
+          sum = sum == null ? onlyFlow(name, flow) : sum.plus(onlyFlow(name, flow));
+        }
       }
     }
     if (sum != null) {
@@ -121,10 +126,14 @@ final class QueueReadings {
   private QueueReading read(
       QueueReading.Name name, @Nullable QueueGauge gauge, QueueDuty duty, QueueFlow flow) {
     if (gauge == null) {
-      return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
+      return onlyFlow(name, flow);
     }
     GroupsReading ofGroups = groups.read(gauge, name.isFifo(), duty::inspectQuiet);
     return new QueueReading(
         name, gauge.visible(), gauge.inFlight(), gauge.delayed(), ofGroups, flow);
+  }
+
+  private static QueueReading onlyFlow(QueueReading.Name name, QueueFlow flow) {
+    return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
   }
 }

@@ -7,6 +7,7 @@ import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.TopicChange;
+import io.tern.state.limits.FigureLimits;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +27,16 @@ final class QueueTraffic {
     private final AtomicLong emptyReceives = new AtomicLong();
     private final AtomicLong deleted = new AtomicLong();
 
+    /** Readings that have ended since it was taken. Known to their thread alone. */
+    private int untaken;
+
+    boolean isEmpty() {
+      return sent.get() + deduplicated.get() + received.get() + emptyReceives.get() + deleted.get()
+          == 0;
+    }
+
     QueueFlow take() {
+      untaken = 0;
       return new QueueFlow(
           sent.getAndSet(0),
           sentBytes.getAndSet(0),
@@ -76,13 +86,17 @@ final class QueueTraffic {
   }
 
   /**
-   * Forgets queues that are none any more; those that still have traffic stay until the next time.
+   * A reading has ended. Forgets the queues that are not led here; what they counted waits a
+   * little, for a queue may have traffic before the mirror knows it.
    */
-  void retain(Predicate<QueueId> isQueue) {
+  void retain(Predicate<QueueId> isLed) {
     queues
         .entrySet()
-        .removeIf(entry ->
-            !isQueue.test(entry.getKey()) && entry.getValue().take().equals(QueueFlow.NONE));
+        .removeIf(entry -> {
+          Counts counts = entry.getValue();
+          return !isLed.test(entry.getKey())
+              && (counts.isEmpty() || ++counts.untaken > FigureLimits.UNTAKEN_READINGS);
+        });
   }
 
   private Counts counts(QueueId queue) {

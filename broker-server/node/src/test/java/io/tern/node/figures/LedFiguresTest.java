@@ -91,6 +91,21 @@ class LedFiguresTest {
   }
 
   @Test
+  void aFormerLeaderTellsItsShareOfTheLastMinuteForAMinute() {
+    assertThat(readAsFollower(0, 3).getParts(0).getSent()).isEqualTo(3);
+    for (int i = 0; i < 11; i++) {
+      assertThat(readAsFollower(0, 0).getParts(0).getSent()).isEqualTo(3);
+    }
+    assertThat(readAsFollower(0, 0).getParts(0).getSent()).isZero();
+  }
+
+  @Test
+  void aFormerLeaderWithoutRoomMakesNothingUnknown() {
+    read(1, 2, 3);
+    assertThat(readAsFollower(3, 1).getCutList()).isEmpty();
+  }
+
+  @Test
   void thePastsOfNodesAreAddedFromTheirEnd() {
     History former = new History(0);
     former.add(new float[] {5, 0, 9, 60, 0, 0}, 3);
@@ -140,12 +155,23 @@ class LedFiguresTest {
   }
 
   private Reading read(long... visible) {
+    return reading(() -> {
+      for (int at = 0; at < visible.length; at++) {
+        led.saw(queue(at), queue(at).part(0), gauge(at, visible[at]), QueueFlow.NONE);
+      }
+    });
+  }
+
+  private Reading readAsFollower(int queue, long sent) {
+    QueueFlow flow = new QueueFlow(sent, 0, 0, 0, 0, 0);
+    return reading(() -> led.saw(queue(queue), queue(queue).part(0), null, flow));
+  }
+
+  private Reading reading(Runnable seeing) {
     millis += 5_000;
     led.mirrorCaughtUp();
     led.begin();
-    for (int number = 0; number < visible.length; number++) {
-      led.saw(queue(number), queue(number).part(0), gauge(number, visible[number]), QueueFlow.NONE);
-    }
+    seeing.run();
     led.sawAll();
     return led.published().orElseThrow().reading();
   }

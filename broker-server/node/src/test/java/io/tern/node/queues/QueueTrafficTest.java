@@ -9,6 +9,7 @@ import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
 import io.tern.state.QueueId;
+import io.tern.state.limits.FigureLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.queue.QueueGauge;
@@ -58,6 +59,17 @@ class QueueTrafficTest {
   }
 
   @Test
+  void whatAQueueCountsBeforeTheReadingsKnowItWaitsALittle() {
+    send();
+    endReadings(FigureLimits.UNTAKEN_READINGS);
+    assertThat(partition.traffic().take(queue).sent()).isOne();
+
+    send();
+    endReadings(FigureLimits.UNTAKEN_READINGS + 1);
+    assertThat(partition.traffic().take(queue)).isEqualTo(QueueFlow.NONE);
+  }
+
+  @Test
   void aRepeatedSendIsCountedAsSuch() {
     QueueId fifo = partition.install(2, true, null).queue();
     Deduplication once = new Deduplication(1, 2, new MessageId(1, 2));
@@ -101,6 +113,13 @@ class QueueTrafficTest {
     await()
         .until(() ->
             sum.updateAndGet(before -> before.plus(partition.traffic().take(of))).equals(expected));
+  }
+
+  /** None of them knows a queue. */
+  private void endReadings(int readings) {
+    for (int i = 0; i < readings; i++) {
+      partition.traffic().retain(_ -> false);
+    }
   }
 
   private void send() {

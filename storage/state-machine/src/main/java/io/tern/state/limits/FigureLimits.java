@@ -49,6 +49,9 @@ public final class FigureLimits {
   /** For how long a node's last answer stands in for one that is late. */
   public static final long STAND_IN_MILLIS = 3 * Limits.METERS_MILLIS;
 
+  /** Readings for which the traffic of a queue is kept that this node does not know. */
+  public static final int UNTAKEN_READINGS = 2;
+
   /** After so long without a look, a node forgets what it gathered. */
   public static final long FORGET_MILLIS = 60_000;
 
