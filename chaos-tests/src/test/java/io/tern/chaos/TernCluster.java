@@ -1,5 +1,8 @@
 package io.tern.chaos;
 
+import static org.awaitility.Awaitility.await;
+
+import io.tern.proto.messaging.LocateResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Tern servers on loopback, spread over three zones; more may join later. Every suite starts its
@@ -20,6 +24,8 @@ public final class TernCluster implements AutoCloseable {
   private static final int PORTS_PER_NODE = 5;
 
   private static final int ZONES = 3;
+
+  private static final Duration LED_WITHIN = Duration.ofSeconds(90);
 
   private final List<NodeProcess> nodes;
   private final Path folder;
@@ -92,6 +98,16 @@ public final class TernCluster implements AutoCloseable {
   /** Where the nodes serve clients over gRPC. */
   public List<String> grpcTargets() {
     return nodes.stream().map(node -> node.address().grpc()).toList();
+  }
+
+  /** Asks where a queue is, until the answer names its leader. */
+  public NodeProcess leader(Supplier<LocateResult> locate) {
+    String leader =
+        await().atMost(LED_WITHIN).until(() -> locate.get().getNodeId(), id -> !id.isEmpty());
+    return nodes.stream()
+        .filter(node -> node.address().nodeId().equals(leader))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Starts one more node, which knows the first ones; returns before it is ready. */

@@ -12,7 +12,6 @@ import io.tern.client.Producer;
 import io.tern.client.SendResult;
 import io.tern.client.TernClient;
 import io.tern.proto.messaging.LocateRequest;
-import io.tern.proto.messaging.LocateResult;
 import io.tern.proto.messaging.MessagingGrpc;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,16 +140,6 @@ class LeaderKilledTest {
 
   private NodeProcess leaderOf(String queue) {
     LocateRequest request = LocateRequest.newBuilder().setQueueUrl(queue).build();
-    List<NodeProcess> found = new ArrayList<>();
-    await()
-        .atMost(PATIENT)
-        .until(() -> {
-          LocateResult place = client.call(MessagingGrpc.getLocateMethod(), request);
-          cluster.nodes().stream()
-              .filter(node -> node.address().nodeId().equals(place.getNodeId()))
-              .forEach(found::add);
-          return !found.isEmpty();
-        });
-    return found.get(0);
+    return cluster.leader(() -> client.call(MessagingGrpc.getLocateMethod(), request));
   }
 }

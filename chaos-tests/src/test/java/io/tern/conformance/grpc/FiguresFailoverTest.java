@@ -3,15 +3,12 @@ package io.tern.conformance.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grpc.ManagedChannel;
 import io.tern.chaos.ClusterSpec;
-import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.conformance.ClosedRun;
 import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.QueueFigures;
-import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.proto.sqs.SqsGrpc;
 import java.time.Duration;
@@ -23,37 +20,25 @@ class FiguresFailoverTest {
 
   @Test
   void whatAFormerLeaderCountedStaysInTheLastMinute() throws Exception {
-    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("figures-failover", 3))) {
-      ManagedChannel first = ClosedRun.channel(cluster.grpcTargets().getFirst());
-      String url =
-          SqsGrpc.newBlockingStub(first)
-              .createQueue(CreateQueueRequest.newBuilder().setQueueName("counted").build())
-              .getQueueUrl();
-      NodeProcess leader = Leaders.of(cluster, first, url);
-      ManagedChannel other = Leaders.beside(cluster, leader);
-      try {
-        send(other, url, 4);
-        awaitSent(other, 4);
-        // No reading has these yet when the leader goes.
-        send(other, url, 2);
-        leader.pausedFor(
-            () -> await().atMost(PATIENCE).until(() -> Leaders.of(cluster, other, url) != leader));
-        send(other, url, 1);
-        awaitSent(other, 7);
-      } finally {
-        first.shutdownNow();
-        other.shutdownNow();
-      }
+    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("figures-failover", 3));
+        FailoverQueue queue = FailoverQueue.in(cluster)) {
+      send(queue, 4);
+      awaitSent(queue, 4);
+      // No reading has these yet when the leader goes.
+      send(queue, 2);
+      queue.firstLeader().pausedFor(() -> await().atMost(PATIENCE).until(queue::hasAnotherLeader));
+      send(queue, 1);
+      awaitSent(queue, 7);
     }
   }
 
-  private static void awaitSent(ManagedChannel channel, long messages) {
+  private static void awaitSent(FailoverQueue queue, long messages) {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(250))
         .untilAsserted(() ->
             assertThat(
-                    ConsoleGrpc.newBlockingStub(channel)
+                    ConsoleGrpc.newBlockingStub(queue.channel())
                         .listQueueFigures(ListQueueFiguresRequest.getDefaultInstance())
                         .getQueuesList())
                 .singleElement()
@@ -61,11 +46,14 @@ class FiguresFailoverTest {
                 .containsExactly(messages, messages));
   }
 
-  private static void send(ManagedChannel channel, String url, int messages) {
+  private static void send(FailoverQueue queue, int messages) {
     for (int i = 0; i < messages; i++) {
-      SqsGrpc.newBlockingStub(channel)
+      SqsGrpc.newBlockingStub(queue.channel())
           .sendMessage(
-              SendMessageRequest.newBuilder().setQueueUrl(url).setMessageBody("tea").build());
+              SendMessageRequest.newBuilder()
+                  .setQueueUrl(queue.url())
+                  .setMessageBody("tea")
+                  .build());
     }
   }
 }

@@ -4,8 +4,6 @@ import static io.tern.conformance.grpc.GrpcFailures.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -118,10 +116,7 @@ class ServicesTest {
     LocateResult found = MessagingGrpc.newBlockingStub(service.grpc()).locate(request);
     assertThat(found.getPartition()).isPositive();
 
-    ManagedChannel leader =
-        Grpc.newChannelBuilder(found.getAddress(), InsecureChannelCredentials.create())
-            .intercept(ClosedRun.signers())
-            .build();
+    ManagedChannel leader = ClosedRun.channel(found.getAddress());
     try {
       assertThat(describe(leader).getNodeId()).isEqualTo(found.getNodeId());
     } finally {

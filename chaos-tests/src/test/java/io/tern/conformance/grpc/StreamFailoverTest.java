@@ -9,9 +9,7 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.conformance.ClosedRun;
 import io.tern.proto.messaging.ProduceResult;
-import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
-import io.tern.proto.sqs.SqsGrpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,20 +26,9 @@ class StreamFailoverTest {
 
   @Test
   void bothStreamsOutliveALeader() throws Exception {
-    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("stream-failover", 3))) {
-      ManagedChannel first = ClosedRun.channel(cluster.grpcTargets().getFirst());
-      String url =
-          SqsGrpc.newBlockingStub(first)
-              .createQueue(CreateQueueRequest.newBuilder().setQueueName("streams").build())
-              .getQueueUrl();
-      NodeProcess leader = Leaders.of(cluster, first, url);
-      ManagedChannel other = Leaders.beside(cluster, leader);
-      try {
-        sendThroughADeath(other, url, leader);
-      } finally {
-        first.shutdownNow();
-        other.shutdownNow();
-      }
+    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("stream-failover", 3));
+        FailoverQueue queue = FailoverQueue.in(cluster)) {
+      sendThroughADeath(queue.channel(), queue.url(), queue.firstLeader());
     }
   }
 
