@@ -19,7 +19,12 @@ public record QueueReading(
 
   /** A queue of which nothing is known. */
   static QueueReading none(Name name) {
-    return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, QueueFlow.NONE);
+    return ofFlow(name, QueueFlow.NONE);
+  }
+
+  /** One of which only that is known. */
+  public static QueueReading ofFlow(Name name, QueueFlow flow) {
+    return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
   }
 
   /** What decides which queues are shown by themselves. */

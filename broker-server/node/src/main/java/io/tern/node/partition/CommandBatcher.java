@@ -10,6 +10,7 @@ import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.Reply;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +40,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Sees each entry after it was applied, on the thread that forms entries: the apply thread has
-   * better things to do. That one shows only entries too small to wake a thread for. Must not fail.
+   * Sees each entry after it was applied: a small one on the apply thread, any other on the thread
+   * that forms entries. Must be quick, and must not fail.
    */
   @FunctionalInterface
   public interface Witness {
@@ -48,9 +49,6 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private record Applied(List<Command> commands, AppliedEntry entry) {}
-
-  /** To count an entry of so many commands and changes is quicker than to wake a thread. */
-  private static final int SMALL_ENTRY_PARTS = 32;
 
   private final EntryLog log;
   private final EntryClock clock;
@@ -321,7 +319,7 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private void show(List<Command> commands, AppliedEntry applied) {
-    if (commands.size() + applied.changes().size() <= SMALL_ENTRY_PARTS) {
+    if (commands.size() + applied.changes().size() <= ClusterLimits.SMALL_ENTRY_PARTS) {
       witness.applied(commands, applied);
     } else {
       unseen.add(new Applied(commands, applied));

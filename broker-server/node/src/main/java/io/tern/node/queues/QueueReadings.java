@@ -114,7 +114,8 @@ final class QueueReadings {
         observer.saw(queue, part, null, flow);
         if (!flow.equals(QueueFlow.NONE)) {
           // The last seconds of a term that is over.
-          sum = sum == null ? onlyFlow(name, flow) : sum.plus(onlyFlow(name, flow));
+          QueueReading last = QueueReading.ofFlow(name, flow);
+          sum = sum == null ? last : sum.plus(last);
         }
       }
     }
@@ -126,14 +127,10 @@ final class QueueReadings {
   private QueueReading read(
       QueueReading.Name name, @Nullable QueueGauge gauge, QueueDuty duty, QueueFlow flow) {
     if (gauge == null) {
-      return onlyFlow(name, flow);
+      return QueueReading.ofFlow(name, flow);
     }
     GroupsReading ofGroups = groups.read(gauge, name.isFifo(), duty::inspectQuiet);
     return new QueueReading(
         name, gauge.visible(), gauge.inFlight(), gauge.delayed(), ofGroups, flow);
-  }
-
-  private static QueueReading onlyFlow(QueueReading.Name name, QueueFlow flow) {
-    return new QueueReading(name, 0, 0, 0, GroupsReading.NONE, flow);
   }
 }

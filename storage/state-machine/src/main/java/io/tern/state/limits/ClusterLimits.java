@@ -95,6 +95,9 @@ public final class ClusterLimits {
    */
   public static final int SPARE_FOLLOWER_MILLIS = 20;
 
+  /** To count an entry of so many commands and changes is quicker than to wake a thread. */
+  public static final int SMALL_ENTRY_PARTS = 32;
+
   /** Ratis may notice so much later that an append, a read or a hand-over has taken too long. */
   public static final int LATE_TIMEOUT_MILLIS = 100;
 
