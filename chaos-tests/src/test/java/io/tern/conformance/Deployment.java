@@ -54,8 +54,13 @@ public final class Deployment {
 
   /** gRPC to some node; a test that needs it is skipped where servers were given from outside. */
   public ManagedChannel grpc() {
+    return grpcOfEach().get(random.nextInt(channels.size()));
+  }
+
+  /** The same to every node. */
+  public List<ManagedChannel> grpcOfEach() {
     assumeThat(channels).as("targets of gRPC").isNotEmpty();
-    return channels.get(random.nextInt(channels.size()));
+    return channels;
   }
 
   /** Raw HTTP to some node. */

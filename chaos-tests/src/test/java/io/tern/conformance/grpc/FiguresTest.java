@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Futures;
+import io.grpc.ManagedChannel;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import io.tern.proto.console.CareReason;
@@ -130,6 +131,14 @@ class FiguresTest {
                   + " \\d+ s ago: received 2 times and never deleted");
     });
     soon(() -> assertThat(series(source).getQueue().getDeadLetters()).isEqualTo(1));
+    // Each node answers from a survey of its own, which may be a second older than another's.
+    ListQueueFiguresRequest withLetters = named(name(dead)).setKind(Kind.DEAD_LETTERS).build();
+    soon(() ->
+        assertThat(service.grpcOfEach())
+            .flatMap(node -> console(node).listQueueFigures(withLetters).getQueuesList())
+            .extracting(QueueFigures::getSeverity)
+            .hasSameSizeAs(service.grpcOfEach())
+            .containsOnly(Severity.BAD));
     GetOverviewResult overview = console().getOverview(GetOverviewRequest.getDefaultInstance());
     assertThat(overview.getSeverity()).isEqualTo(Severity.BAD);
     assertThat(overview.getCareList()).isNotEmpty();
@@ -156,7 +165,11 @@ class FiguresTest {
   }
 
   private ConsoleGrpc.ConsoleBlockingStub console() {
-    return ConsoleGrpc.newBlockingStub(service.grpc()).withDeadlineAfter(WITHIN);
+    return console(service.grpc());
+  }
+
+  private static ConsoleGrpc.ConsoleBlockingStub console(ManagedChannel node) {
+    return ConsoleGrpc.newBlockingStub(node).withDeadlineAfter(WITHIN);
   }
 
   private GetSeriesResult series(String url) {
