@@ -29,7 +29,11 @@ public enum Logic {
       "2026-12-26",
       "The first entry after a restore moves ids and message numbers past all earlier ones."),
   SERVICES(
-      7, "2026-12-26", "The log may hold the commands, crossings and definitions of services.");
+      7, "2026-12-26", "The log may hold the commands, crossings and definitions of services."),
+  SUBSCRIPTION_REDRIVE(
+      8,
+      "2026-12-26",
+      "A subscription's dead letter records the subscription, and can be delivered to it again.");
 
   private final int level;
   private final String since;
