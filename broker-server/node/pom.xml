@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-kinesis</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-admin</artifactId>
       <version>${project.version}</version>
     </dependency>

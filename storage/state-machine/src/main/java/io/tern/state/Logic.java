@@ -33,7 +33,8 @@ public enum Logic {
   SUBSCRIPTION_REDRIVE(
       8,
       "2026-12-26",
-      "A subscription's dead letter records the subscription, and can be delivered to it again.");
+      "A subscription's dead letter records the subscription, and can be delivered to it again."),
+  STREAMS(9, "2026-12-26", "The log may hold the commands and definitions of Kinesis streams.");
 
   private final int level;
   private final String since;

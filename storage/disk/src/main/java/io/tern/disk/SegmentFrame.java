@@ -1,0 +1,82 @@
+package io.tern.disk;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * Some consecutive records in a segment file, which is a sequence of such frames. The content is
+ * opaque, and the header has a checksum of its own, so a damaged length is never believed.
+ *
+ * <pre>
+ * first number 8 bytes, records 4, time 8, flags 1, content length 4, content CRC 4, header CRC 4
+ * </pre>
+ *
+ * @param crc the CRC-32C of the content
+ * @param content nobody changes its bytes or its position
+ */
+public record SegmentFrame(
+    long firstNumber, int records, long millis, boolean encrypted, int crc, ByteBuffer content) {
+  public static final int HEADER_BYTES = 33;
+  private static final int CHECKED_BYTES = HEADER_BYTES - Integer.BYTES;
+  private static final byte ENCRYPTED = 1;
+
+  /** The CRC-32C of the remaining bytes. The buffer's position stays. */
+  public static int crcOf(ByteBuffer bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.duplicate());
+    return (int) crc.getValue();
+  }
+
+  /**
+   * Reads and verifies the frame at the buffer's position, and moves the position past it.
+   *
+   * @throws UnreadableBytes if the frame is damaged or incomplete
+   */
+  public static SegmentFrame read(ByteBuffer bytes) {
+    if (bytes.remaining() < HEADER_BYTES) {
+      throw new UnreadableBytes("The header of a frame is incomplete.");
+    }
+    int headerCrc = crcOf(bytes.slice(bytes.position(), CHECKED_BYTES));
+    long firstNumber = bytes.getLong();
+    int records = bytes.getInt();
+    long millis = bytes.getLong();
+    byte flags = bytes.get();
+    int length = bytes.getInt();
+    int crc = bytes.getInt();
+    if (bytes.getInt() != headerCrc) {
+      throw new UnreadableBytes("The header of a frame has a wrong checksum.");
+    }
+    if (length < 0 || length > bytes.remaining()) {
+      throw new UnreadableBytes("The content of a frame is incomplete.");
+    }
+    ByteBuffer content = bytes.slice(bytes.position(), length);
+    if (crcOf(content) != crc) {
+      throw new UnreadableBytes("The content of a frame has a wrong checksum.");
+    }
+    bytes.position(bytes.position() + length);
+    return new SegmentFrame(firstNumber, records, millis, flags == ENCRYPTED, crc, content);
+  }
+
+  /** The bytes that stand before the content. */
+  public byte[] header() {
+    ByteBuffer header =
+        ByteBuffer.allocate(HEADER_BYTES)
+            .putLong(firstNumber)
+            .putInt(records)
+            .putLong(millis)
+            .put(encrypted ? ENCRYPTED : 0)
+            .putInt(content.remaining())
+            .putInt(crc);
+    return header.putInt(crcOf(header.slice(0, CHECKED_BYTES))).array();
+  }
+
+  /** The size of the header and the content. */
+  public int bytes() {
+    return HEADER_BYTES + content.remaining();
+  }
+
+  /** The number after that of its last record. */
+  public long endNumber() {
+    return firstNumber + records;
+  }
+}
