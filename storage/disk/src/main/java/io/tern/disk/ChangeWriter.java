@@ -35,6 +35,7 @@ final class ChangeWriter implements AutoCloseable {
   private final Database database;
   private final RocksSettings settings;
   private final WriteBatch batch = new WriteBatch();
+  private final SegmentWriter segments;
   private final ByteBuffer key = ByteBuffer.allocateDirect(Keys.MAX_BYTES);
   private ByteBuffer value = little(FIRST_VALUE_BYTES);
 
@@ -45,7 +46,8 @@ final class ChangeWriter implements AutoCloseable {
 
   private final List<ServiceSpace.KeyRange> serviceRangesDeleted = new ArrayList<>();
 
-  ChangeWriter(Database database, RocksSettings settings) {
+  ChangeWriter(Database database, RocksSettings settings, SegmentStore segments) {
+    this.segments = new SegmentWriter(database, segments, batch);
     this.database = database;
     this.settings = settings;
   }
@@ -56,7 +58,8 @@ final class ChangeWriter implements AutoCloseable {
   }
 
   /** Once the batch is written: reports it, and the range deletes since the last call. */
-  void reportTo(StoreSpace space) {
+  void reportTo(StoreSpace space, AppliedIndex entry) {
+    segments.written(entry);
     space.wrote(batch.getDataSize());
     if (!rangesDeleted.isEmpty()) {
       rangesDeleted.forEach(space::rangeWasDeleted);
@@ -135,6 +138,7 @@ final class ChangeWriter implements AutoCloseable {
     for (RowEdit edit : change.rows()) {
       ColumnFamilyHandle family = database.familyForWriting(Table.SERVICES);
       switch (edit) {
+        case RowEdit.SegmentEdit ofSegment -> segments.put(service, ofSegment);
         case RowEdit.Put put ->
             batch.put(family, Keys.service(service, put.key()), put.value().array());
         case RowEdit.Delete delete -> batch.delete(family, Keys.service(service, delete.key()));

@@ -85,6 +85,11 @@ public final class Checkpoints {
     return allBefore(applied).reversed().stream().findFirst();
   }
 
+  /** The oldest checkpoint, complete or not. */
+  public Optional<Kept> oldest() {
+    return byName().stream().findFirst();
+  }
+
   /** Deletes all checkpoints of earlier entries. */
   public void deleteBefore(AppliedIndex applied) {
     try {

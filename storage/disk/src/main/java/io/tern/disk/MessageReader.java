@@ -25,14 +25,17 @@ public final class MessageReader {
   private final Database database;
   private final RocksSettings settings;
   private final StoreSpace space;
+  private final SegmentStore segments;
   private final Consumer<RuntimeException> broken;
 
   MessageReader(
       Database database,
       RocksSettings settings,
       StoreSpace space,
+      SegmentStore segments,
       Consumer<RuntimeException> broken) {
     this.space = space;
+    this.segments = segments;
     this.database = database;
     this.settings = settings;
     this.broken = broken;
@@ -43,7 +46,7 @@ public final class MessageReader {
    * store can be trusted then, whoever asked for the row.
    */
   public MessageReader telling(Consumer<RuntimeException> listener) {
-    return new MessageReader(database, settings, space, listener);
+    return new MessageReader(database, settings, space, segments, listener);
   }
 
   <T> T watched(Supplier<T> read) {
@@ -156,6 +159,11 @@ public final class MessageReader {
   /** The disk space of the store that this reads. */
   public StoreSpace space() {
     return space;
+  }
+
+  /** The segment files of the store that this reads. */
+  public SegmentStore segments() {
+    return segments;
   }
 
   private List<StoredBody> bodies(RocksDB open, TopicId topic, long from, int limit, long maxBytes)

@@ -28,23 +28,27 @@ public final class PartitionStore implements AutoCloseable {
   private final ChangeWriter writer;
   private final CheckpointWriter checkpoints;
   private final StoreSpace space;
+  private final SegmentStore segments;
   private final MessageReader reader;
   private volatile AppliedIndex applied;
 
-  private PartitionStore(RocksSettings settings, Database database, CheckpointWriter checkpoints) {
+  private PartitionStore(
+      RocksSettings settings, Database database, CheckpointWriter checkpoints, Path segmentFolder) {
+    this.segments = new SegmentStore(segmentFolder, database, settings);
     this.settings = settings;
     this.database = database;
     this.checkpoints = checkpoints;
-    this.writer = new ChangeWriter(database, settings);
+    this.writer = new ChangeWriter(database, settings, segments);
     this.space = new StoreSpace(database, settings);
-    this.reader = new MessageReader(database, settings, space, _ -> {});
+    this.reader = new MessageReader(database, settings, space, segments, _ -> {});
     byte[] row = database.get(Table.META, Keys.MetaRow.APPLIED.key());
     this.applied = row == null ? AppliedIndex.NONE : RowCodec.applied(row);
   }
 
   /**
-   * Empties the live directory, fills it from the checkpoint if there is one, and opens it. Throws
-   * {@link DamagedCheckpoint} when the checkpoint must not be used.
+   * Empties the live directory, fills it from the checkpoint if there is one, and opens it. The
+   * segment files beside it are cut back to the checkpoint. Throws {@link DamagedCheckpoint} when
+   * the checkpoint must not be used.
    */
   public static PartitionStore open(
       Path liveDirectory, @Nullable Path checkpoint, RocksSettings settings) {
@@ -63,15 +67,27 @@ public final class PartitionStore implements AutoCloseable {
     try {
       PartitionStore store =
           new PartitionStore(
-              settings, database, new CheckpointWriter(liveDirectory, database, manifest));
+              settings,
+              database,
+              new CheckpointWriter(liveDirectory, database, manifest),
+              segmentFolder(liveDirectory));
       if (checkpoint != null && manifest != null) {
         requirePair(checkpoint, manifest.applied(), store.applied);
       }
+      store.segments.recover(store.applied.index());
       return store;
     } catch (RuntimeException e) {
       database.close();
       throw e;
     }
+  }
+
+  /** Live directories of other names can share a parent without sharing their segments. */
+  private static Path segmentFolder(Path live) {
+    return live.resolveSibling(
+        live.endsWith("live")
+            ? SegmentStore.FOLDER
+            : live.getFileName() + "-" + SegmentStore.FOLDER);
   }
 
   private static void requirePair(Path checkpoint, AppliedIndex manifest, AppliedIndex rows) {
@@ -112,7 +128,7 @@ public final class PartitionStore implements AutoCloseable {
           }
           writer.applied(entry);
           open.write(settings.writeOptions(), writer.batch());
-          writer.reportTo(space);
+          writer.reportTo(space, entry);
           return null;
         });
     applied = entry;
@@ -123,6 +139,7 @@ public final class PartitionStore implements AutoCloseable {
    * for a few milliseconds only. Called from any thread a moment before.
    */
   public void prepareCheckpoint() {
+    segments.sync();
     database.<@Nullable Void>use(
         "flush",
         open -> {
@@ -130,6 +147,8 @@ public final class PartitionStore implements AutoCloseable {
           return null;
         });
     checkpoints.digestTables();
+    // The first time took long, and the apply thread went on appending.
+    segments.sync();
   }
 
   /**
@@ -147,6 +166,7 @@ public final class PartitionStore implements AutoCloseable {
           return null;
         });
     applied = entry;
+    segments.sync();
     checkpoints.write(directory, entry, CrossingMarks.of(image.crossing()));
   }
 
@@ -192,5 +212,6 @@ public final class PartitionStore implements AutoCloseable {
     database.close();
     space.close();
     writer.close();
+    segments.close();
   }
 }

@@ -54,6 +54,7 @@ public final class RocksSettings implements AutoCloseable {
   private static final int HASTY_LZ4 = -1_000;
 
   private final RocksBudget budget;
+  private final int openFiles;
   private final CompressionOptions hasty;
   private final Cache blockCache;
   private final WriteBufferManager memtableBudget;
@@ -78,6 +79,7 @@ public final class RocksSettings implements AutoCloseable {
   public RocksSettings(RocksBudget budget, int openFiles, boolean isSealed) {
     loadLibrary();
     this.budget = budget;
+    this.openFiles = openFiles;
     hasty = new CompressionOptions().setLevel(HASTY_LZ4);
     // The memtable budget is accounted for in the cache; both together are its size.
     blockCache = new LRUCache(budget.blockCacheBytes() + budget.memtableBytes());
@@ -98,6 +100,10 @@ public final class RocksSettings implements AutoCloseable {
   /** Loads the native library, once for the process; whoever comes meanwhile waits. */
   public static void loadLibrary() {
     RocksDB.loadLibrary();
+  }
+
+  int openFiles() {
+    return openFiles;
   }
 
   private DBOptions databaseOptions(int backgroundThreads, int openFiles) {
@@ -135,7 +141,7 @@ public final class RocksSettings implements AutoCloseable {
       case DELIVERIES, SERVICES -> common(true, budget.memtableBytesPerTable() / 2);
       // Whole messages pass through an outbox, but nobody looks for one that is not there.
       case OUTBOX, DEDUPLICATION -> common(false, budget.memtableBytesPerTable() / 2);
-      case META, DEFINITIONS, TOPICS, SUBSCRIPTIONS, RESOURCES, INBOX, IMAGE ->
+      case META, DEFINITIONS, TOPICS, SUBSCRIPTIONS, RESOURCES, INBOX, IMAGE, SEGMENTS ->
           common(false, SMALL_MEMTABLE_BYTES);
     };
   }

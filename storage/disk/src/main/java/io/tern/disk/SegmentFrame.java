@@ -18,6 +18,7 @@ public record SegmentFrame(
     long firstNumber, int records, long millis, boolean encrypted, int crc, ByteBuffer content) {
   public static final int HEADER_BYTES = 33;
   private static final int CHECKED_BYTES = HEADER_BYTES - Integer.BYTES;
+  private static final int LENGTH_OFFSET = CHECKED_BYTES - 2 * Integer.BYTES;
   private static final byte ENCRYPTED = 1;
 
   /** The CRC-32C of the remaining bytes. The buffer's position stays. */
@@ -28,27 +29,40 @@ public record SegmentFrame(
   }
 
   /**
+   * The size of the frame at the buffer's position, by its verified header. The position stays.
+   *
+   * @throws UnreadableBytes if the header is damaged or incomplete
+   */
+  public static int bytesAt(ByteBuffer bytes) {
+    if (bytes.remaining() < HEADER_BYTES) {
+      throw new UnreadableBytes("The header of a frame is incomplete.");
+    }
+    int start = bytes.position();
+    int length = bytes.getInt(start + LENGTH_OFFSET);
+    if (bytes.getInt(start + CHECKED_BYTES) != crcOf(bytes.slice(start, CHECKED_BYTES))
+        || length < 0
+        || length > Integer.MAX_VALUE - HEADER_BYTES) {
+      throw new UnreadableBytes("The header of a frame has a wrong checksum.");
+    }
+    return HEADER_BYTES + length;
+  }
+
+  /**
    * Reads and verifies the frame at the buffer's position, and moves the position past it.
    *
    * @throws UnreadableBytes if the frame is damaged or incomplete
    */
   public static SegmentFrame read(ByteBuffer bytes) {
-    if (bytes.remaining() < HEADER_BYTES) {
-      throw new UnreadableBytes("The header of a frame is incomplete.");
+    if (bytesAt(bytes) > bytes.remaining()) {
+      throw new UnreadableBytes("The content of a frame is incomplete.");
     }
-    int headerCrc = crcOf(bytes.slice(bytes.position(), CHECKED_BYTES));
     long firstNumber = bytes.getLong();
     int records = bytes.getInt();
     long millis = bytes.getLong();
     byte flags = bytes.get();
     int length = bytes.getInt();
     int crc = bytes.getInt();
-    if (bytes.getInt() != headerCrc) {
-      throw new UnreadableBytes("The header of a frame has a wrong checksum.");
-    }
-    if (length < 0 || length > bytes.remaining()) {
-      throw new UnreadableBytes("The content of a frame is incomplete.");
-    }
+    bytes.position(bytes.position() + Integer.BYTES);
     ByteBuffer content = bytes.slice(bytes.position(), length);
     if (crcOf(content) != crc) {
       throw new UnreadableBytes("The content of a frame has a wrong checksum.");

@@ -46,6 +46,44 @@ public final class ServiceRows {
       }
       edits.add(new RowEdit.DeleteRange(from, to));
     }
+
+    /**
+     * Adds a frame to an open segment. A name consists of letters, digits, {@code _} and {@code -},
+     * with slashes between folders, and is never used again. The content is not copied.
+     *
+     * @param offset the segment's length so far; 0 creates it. A wrong one stops the replica
+     */
+    public void append(String segment, long offset, SegmentFrame frame) {
+      edits.add(
+          new RowEdit.AppendFrame(
+              checked(segment), offset, Bytes.of(frame.header()), frame.content()));
+    }
+
+    /** Nothing is appended to the segment any more. */
+    public void closeSegment(String segment) {
+      edits.add(new RowEdit.CloseSegment(checked(segment)));
+    }
+
+    /** Deletes a segment if it exists. Its file stays as long as a checkpoint needs it. */
+    public void deleteSegment(String segment) {
+      edits.add(new RowEdit.DeleteSegment(checked(segment)));
+    }
+
+    /** Deletes all segments below a folder, whose name ends with a slash. There may be none. */
+    public void deleteSegments(String folder) {
+      if (!folder.endsWith("/")) {
+        throw new IllegalArgumentException("The folder " + folder + " must end with a slash.");
+      }
+      edits.add(
+          new RowEdit.DeleteSegments(checked(folder.substring(0, folder.length() - 1)) + "/"));
+    }
+
+    private static String checked(String name) {
+      if (!SegmentRows.isName(Segment.pathOf(Integer.MAX_VALUE, name))) {
+        throw new IllegalArgumentException("Not a valid name for a segment: " + name);
+      }
+      return name;
+    }
   }
 
   private final int service;
@@ -75,6 +113,18 @@ public final class ServiceRows {
             "read the rows of a service",
             open ->
                 database.has(Table.SERVICES) ? scan(open, from, to, limit, maxBytes) : List.of()));
+  }
+
+  /**
+   * The whole frames within that range of a segment, with every checksum verified; empty if the
+   * segment was deleted. The first frame is returned even if it is longer than the range.
+   *
+   * @param offset where a frame begins
+   * @throws SegmentDamaged if bytes are wrong or missing; the segment is then reported for repair
+   */
+  public Optional<Bytes> frames(String segment, long offset, int length) {
+    return reader.watched(
+        () -> reader.segments().frames(Segment.pathOf(service, segment), offset, length));
   }
 
   private List<Row> scan(RocksDB open, Bytes from, Bytes to, int limit, long maxBytes)

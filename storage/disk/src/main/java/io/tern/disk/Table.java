@@ -58,7 +58,10 @@ public enum Table {
   IMAGE("image"),
 
   /** {@code service 4 bytes, the service's key -> the service's value}; shared by all services. */
-  SERVICES("services");
+  SERVICES("services"),
+
+  /** {@code path in ASCII -> length 8 bytes, closed 1 byte, digest 32 bytes}: a {@link Segment}. */
+  SEGMENTS("segments");
 
   private final String family;
 

@@ -40,6 +40,11 @@ final class OutgoingTransfers {
     }
   }
 
+  /** The entry of the oldest checkpoint that is pinned now; the largest number if none is. */
+  synchronized long oldestPinned() {
+    return running.stream().min(Long::compare).orElse(Long.MAX_VALUE);
+  }
+
   /**
    * The entries after which receivers need the log.
    *

@@ -2,6 +2,7 @@ package io.tern.node.raft;
 
 import io.tern.disk.Checkpoints;
 import io.tern.state.limits.DiskLimits;
+import io.tern.state.limits.SegmentLimits;
 
 /**
  * Decides, round by round, whether one replica's unused disk space is worth a compaction and extra
@@ -17,6 +18,8 @@ final class ReclaimPlan {
   private long toleratedBytes;
   private int checkpointsOwed;
   private int pauseRounds;
+  private long segmentsUnusedSince;
+  private int segmentsWaitedRounds;
 
   /** Since the last extra checkpoints. At first the log may be of any length. */
   private long loggedBytes = DiskLimits.RECLAIM_LOW_DISK_BYTES;
@@ -58,6 +61,23 @@ final class ReclaimPlan {
       // Files and log are kept back to the oldest checkpoint, so all have to be replaced.
       checkpointsOwed = Checkpoints.KEPT;
       loggedBytes = 0;
+    }
+  }
+
+  /**
+   * Takes note of a round in which kept checkpoints hold files of deleted segments. However small
+   * these are, they go soon: their records were to be deleted.
+   *
+   * @param sinceIndex the entry that deleted the oldest of them
+   */
+  void foundUnusedSegments(long sinceIndex) {
+    segmentsWaitedRounds = sinceIndex == segmentsUnusedSince ? segmentsWaitedRounds + 1 : 1;
+    segmentsUnusedSince = sinceIndex;
+    if (checkpointsOwed == 0
+        && pauseRounds == 0
+        && (diskIsLow || segmentsWaitedRounds >= SegmentLimits.RECLAIM_WAIT_ROUNDS)) {
+      checkpointsOwed = Checkpoints.KEPT;
+      segmentsWaitedRounds = 0;
     }
   }
 

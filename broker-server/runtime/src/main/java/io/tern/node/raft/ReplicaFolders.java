@@ -4,6 +4,7 @@ import io.tern.disk.AppliedIndex;
 import io.tern.disk.CheckpointManifest;
 import io.tern.disk.Checkpoints;
 import io.tern.disk.DamagedCheckpoint;
+import io.tern.disk.SegmentStore;
 import io.tern.node.config.WallClock;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -146,6 +147,24 @@ final class ReplicaFolders {
         usingIncoming.release();
       }
     }
+  }
+
+  /**
+   * Deletes the segment files that no kept or pinned checkpoint needs.
+   *
+   * @return whether kept checkpoints hold further files of deleted segments
+   */
+  boolean deleteUnusedSegments(SegmentStore segments) {
+    // A checkpoint that is arriving may list files that the open store does not know.
+    if (segments.oldestUnused().isEmpty()
+        || usingIncoming.availablePermits() == 0
+        || adoptedNanos != null) {
+      return false;
+    }
+    // In this order: a checkpoint can be pinned only while it is kept.
+    long kept = checkpoints.oldest().map(Checkpoints.Kept::applied).orElse(newest).index();
+    segments.deleteUnused(Math.min(kept, transfers.oldestPinned()));
+    return segments.oldestUnused().stream().anyMatch(since -> since > kept);
   }
 
   /**

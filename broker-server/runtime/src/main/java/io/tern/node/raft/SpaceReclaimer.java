@@ -2,6 +2,7 @@ package io.tern.node.raft;
 
 import io.tern.disk.Checkpoints;
 import io.tern.disk.DiskFault;
+import io.tern.disk.SegmentStore;
 import io.tern.disk.StorageFailure;
 import io.tern.disk.StoreSpace;
 import io.tern.state.PartitionId;
@@ -19,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the disk space of deleted messages in all replicas of this node, leaders and followers
- * alike: compacts the rows away, then replaces the checkpoints that still hold their files, which
- * also shortens the log. The node's timer calls {@link #beginRound}.
+ * Frees the disk space of deleted messages and segments in all replicas of this node, leaders and
+ * followers alike: compacts the rows away, then replaces the checkpoints that still hold their
+ * files, which also shortens the log. The node's timer calls {@link #beginRound}.
  */
 public final class SpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
@@ -95,6 +96,10 @@ public final class SpaceReclaimer {
     plan.beginRound(space.fileBytes(), space.takeWrittenBytes(), reserve.isReached());
     long compactedBytes = 0;
     try {
+      SegmentStore segments = replica.reader().segments();
+      if (replica.shelf().deleteUnusedSegments(segments)) {
+        segments.oldestUnused().ifPresent(plan::foundUnusedSegments);
+      }
       compactedBytes = space.compactDeleted(plan.compactFromBytes());
     } catch (StorageFailure failure) {
       if (DiskFault.of(failure).orElse(null) == DiskFault.DAMAGED) {

@@ -1,0 +1,146 @@
+package io.tern.disk;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.tern.state.Bytes;
+import io.tern.state.limits.SegmentLimits;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+
+/** Encodes and reads the rows of {@link Table#SEGMENTS}, of an open store or of a checkpoint. */
+public final class SegmentRows {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+(/[A-Za-z0-9_-]+)*");
+  private static final int ROW_BYTES = Long.BYTES + 1 + Segment.DIGEST_BYTES;
+
+  private final Database database;
+
+  SegmentRows(Database database) {
+    this.database = database;
+  }
+
+  /** Whether it is a segment's name or path. Such a one cannot lead out of its folder. */
+  public static boolean isName(String name) {
+    return name.length() <= SegmentLimits.NAME_CHARACTERS && NAME.matcher(name).matches();
+  }
+
+  /**
+   * The segments that a checkpoint needs, ordered by path. Changes nothing in the checkpoint.
+   *
+   * @throws DamagedCheckpoint if its rows cannot be read
+   */
+  public static List<Segment> of(Path checkpoint) {
+    RocksSettings.loadLibrary();
+    byte[] family = Table.SEGMENTS.family().getBytes(US_ASCII);
+    try (Options options = new Options()) {
+      List<byte[]> families = RocksDB.listColumnFamilies(options, checkpoint.toString());
+      if (families.isEmpty()) {
+        throw new DamagedCheckpoint(checkpoint, "its column families cannot be listed");
+      }
+      return families.stream().anyMatch(name -> Arrays.equals(name, family))
+          ? readAll(checkpoint, family)
+          : List.of();
+    } catch (RocksDBException | UnreadableBytes e) {
+      throw new DamagedCheckpoint(checkpoint, "its list of segments cannot be read", e);
+    }
+  }
+
+  private static List<Segment> readAll(Path checkpoint, byte[] family) throws RocksDBException {
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    try (DBOptions options = new DBOptions().setMaxFileOpeningThreads(1);
+        ColumnFamilyOptions table = new ColumnFamilyOptions();
+        RocksDB open =
+            RocksDB.openReadOnly(
+                options,
+                checkpoint.toString(),
+                List.of(
+                    new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, table),
+                    new ColumnFamilyDescriptor(family, table)),
+                handles)) {
+      try {
+        return read(open, handles.getLast(), "", "", Integer.MAX_VALUE);
+      } finally {
+        handles.forEach(ColumnFamilyHandle::close);
+      }
+    }
+  }
+
+  Optional<Segment> find(String path) {
+    return Optional.ofNullable(database.get(Table.SEGMENTS, key(path)))
+        .map(row -> segment(path, row));
+  }
+
+  /** The segments whose paths begin with the prefix and come after {@code after}. */
+  List<Segment> page(String prefix, String after, int limit) {
+    return database.use(
+        "list segments",
+        open ->
+            database.has(Table.SEGMENTS)
+                ? read(open, database.family(Table.SEGMENTS), prefix, after, limit)
+                : List.of());
+  }
+
+  void forEach(String prefix, Consumer<Segment> visitor) {
+    List<Segment> page = page(prefix, "", SegmentLimits.PAGE_ROWS);
+    while (!page.isEmpty()) {
+      page.forEach(visitor);
+      page = page(prefix, page.getLast().path(), SegmentLimits.PAGE_ROWS);
+    }
+  }
+
+  private static List<Segment> read(
+      RocksDB open, ColumnFamilyHandle family, String prefix, String after, int limit)
+      throws RocksDBException {
+    List<Segment> found = new ArrayList<>();
+    // No path has a character before the space or after the tilde.
+    try (Slice end = new Slice(key(prefix + "~"));
+        ReadOptions options = RocksSettings.scanOptionsUpTo(end);
+        RocksIterator rows = open.newIterator(family, options)) {
+      for (rows.seek(key(after.isEmpty() ? prefix : after + " "));
+          rows.isValid() && found.size() < limit;
+          rows.next()) {
+        found.add(segment(new String(rows.key(), US_ASCII), rows.value()));
+      }
+      rows.status();
+    }
+    return found;
+  }
+
+  static byte[] key(String path) {
+    return path.getBytes(US_ASCII);
+  }
+
+  static byte[] row(Segment segment) {
+    return ByteBuffer.allocate(ROW_BYTES)
+        .putLong(segment.length())
+        .put((byte) (segment.closed() ? 1 : 0))
+        .put(segment.digest().array())
+        .array();
+  }
+
+  private static Segment segment(String path, byte[] row) {
+    if (row.length != ROW_BYTES || !isName(path)) {
+      throw new UnreadableBytes("The row of the segment " + path + " is not valid.");
+    }
+    return new Segment(
+        path,
+        ByteBuffer.wrap(row).getLong(),
+        row[Long.BYTES] != 0,
+        Bytes.of(Arrays.copyOfRange(row, Long.BYTES + 1, ROW_BYTES)));
+  }
+}
