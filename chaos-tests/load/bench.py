@@ -62,18 +62,19 @@ def parse_arguments():
     parser.add_argument("--warmup", type=float, metavar="S", help="the longest warm-up of a server (900)")
     parser.add_argument("--repeat", type=int, metavar="N", help="runs of each row; the median counts (5)")
     parser.add_argument("--cold", type=int, metavar="S", help="seconds of the first run of cold; others take 10 (60)")
+    parser.add_argument("--ordinary", type=int, metavar="S", help="seconds of the one run of ordinary (600)")
     parser.add_argument("--rolls", type=int, metavar="N", default=1, help="runs of rolling-restart; all count (1)")
     parser.add_argument("--pause", type=float, metavar="S", help="between a node's ready and the next one's stop (10)")
     parser.add_argument("--quick", action="store_true", help="everything short and once: to try it, not to quote it")
     parser.add_argument("--data", type=Path, default=TARGET, metavar="DIR", help="where data folders go (target/)")
     parser.add_argument("--name", default="bench", help="of the results: target/NAME.md and NAME.jsonl (bench)")
     if parser.parse_args().quick:
-        parser.set_defaults(duration=2, warmup=10, repeat=1, cold=10, pause=1)
+        parser.set_defaults(duration=2, warmup=10, repeat=1, cold=10, ordinary=20, pause=1)
     else:
-        parser.set_defaults(duration=5, warmup=900, repeat=5, cold=60, pause=10)
+        parser.set_defaults(duration=5, warmup=900, repeat=5, cold=60, ordinary=600, pause=10)
     plan = parser.parse_args()
-    if min(plan.repeat, plan.rolls, plan.duration, plan.cold) <= 0 or min(plan.warmup, plan.pause) < 0:
-        parser.error("--repeat, --rolls, --duration and --cold are positive, --warmup and --pause are not negative")
+    if min(plan.repeat, plan.rolls, plan.duration, plan.cold, plan.ordinary) <= 0 or min(plan.warmup, plan.pause) < 0:
+        parser.error("--repeat, --rolls, --duration, --cold and --ordinary must be above 0, --warmup and --pause at least 0")
     if any(row.only_on not in ("", *plan.servers) for row in plan.rows):
         parser.error("a row names a server that is not among --servers")
     chosen = [row.name for row in plan.rows]
@@ -190,6 +191,11 @@ class Bench:
                 for server in self.turns(row, repeat):
                     self.run(starts.cold, row, server, repeat, seconds)
 
+    def measure_ordinary(self):
+        for row in self.chosen("ordinary"):
+            for server in self.turns(row, 0):
+                self.run(starts.ordinary, row, server, 1, self.plan.ordinary)
+
 
 def run_plan(plan, data_root):
     """Starts, warms, measures, stops. Returns the exit status."""
@@ -202,6 +208,7 @@ def run_plan(plan, data_root):
                 bench.measure_warm()
                 bench.measure_rolling_restarts()
                 bench.measure_cold()
+                bench.measure_ordinary()
             finally:
                 if bench.lines:
                     text = report.render(plan, servers, bench.lines, bench.warmups, bench.failures, data_root)

@@ -151,6 +151,7 @@ def perf_test_line(text, seconds, server_seconds, client_seconds, busy_seconds):
         "perf_test_per_s": rates,
         "errors": math.ceil(rates["nacked"] * seconds),
         "send_us": {"p50": median(each[1] for each in latencies), "p99": median(each[4] for each in latencies)},
+        "timeline": [{"p99": each[4]} for each in latencies],
         "server_cpu_s_per_1k_msgs": 1000 * server_seconds / (rate * seconds),
         "server_cores": server_seconds / seconds,
         "client_cores": client_seconds / seconds,

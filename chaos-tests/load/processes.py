@@ -108,6 +108,9 @@ class Node:
                     nanos += int((thread / "schedstat").read_text().split()[0])
         return nanos / 1e9
 
+    def resident_bytes(self):
+        return int(Path(f"/proc/{self.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+
     def stop(self):
         """As an operator does."""
         self.process.terminate()
@@ -122,7 +125,7 @@ class Node:
 class Server:
     """One side of the comparison: one node or several that form one service."""
 
-    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None):
+    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None, folders=()):
         self.name = name
         self.kind = kind
         self.durability = durability
@@ -130,6 +133,7 @@ class Server:
         self.urls = urls
         self.grpc = grpc  # where the Java client connects to
         self.closing = closing
+        self.folders = folders  # where the nodes store their data
 
     def start(self):
         for node in self.nodes:
@@ -148,6 +152,11 @@ class Server:
         """Nobody needs its data, so nobody waits for an orderly end."""
         for node in self.nodes:
             node.kill()
+
+    def forget(self):
+        """The next start is that of a new cluster."""
+        for folder in self.folders:
+            shutil.rmtree(folder, ignore_errors=True)
 
     def counters(self):
         """What is read before and after each run, by name."""

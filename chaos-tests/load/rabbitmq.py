@@ -49,7 +49,9 @@ class RabbitMq(Server):
         self.mapper = Node(f"{name}-epmd", ["epmd"], self.environment, partial(listens, mapper_port))
         nodes = [self.node(f"{name}-n{i + 1}", NAMES[i], port, data / f"n{i + 1}") for i, port in enumerate(ports)]
         durability = "fsync before the confirm, quorum queues of 3 replicas (a majority has it)"
-        super().__init__(name, "rabbitmq", durability, nodes, [f"amqp://127.0.0.1:{port}" for port in ports])
+        urls = [f"amqp://127.0.0.1:{port}" for port in ports]
+        folders = [node.environment["RABBITMQ_MNESIA_BASE"] for node in nodes]
+        super().__init__(name, "rabbitmq", durability, nodes, urls, folders=folders)
 
     def node(self, name, erlang_name, port, folder):
         folder.mkdir()
@@ -65,7 +67,7 @@ class RabbitMq(Server):
             "RABBITMQ_CONFIG_FILE": str(folder / "rabbitmq.conf"),
             "RABBITMQ_ADVANCED_CONFIG_FILE": str(folder / "advanced.config"),
             "RABBITMQ_ENABLED_PLUGINS_FILE": str(folder / "plugins"),
-            "RABBITMQ_MNESIA_BASE": str(folder),
+            "RABBITMQ_MNESIA_BASE": str(folder / "data"),
             "RABBITMQ_LOG_BASE": str(folder),
             "RABBITMQ_LOGS": "-",
             "RABBITMQ_SCHEDULER_BUSY_WAIT_THRESHOLD": "none",  # spinning would count as work
@@ -79,7 +81,8 @@ class RabbitMq(Server):
         self.mapper.await_ready()
         super().start()
         self.control("await_online_nodes", str(len(self.names)))
-        if version := re.search(r"RabbitMQ \S+ on Erlang \S+", self.nodes[0].log.read_text(errors="replace")):
+        version = re.search(r"RabbitMQ \S+ on Erlang \S+", self.nodes[0].log.read_text(errors="replace"))
+        if version and version[0] not in self.durability:
             self.durability += f"; {version[0]}"
 
     def kill(self):

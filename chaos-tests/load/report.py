@@ -236,6 +236,32 @@ def rolling_table(_rows, _servers, lines):
     return body
 
 
+ORDINARY_HEADINGS = [
+    "row", "server", "messages/s", "% of a core", "first tenth", "last tenth", "compiler", "resident MiB",
+    "p99 ms", "median second's", "worst second's", "slow seconds", "others' cores",
+]  # fmt: skip
+
+
+def ordinary_table(_rows, _servers, lines):
+    body = []
+    for line in (line for line in lines if line["row"] == "ordinary"):
+        periods, millis = line["periods"], [second["p99"] / 1000 for second in line["timeline"]]
+        body.append([
+            f"ordinary, {line['seconds']:.0f} s",
+            line["server"],
+            f"{rate(line):,.0f}{' !' if has_failures(line) else ''}",
+            *(f"{cores * 100:.0f}" for cores in (line["server_cores"], periods[0]["cores"], periods[-1]["cores"])),
+            f"{line['compiler_share'] * 100:.0f} %",
+            f"{max(period['resident_mib'] for period in periods):,.0f}",
+            "-" if line["mode"] == "perf-test" else f"{line['send_us']['p99'] / 1000:.1f}",
+            f"{median(millis):.1f}",
+            f"{max(millis):,.0f}",
+            sum(each >= SLOW_SECOND_MILLIS for each in millis),
+            f"{others_cores(line):.2f}",
+        ])  # fmt: skip
+    return body
+
+
 def markdown_table(headings, body):
     widths = [max(len(str(line[i])) for line in [headings, *body]) for i in range(len(headings))]
 
@@ -318,6 +344,12 @@ SECTIONS = [
         f"A rolling restart at half the rate of {WARM_ROW}. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms "
         "or more, counted from when each request was due, or no answer at all.",
         ROLLING_HEADINGS, rolling_table,
+    ),
+    (
+        "Ordinary use after a start. CPU and memory are sums over all nodes; the CPU includes the compiler, and the "
+        "memory is the highest of ten readings. p99 is that of a send: over the whole run, which PerfTest does not "
+        f"report, and within single seconds. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms or more.",
+        ORDINARY_HEADINGS, ordinary_table,
     ),
 ]  # fmt: skip
 

@@ -38,7 +38,7 @@ class Row:
             return False
         if self.is_idle():
             return True
-        if self.needs_cluster or self.restarts:
+        if self.needs_cluster or (self.restarts and not self.perf_test):
             return server.kind == "tern" and not server.closing and (len(server.nodes) > 1 or not self.needs_cluster)
         if self.at and server.closing and len(server.nodes) > 1:
             return False  # it does not tell strangers who leads
@@ -92,4 +92,8 @@ ROWS = [
     row("send-16-rate1000", "send --conns 16 --rate 1000", by_default=False),
     row("pc-16-rate1000", "pc --conns 16 --consumers 8 --rate 1000 --wait 1 --verify", by_default=False),
     row("in-flight-120k", "cycle --conns 16 --hold 119900", by_default=False),
+    row(
+        "ordinary", "pc --conns 16 --consumers 8 --rate 200 --wait 1 --verify --timeline", by_default=False,
+        restarts=True, perf_test="--producers 1 --rate 200 --confirm 8 --consumers 8 --qos 10",
+    ),  # fmt: skip
 ]

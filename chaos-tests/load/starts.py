@@ -1,4 +1,4 @@
-"""The rows in which nodes of Tern start: all at once, and one after another under load. Used by bench.py."""
+"""The rows in which nodes start: all at once, and one after another under load. Used by bench.py."""
 
 import concurrent.futures
 import contextlib
@@ -10,6 +10,7 @@ import loads
 COLD_SECONDS = 10
 PROBE_SECONDS = 0.5  # how often the load balancer asks each node whether it is ready
 LONGEST_ROLL_SECONDS = 900
+ORDINARY_PERIODS = 10
 
 
 def cold(row, server, queue, duration):
@@ -27,6 +28,37 @@ def cold(row, server, queue, duration):
             "first_answer_s": line["first_answer_monotonic_s"] - began,
             "elections": server.elections() - elections,
         }
+    finally:
+        server.kill()
+
+
+def usage_by_period(server, duration, ended):
+    """The CPU used in each tenth of the duration, in cores, and the resident memory of all nodes at its end."""
+    periods, seconds = [], duration / ORDINARY_PERIODS
+    began = last = time.monotonic()
+    used = server.cpu_seconds()
+    while len(periods) < ORDINARY_PERIODS and not ended.is_set():
+        ended.wait(began + (len(periods) + 1) * seconds - time.monotonic())
+        now, total = time.monotonic(), server.cpu_seconds()
+        resident = sum(node.resident_bytes() for node in server.nodes)
+        periods.append({"cores": (total - used) / (now - last), "resident_mib": resident / 2**20})
+        last, used = now, total
+    return periods
+
+
+def ordinary(row, server, queue, duration):
+    """A new cluster, under a light and steady load from the moment at which all its nodes are ready."""
+    server.forget()
+    ended = threading.Event()
+    try:
+        server.start()
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            periods = pool.submit(usage_by_period, server, duration, ended)
+            try:
+                line = loads.run(row, server, queue, duration, 0)
+            finally:
+                ended.set()
+        return line | {"periods": periods.result()}
     finally:
         server.kill()
 

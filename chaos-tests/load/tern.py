@@ -4,7 +4,6 @@ import functools
 import json
 import os
 import re
-import shutil
 import subprocess
 import urllib.request
 from pathlib import Path
@@ -19,10 +18,9 @@ HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node t
 class Tern(Server):
     """A server that can be asked about its partitions, unless it is closed."""
 
-    def __init__(self, admin_urls, folders, **server):
+    def __init__(self, admin_urls, **server):
         super().__init__(**server)
         self.admin_urls = admin_urls
-        self.folders = folders
 
     def pages(self, path):
         for url in self.admin_urls:
@@ -56,11 +54,6 @@ class Tern(Server):
 
     def hand_overs(self):
         return sum(len(HAND_OVER.findall(node.log.read_text(errors="replace"))) for node in self.nodes)
-
-    def forget(self):
-        """The next start is that of a new cluster."""
-        for folder in self.folders:
-            shutil.rmtree(folder, ignore_errors=True)
 
 
 @functools.cache
@@ -112,7 +105,7 @@ def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=Fa
     urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
     grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
     return Tern(
-        [f"http://127.0.0.1:{member['admin']}" for member in cluster], [data / member["id"] for member in cluster],
+        [f"http://127.0.0.1:{member['admin']}" for member in cluster],
         name=name, kind="tern", durability=durability + ("; the first release" if first else ""),
-        nodes=nodes, urls=urls, grpc=grpc, closing=closing,
+        nodes=nodes, urls=urls, grpc=grpc, closing=closing, folders=[data / member["id"] for member in cluster],
     )  # fmt: skip
