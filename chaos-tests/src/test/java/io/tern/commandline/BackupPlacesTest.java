@@ -192,7 +192,15 @@ class BackupPlacesTest {
   }
 
   private void restoreOpenBackup(Path data) {
-    assertThat(tern.run("cluster", "restore", backup.toString(), "--data=" + data).done().out())
+    // Not in its shortest form, like the usual ./data.
+    assertThat(
+            tern.run(
+                    "cluster",
+                    "restore",
+                    backup.toString(),
+                    "--data=" + data.resolveSibling("./" + data.getFileName()))
+                .done()
+                .out())
         .contains("access mode open and 0 active access keys");
   }
 

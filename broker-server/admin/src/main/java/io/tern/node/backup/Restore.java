@@ -103,8 +103,8 @@ final class Restore {
 
   private void copy(int partition, BackupFile file, Path checkpoint) throws IOException {
     String name = BackupRun.name(partition, file.getName());
-    Path target = checkpoint.resolve(file.getName()).normalize();
-    if (!checkpoint.equals(target.getParent())) {
+    Path target = checkpoint.resolve(file.getName());
+    if (!checkpoint.normalize().equals(target.normalize().getParent())) {
       throw CommandFailure.refused(
           place.show(ManifestFile.NAME) + " names a file outside the backup");
     }

@@ -169,7 +169,7 @@ public final class PeerCheckpoints implements CheckpointFetcher {
 
     private OutputStream open(String name) throws IOException {
       Path path = into.resolve(name).normalize();
-      if (!path.startsWith(into)) {
+      if (!path.startsWith(into.normalize())) {
         throw new IOException("a checkpoint file has a path outside its directory: " + name);
       }
       Files.createDirectories(path.getParent());

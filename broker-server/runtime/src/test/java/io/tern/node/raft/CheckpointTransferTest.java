@@ -136,11 +136,12 @@ class CheckpointTransferTest {
     return shelf.fetch("source", 0).get(30, TimeUnit.SECONDS);
   }
 
+  /** Its path is not in the shortest form, like the default data directory, ./data. */
   private ReplicaFolders receiver() {
     RaftPorts usual = source.leader().ports;
     return new ReplicaFolders(
         TestNode.PARTITION,
-        folder.resolve("receiver"),
+        folder.resolve("./receiver"),
         new RaftPorts(
             usual.rocks(),
             usual.machines(),
