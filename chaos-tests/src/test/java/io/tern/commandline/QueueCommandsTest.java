@@ -64,7 +64,7 @@ class QueueCommandsTest {
             "7",
             "--tag",
             "team=tea");
-    assertThat(created.done().out()).startsWith("queue \"create-me\" is there: http");
+    assertThat(created.done().out()).startsWith("queue \"create-me\" is ready: http");
 
     Map<QueueAttributeName, String> attributes = attributes("create-me");
     assertThat(attributes)
@@ -316,6 +316,8 @@ class QueueCommandsTest {
           sqs.receiveMessage(r -> r.queueUrl(work));
           return count(dead) == 1;
         });
+    assertThat(tern.run("queue", "peek", "redrive-dead").done().out())
+        .contains("receive 1  dead letter from redrive-work");
     assertThat(tern.run("queue", "redrive", "redrive-dead").done().out())
         .isEqualTo("moved 1 messages out of \"redrive-dead\"\n");
     assertThat(count(work)).isEqualTo(1);

@@ -94,7 +94,7 @@ class TopicCommandsTest {
             tern.run("topic", "create", "make-me", "--display-name", "Tea", "--tag", "a=b")
                 .done()
                 .out())
-        .startsWith("topic \"make-me\" is there: arn:aws:sns:");
+        .startsWith("topic \"make-me\" is ready: arn:aws:sns:");
     JsonNode fifo = tern.run("topic", "create", "make.fifo", "--output", "json").json();
     assertThat(fifo.get("arn").asText()).endsWith(":make.fifo");
 

@@ -73,6 +73,6 @@ class TlsGuideTest {
             "https://localhost:" + ports.getFirst() + "/000000000000/orders",
             "tern: This port takes TLS only",
             "tern: --tls-certificate is missing")
-        .containsOnlyOnce("a new authority");
+        .containsOnlyOnce("a new certificate authority");
   }
 }

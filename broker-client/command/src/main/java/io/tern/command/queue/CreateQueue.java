@@ -65,7 +65,7 @@ public final class CreateQueue implements Callable<Integer> {
                           .build())
                   .getQueueUrl();
           return Answer.of(
-              "queue \"" + name + "\" is there: " + url,
+              "queue \"" + name + "\" is ready: " + url,
               Value.fields().with("name", name).with("url", url));
         });
   }

@@ -33,6 +33,10 @@ record ReceivedMessage(Message message) {
     if (group != null) {
       head.append("  group ").append(Printable.cell(group));
     }
+    String source = system.get("DeadLetterQueueSourceArn");
+    if (source != null) {
+      head.append("  dead letter from ").append(source.substring(source.lastIndexOf(':') + 1));
+    }
     lines.add(state.isEmpty() ? head.toString() : head + "  " + state);
     new TreeMap<>(message.getMessageAttributesMap())
         .forEach((name, value) ->

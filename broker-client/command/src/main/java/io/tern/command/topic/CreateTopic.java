@@ -72,7 +72,7 @@ public final class CreateTopic implements Callable<Integer> {
         session -> {
           String arn = session.sns().createTopic(request).getTopicArn();
           return Answer.of(
-              "topic \"" + name + "\" is there: " + arn,
+              "topic \"" + name + "\" is ready: " + arn,
               Value.fields().with("name", name).with("arn", arn));
         });
   }

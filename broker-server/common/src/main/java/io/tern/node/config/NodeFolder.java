@@ -136,7 +136,7 @@ public final class NodeFolder implements AutoCloseable {
       if (Files.exists(folder.resolve(MARKS))
           || CONTENTS.stream().map(folder::resolve).anyMatch(Files::exists)) {
         throw new IOException(
-            "the data directory " + folder + " is in use already; restore into an empty one");
+            "the data directory " + folder + " already holds data; restore into an empty one");
       }
       Properties marks = fresh(UNFINISHED, nodeId);
       write(folder, marks);

@@ -142,7 +142,7 @@ public final class CertificatesCommand implements Callable<Integer> {
       return found;
     }
     CertifiedKey made = issuer.authority(Duration.ofDays(AUTHORITY_DAYS));
-    save("ca", "a new authority", made);
+    save("ca", "a new certificate authority", made);
     return made;
   }
 
@@ -157,7 +157,7 @@ public final class CertificatesCommand implements Callable<Integer> {
     console
         .out()
         .printf(
-            "%s.crt and .key for %s, until %s%n",
+            "wrote %s.crt and .key for %s, valid until %s%n",
             folder.resolve(name), whom, made.certificate().getNotAfter().toInstant());
     console.out().flush();
   }
