@@ -60,6 +60,36 @@ class TakeOutRightsTest {
                 .contains("operation=TakeOut", "queue=chosen-dead part=0 numbers=1 to=source"));
   }
 
+  @Test
+  void aRedriveToAWebhookNeedsThePermissionToPublish() {
+    Things things = new Things(node.owner, "redelivered");
+    String arn =
+        things
+            .call("sns ConfirmSubscription TopicArn={topic} Token={token}")
+            .get("SubscriptionArn");
+    things
+        .call(
+            "sns SetSubscriptionAttributes AttributeName=RedrivePolicy AttributeValue={redrive} SubscriptionArn="
+                + arn)
+        .done();
+    node.web.answer("/redelivered", 410, 200);
+    node.owner
+        .call("sns Publish", "TopicArn=" + things.get("topic"), "Message={\"cups\":2}")
+        .done();
+    String first = node.web.next("/redelivered").body();
+    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("redelivered"));
+
+    String request = "queue_url: 'redelivered' numbers: 1 to: 'source'";
+    node.user(ClosedNode.A, "no-publisher", "*", List.of("sqs:*"))
+        .grpc(ConsoleGrpc.getTakeOutMethod(), request)
+        .refused();
+    node.user(ClosedNode.A, "republisher", "*", List.of("sqs:*", "sns:Publish"))
+        .grpc(ConsoleGrpc.getTakeOutMethod(), request)
+        .done();
+
+    assertThat(node.web.next("/redelivered").body()).isEqualTo(first);
+  }
+
   private boolean hasCups(String queue) throws IOException {
     return node.tern("queue", "search", queue, "cups = 2").contains("looked at 1 of 1, found 1");
   }

@@ -77,7 +77,7 @@ public final class WebReceiver implements AutoCloseable {
   }
 
   /** Answers requests to the path with these statuses, the last of them for good. */
-  void answer(String path, Integer... statuses) {
+  public void answer(String path, Integer... statuses) {
     Deque<Integer> deque = new ArrayDeque<>(List.of(statuses));
     answers.put(path, deque);
   }

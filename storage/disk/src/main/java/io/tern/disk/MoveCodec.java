@@ -119,6 +119,7 @@ final class MoveCodec {
       case DEAD_LETTER -> io.tern.proto.log.MoveReason.MOVE_REASON_DEAD_LETTER;
       case REDRIVE -> io.tern.proto.log.MoveReason.MOVE_REASON_REDRIVE;
       case UNDELIVERED -> io.tern.proto.log.MoveReason.MOVE_REASON_UNDELIVERED;
+      case REDELIVERY -> io.tern.proto.log.MoveReason.MOVE_REASON_REDELIVERY;
       case RETURN -> io.tern.proto.log.MoveReason.MOVE_REASON_RETURN;
     };
   }
@@ -129,6 +130,7 @@ final class MoveCodec {
       case MOVE_REASON_REDRIVE -> MoveReason.REDRIVE;
       case MOVE_REASON_RETURN -> MoveReason.RETURN;
       case MOVE_REASON_UNDELIVERED -> MoveReason.UNDELIVERED;
+      case MOVE_REASON_REDELIVERY -> MoveReason.REDELIVERY;
       case MOVE_REASON_UNSPECIFIED, UNRECOGNIZED ->
           throw new UnreadableBytes("A message moves for a reason this version does not know.");
     };

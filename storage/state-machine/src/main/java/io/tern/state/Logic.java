@@ -33,7 +33,7 @@ public enum Logic {
   SUBSCRIPTION_REDRIVE(
       8,
       "2026-12-26",
-      "A subscription's dead letter records the subscription, and can be delivered to it again."),
+      "The outbox may hold a dead letter that goes back to its subscription's delivery queue."),
   STREAMS(9, "2026-12-26", "The log may hold the commands and definitions of Kinesis streams.");
 
   private final int level;

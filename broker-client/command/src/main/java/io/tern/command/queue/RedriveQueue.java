@@ -1,15 +1,18 @@
 package io.tern.command.queue;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.rpc.QueueNames;
 import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
+import io.tern.proto.console.GetSeriesRequest;
+import io.tern.proto.console.QueueFigures;
 import io.tern.proto.sqs.ListMessageMoveTasksRequest;
 import io.tern.proto.sqs.ListMessageMoveTasksResultEntry;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
@@ -23,9 +26,11 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "redrive",
     description = {
-      "Moves messages from a dead-letter queue back to their source, or to another queue.",
+      "Moves messages from a dead-letter queue back to their source queue or subscription, or to another queue.",
       "The command shows its progress until the move is complete. Interrupting it does not"
-          + " cancel the move."
+          + " cancel the move.",
+      "If subscriptions use the queue, the command moves the messages itself, in batches."
+          + " Interrupting it then leaves the remaining messages in the queue."
     },
     footer = {
       "  tern queue redrive failed",
@@ -41,7 +46,7 @@ public final class RedriveQueue implements Callable<Integer> {
       names = "--to",
       paramLabel = "NAME",
       description =
-          "The destination queue. If you omit it, each message returns to its source queue.")
+          "The destination queue. If you omit it, each message returns to its source queue or subscription.")
   private @Nullable String destination;
 
   @CommandLine.Option(
@@ -65,6 +70,9 @@ public final class RedriveQueue implements Callable<Integer> {
         console,
         session -> {
           String arn = QueueNames.arn(session, name);
+          if (needsBatches(session)) {
+            return inBatches(session);
+          }
           String handle = start(session, arn);
           if (noWait) {
             return Answer.of(
@@ -76,6 +84,36 @@ public final class RedriveQueue implements Callable<Integer> {
           }
           return await(session, arn);
         });
+  }
+
+  /** A move task refuses a queue that only subscriptions use, and knows no subscriptions. */
+  private boolean needsBatches(Session session) {
+    GetSeriesRequest request =
+        GetSeriesRequest.newBuilder().setQueueUrl(QueueNames.url(session, name)).build();
+    try {
+      QueueFigures queue = session.console().getSeries(request).getQueue();
+      return queue.getOnlyForSubscriptions()
+          || (queue.getForSubscriptions() && destination == null && !noWait);
+    } catch (StatusRuntimeException failure) {
+      if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  private Answer inBatches(Session session) {
+    if (noWait) {
+      throw CommandFailure.refused(
+          "--no-wait does not work for the dead letters of subscriptions; run the command without it");
+    }
+    if (rate != null && (rate < 1 || rate > CommandLimits.MOVE_RATE)) {
+      throw CommandFailure.refused("--rate must be between 1 and " + CommandLimits.MOVE_RATE);
+    }
+    String to = destination == null ? "source" : QueueNames.url(session, destination);
+    return completed(
+        new BatchRedrive(session, QueueNames.url(session, name), to, rate == null ? 0 : rate)
+            .run(ProgressBar.on(console)));
   }
 
   private String start(Session session, String arn) {
@@ -102,7 +140,7 @@ public final class RedriveQueue implements Callable<Integer> {
         if (!task.getStatus().equals("RUNNING") && !task.getStatus().equals("CANCELLING")) {
           return answer(task);
         }
-        pause();
+        BatchRedrive.pause(CommandLimits.PROGRESS_MILLIS);
       }
     } finally {
       progress.end();
@@ -119,12 +157,13 @@ public final class RedriveQueue implements Callable<Integer> {
                   task.getApproximateNumberOfMessagesMoved(),
                   task.getFailureReason().isEmpty() ? "" : ": " + task.getFailureReason()));
     }
+    return completed(task.getApproximateNumberOfMessagesMoved());
+  }
+
+  private Answer completed(long moved) {
     return Answer.of(
-        "moved " + task.getApproximateNumberOfMessagesMoved() + " messages out of \"" + name + "\"",
-        Value.fields()
-            .with("queue", name)
-            .with("status", task.getStatus())
-            .with("moved", task.getApproximateNumberOfMessagesMoved()));
+        "moved " + moved + " messages out of \"" + name + "\"",
+        Value.fields().with("queue", name).with("status", "COMPLETED").with("moved", moved));
   }
 
   /** The task that was started last. */
@@ -139,14 +178,5 @@ public final class RedriveQueue implements Callable<Integer> {
             .findFirst();
     return task.orElseThrow(() ->
         CommandFailure.refused("the move of \"" + name + "\" is no longer listed by the cluster"));
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(CommandLimits.PROGRESS_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(Exit.FAILED, "interrupted; the move continues in the cluster", e);
-    }
   }
 }

@@ -54,7 +54,7 @@ public final class TakeOutMessages implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--to-source",
-      description = "Moves each dead-lettered message back to its source.")
+      description = "Moves each dead-lettered message back to its source queue or subscription.")
   private boolean toSource;
 
   @CommandLine.Option(

@@ -55,6 +55,9 @@ public final class CommandLimits {
   /** Messages of one look, as in the API. */
   public static final int PEEK_PAGE = 100;
 
+  /** Messages per second of a redrive, as in the API. */
+  public static final int MOVE_RATE = 500;
+
   /** Longest time that bench measures. */
   public static final int BENCH_SECONDS = 3_600;
 

@@ -12,6 +12,7 @@ import io.tern.protocols.Needs.Right;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -215,6 +216,17 @@ public final class RequestAuthorizer {
         authorizer.check(
             caller.identity(), AccessRequest.of(right.action(), caller.region(), queue));
       }
+    }
+  }
+
+  /**
+   * Checks an action on a topic that the request does not name.
+   *
+   * @throws TernException when the caller lacks the permission
+   */
+  public void checkTopic(String action, Caller caller, TopicDefinition topic) {
+    if (!authorizer.isOpen()) {
+      authorizer.check(caller.identity(), AccessRequest.of(action, topic));
     }
   }
 

@@ -77,6 +77,7 @@ record CallerView(
             .setDeleted(reading.getDeleted())
             .setSeverity(row.severity())
             .setExpired(reading.getExpired())
+            .setForSubscriptions(!whole.facts().topic().isEmpty())
             .setOnlyForSubscriptions(row.facts().onlyForSubscriptions())
             .setTakesDeadLetters(row.facts().takesDeadLetters());
     for (PartitionId partition : row.queue().partitions().subList(0, row.queue().parts())) {

@@ -15,5 +15,10 @@ public enum MoveReason {
    * It is a notification by value: one that could not be delivered to the world and goes to the
    * subscription's dead-letter queue, or one that is replayed. Nobody takes it back.
    */
-  UNDELIVERED
+  UNDELIVERED,
+  /**
+   * A subscription's dead letter goes back to its delivery queue. Unlike a redriven message, it
+   * stays a notification. Needs {@code Logic.SUBSCRIPTION_REDRIVE}.
+   */
+  REDELIVERY
 }

@@ -60,7 +60,7 @@ final class MovedMessageRules {
     }
     changes.add(
         switch (parked.reason()) {
-          case REDRIVE, UNDELIVERED -> stored(moved, settings);
+          case REDRIVE, REDELIVERY, UNDELIVERED -> stored(moved, settings);
           case DEAD_LETTER, RETURN -> arrived(moved, settings);
         });
     effects.add(new MessagesReady(parked.target(), 1));
@@ -72,7 +72,7 @@ final class MovedMessageRules {
 
   private boolean missed(MovedMessage moved) {
     return switch (moved.parked().reason()) {
-      case DEAD_LETTER, REDRIVE -> sendBack(moved);
+      case DEAD_LETTER, REDRIVE, REDELIVERY -> sendBack(moved);
       case RETURN -> true;
       case UNDELIVERED -> {
         effects.add(new NotificationDropped(moved.parked().target()));
@@ -125,9 +125,9 @@ final class MovedMessageRules {
     ParkedMessage parked = moved.parked();
     Arrival past = parked.arrival();
     Arrival back =
-        parked.reason() == MoveReason.REDRIVE
-            ? past
-            : new Arrival(null, past.receiveCount(), past.firstReceivedMillis());
+        parked.reason() == MoveReason.DEAD_LETTER
+            ? new Arrival(null, past.receiveCount(), past.firstReceivedMillis())
+            : past;
     ParkedMessage returning = parked.back(back);
     changes.add(
         parking.append(

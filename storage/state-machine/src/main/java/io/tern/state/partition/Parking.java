@@ -75,7 +75,7 @@ final class Parking {
         new ParkedMessage(
             target.queue(),
             queue.queue(),
-            MoveReason.REDRIVE,
+            target.isDeliveryQueue() ? MoveReason.REDELIVERY : MoveReason.REDRIVE,
             taskId,
             past,
             ageMillis(queue, number));

@@ -160,10 +160,13 @@ final class Commands {
   }
 
   private @Nullable MoveTarget destination(Line line) {
-    String name = line.text("to", "");
-    return name.isEmpty()
-        ? null
-        : Objects.requireNonNull(machines.target(names.id(name), name), "a destination");
+    String subscriber = line.text("subscriber", "");
+    String name = line.text("to", subscriber);
+    if (name.isEmpty()) {
+      return null;
+    }
+    MoveTarget to = Objects.requireNonNull(machines.target(names.id(name), name), "a destination");
+    return subscriber.isEmpty() ? to : MoveTarget.ofDeliveryQueue(to.queue(), to.partition());
   }
 
   private List<MoveRoute> routes(Line line) {

@@ -167,6 +167,7 @@ final class Telling {
           case DEAD_LETTER -> "dead letter";
           case REDRIVE -> "redriven message";
           case UNDELIVERED -> "undelivered message";
+          case REDELIVERY -> "redelivered notification";
           case RETURN -> "returned message";
         };
     return what + " from " + queue(parked.source()) + " to " + queue(parked.target());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.tern.disk.PeekedRow;
 import io.tern.disk.PeekedRows;
+import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.secrets.EncryptedMessages;
@@ -135,7 +136,17 @@ final class Browse {
     answer
         .addMessagesBuilder()
         .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
-        .setBodyBytes(body.size());
+        .setBodyBytes(body.size())
+        .setSubscription(subscriptionOf(row.message().content()));
+  }
+
+  private static long subscriptionOf(StoredContent content) {
+    return switch (content) {
+      case StoredContent.Plain _ -> 0;
+      case StoredContent.Reference reference -> reference.notification().subscription().number();
+      case StoredContent.Inline inline ->
+          StoredNotifications.content(inline.content()).getSubscription();
+    };
   }
 
   /** Only a search makes text of a whole body, which takes longer than reading it. */

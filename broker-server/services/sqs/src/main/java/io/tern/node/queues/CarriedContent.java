@@ -42,16 +42,16 @@ final class CarriedContent {
     return switch (parked.reason()) {
       case REDRIVE -> withNewId(content);
       case DEAD_LETTER -> group.isEmpty() ? messages.again(content) : knownByItsId(content);
-      case UNDELIVERED, RETURN -> messages.again(content);
+      case UNDELIVERED, REDELIVERY, RETURN -> messages.again(content);
     };
   }
 
-  /** A redriven notification is a message like any other from then on. */
+  /** A redriven notification is a message like any other from then on; a redelivered one is not. */
   private Bytes ofNotification(ParkedMessage parked, Bytes inline) {
     return switch (parked.reason()) {
       case REDRIVE ->
           withNewId(rendering.plain(messages.open(StoredNotifications.content(inline))));
-      case DEAD_LETTER, UNDELIVERED, RETURN ->
+      case DEAD_LETTER, UNDELIVERED, REDELIVERY, RETURN ->
           keyring.seals() ? messages.seal(StoredNotifications.content(inline)) : inline;
     };
   }

@@ -65,11 +65,12 @@ final class BrowseApi {
             .addAllNumbers(request.getNumbersList());
     return directory
         .find(caller, name)
-        .thenCompose(queue -> ask(caller, queue, request.getPart(), call));
+        .thenCompose(queue ->
+            ask(caller, queue, request.getPart(), call).thenApply(answer -> result(queue, answer)));
   }
 
   /** What the leader of that part finds; he stops when the caller has gone. */
-  CompletableFuture<BrowseMessagesResult> ask(
+  CompletableFuture<BrowseAnswer> ask(
       Caller caller, QueueDefinition queue, int part, BrowseCall.Builder call) {
     Ranges.check("Part", part, 0, queue.parts() - 1, Ranges.BETWEEN);
     CompletableFuture<BrowseAnswer> asked = queues.browse(queue.part(part), call);
@@ -77,7 +78,7 @@ final class BrowseApi {
     return caller
         .bringHome(asked)
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)))
-        .thenApply(answer -> result(queue, answer));
+        .thenApply(BrowseApi::unlessBusy);
   }
 
   /** A leader of an older version refuses as if he had too much to do. */
@@ -100,12 +101,20 @@ final class BrowseApi {
             + " messages: finish the upgrade first.");
   }
 
-  private BrowseMessagesResult result(QueueDefinition queue, BrowseAnswer answer) {
+  private static BrowseAnswer unlessBusy(BrowseAnswer answer) {
     if (answer.getBusy()) {
       throw new TernException(
           ErrorCode.REQUEST_THROTTLED,
           "Too many browse or search requests are in progress. Please try again.");
     }
+    return answer;
+  }
+
+  PeekedMessage shown(QueueDefinition queue, BrowseAnswer.Found found) {
+    return peeking.shown(queue, PeekCodec.message(found.getPeeked()));
+  }
+
+  private BrowseMessagesResult result(QueueDefinition queue, BrowseAnswer answer) {
     BrowseMessagesResult.Builder result =
         BrowseMessagesResult.newBuilder()
             .setLookedAt(answer.getLookedAt())
@@ -114,10 +123,7 @@ final class BrowseApi {
             .setIncomplete(answer.getIncomplete())
             .setParts(queue.parts());
     for (BrowseAnswer.Found found : answer.getMessagesList()) {
-      result
-          .addMessagesBuilder()
-          .setPeeked(peeking.shown(queue, PeekCodec.message(found.getPeeked())))
-          .setSizeBytes(found.getBodyBytes());
+      result.addMessagesBuilder().setPeeked(shown(queue, found)).setSizeBytes(found.getBodyBytes());
     }
     return result.build();
   }

@@ -8,10 +8,12 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.queues.QueueRouter;
-import io.tern.proto.console.BrowsedMessage;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
+import io.tern.proto.messaging.PeekedMessage;
+import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.SqsProto;
@@ -21,12 +23,17 @@ import io.tern.state.Arn;
 import io.tern.state.ChosenMessage;
 import io.tern.state.ChosenMessage.Fate;
 import io.tern.state.Command;
+import io.tern.state.Logic;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
+import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
+import io.tern.state.catalogue.SubscriptionDefinition;
+import io.tern.state.catalogue.SubscriptionState;
+import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +49,9 @@ import org.jspecify.annotations.Nullable;
 final class TakeOutApi {
   private static final String SOURCE = "source";
   private static final String NOWHERE = "nowhere";
+  private static final String NO_SOURCE = "it has no source queue";
+  private static final String OUTBOX_FULL =
+      "too many messages are already being moved there; try again";
   private static final String GONE = "it is not in the queue any more";
   private static final Needs SEND =
       Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
@@ -116,7 +126,7 @@ final class TakeOutApi {
       case IN_FLIGHT -> Optional.of("it is in flight");
       case DELAYED -> Optional.of("it is still delayed in a FIFO queue");
       case GROUP_LOCKED -> Optional.of("an earlier message of its group is in flight");
-      case OUTBOX_FULL -> Optional.of("too many messages are already being moved there; try again");
+      case OUTBOX_FULL -> Optional.of(OUTBOX_FULL);
     };
   }
 
@@ -161,9 +171,10 @@ final class TakeOutApi {
           .thenApply(this::result);
     }
 
-    private void choose(BrowsedMessage found) {
-      long number = found.getPeeked().getNumber();
-      Message message = found.getPeeked().getMessage();
+    private void choose(BrowseAnswer.Found found) {
+      PeekedMessage peeked = browsing.shown(queue, found);
+      long number = peeked.getNumber();
+      Message message = peeked.getMessage();
       int place = request.getNumbersList().indexOf(number);
       if (request.getMessageIdsCount() > 0
           && !request.getMessageIds(place).equals(message.getMessageId())) {
@@ -173,8 +184,8 @@ final class TakeOutApi {
       if (request.getTo().equals(SOURCE)) {
         Arn.queue(message.getAttributesOrDefault("DeadLetterQueueSourceArn", ""))
             .ifPresentOrElse(
-                source -> chooseFor(source, number, group),
-                () -> skipped.put(number, "it has no source queue"));
+                source -> chooseFor(source, SOURCE, number, group),
+                () -> chooseForSubscription(found.getSubscription(), number, group));
       } else {
         chosen.add(
             new ChosenMessage(
@@ -182,13 +193,43 @@ final class TakeOutApi {
       }
     }
 
-    private void chooseFor(QueueName name, long number, String group) {
+    private void chooseFor(QueueName name, String role, long number, String group) {
       QueueDefinition source = directory.mirror().find(name).orElse(null);
       if (source == null) {
-        skipped.put(number, "its source queue " + name.name() + " no longer exists");
+        skipped.put(number, "its " + role + " queue " + name.name() + " no longer exists");
       } else {
         authorizer.checkQueue(SEND, caller, source);
         chosen.add(new ChosenMessage(number, group, target(source, group)));
+      }
+    }
+
+    /** A leader of an older version names no subscription, and its relay would lose the message. */
+    private void chooseForSubscription(long id, long number, String group) {
+      CatalogueMirror mirror = directory.mirror();
+      SubscriptionDefinition subscription =
+          mirror.subscriptions().find(new SubscriptionId(id)).orElse(null);
+      TopicDefinition topic =
+          subscription == null ? null : mirror.topics().find(subscription.topic()).orElse(null);
+      if (!Logic.SUBSCRIPTION_REDRIVE.in(mirror.cluster().logic())) {
+        skipped.put(number, NO_SOURCE + ", and redrive to a subscription needs all nodes upgraded");
+      } else if (id == 0) {
+        skipped.put(number, NO_SOURCE);
+      } else if (subscription == null
+          || topic == null
+          || subscription.state() != SubscriptionState.CONFIRMED) {
+        skipped.put(number, "its subscription no longer exists");
+      } else if (subscription.deliveryQueue() != null) {
+        authorizer.checkTopic("sns:Publish", caller, topic);
+        MoveTarget target =
+            MoveTarget.ofDeliveryQueue(subscription.deliveryQueue(), topic.partition());
+        chosen.add(new ChosenMessage(number, group, target));
+      } else {
+        // A message that lies in the subscribed queue itself was delivered.
+        Arn.queue(subscription.endpoint())
+            .filter(subscribed -> !subscribed.equals(queue.name()))
+            .ifPresentOrElse(
+                subscribed -> chooseFor(subscribed, "subscribed", number, group),
+                () -> skipped.put(number, NO_SOURCE));
       }
     }
 
@@ -211,7 +252,12 @@ final class TakeOutApi {
         whySkipped(fates.get(i))
             .ifPresentOrElse(why -> skipped.put(number, why), () -> result.addTaken(number));
       }
-      skipped.forEach((number, why) -> result.addSkippedBuilder().setNumber(number).setWhy(why));
+      skipped.forEach((number, why) ->
+          result
+              .addSkippedBuilder()
+              .setNumber(number)
+              .setWhy(why)
+              .setTryAgain(why.equals(OUTBOX_FULL)));
       AuditLog.takenOut(caller, request, result.getTakenList());
       return result.build();
     }
