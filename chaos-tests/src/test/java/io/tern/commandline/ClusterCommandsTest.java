@@ -95,7 +95,7 @@ class ClusterCommandsTest {
     assertThat(tern.run("cluster", "settings", "--leader-zone", "moon").err())
         .contains("No node is in the zone \"moon\"");
     assertThat(tern.run("cluster", "settings", "--partitions", "1").err())
-        .contains("The number of partitions may rise from 2");
+        .contains("The number of partitions can only be increased, and must be from 2");
   }
 
   @Test

@@ -288,9 +288,9 @@ class QueueCommandsTest {
     assertThat(json.get("attributes").get("TernPartitions").asText()).isEqualTo("2");
 
     assertThat(tern.run("queue", "spread", "spread-me", "--partitions", "1").err())
-        .contains("The queue is spread over 2 partitions and stays so.");
+        .contains("The queue is spread over 2 partitions, and that number cannot be reduced.");
     assertThat(tern.run("queue", "spread", "spread-me", "--partitions", "99").err())
-        .contains("The cluster has 2 partitions for queues.");
+        .contains("The cluster has only 2 partitions for queues.");
     assertThat(tern.run("queue", "create", "spread-new", "--partitions", "2").exit()).isZero();
   }
 

@@ -122,7 +122,7 @@ class SpreadQueueTest {
 
     assertThatThrownBy(() -> setPartitions(queue, "1"))
         .isInstanceOf(SqsException.class)
-        .hasMessageContaining("is spread over 2 partitions and stays so");
+        .hasMessageContaining("is spread over 2 partitions, and that number cannot be reduced");
     assertThatThrownBy(() -> setPartitions(queue, "100"))
         .isInstanceOf(SqsException.class)
         .hasMessageContaining("partitions for queues");

@@ -141,7 +141,7 @@ final class QueryParameters {
         return (byte) (high << 4 | low);
       }
     }
-    throw malformed("A percent sign is not followed by two hexadecimal digits.");
+    throw malformed("A percent sign in the parameters is not followed by two hexadecimal digits.");
   }
 
   private static String utf8(byte[] bytes, int size) {

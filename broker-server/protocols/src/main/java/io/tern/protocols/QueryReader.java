@@ -136,7 +136,7 @@ final class QueryReader {
     for (QueryParameters entry : entries) {
       String name = key(entry, member);
       if (name != null && !names.add(name)) {
-        throw invalid(name, member, "It is there more than once.");
+        throw invalid(name, member, "The parameter is given more than once.");
       }
     }
   }

@@ -123,7 +123,7 @@ class AwsQueryTest {
             "Action=SendMessage&MessageAttribute.1.Name=a&MessageAttribute.1.Value.StringValue=x"
                 + "&MessageAttribute.2.Name=a&MessageAttribute.2.Value.StringValue=y"),
         ErrorCode.INVALID_PARAMETER_VALUE,
-        "Value a for parameter MessageAttribute is invalid. Reason: It is there more than once.");
+        "Value a for parameter MessageAttribute is invalid. Reason: The parameter is given more than once.");
   }
 
   @ParameterizedTest
@@ -132,7 +132,7 @@ class AwsQueryTest {
     assertRefused(
         Requests.form("/", "Action=SendMessage&MessageBody=" + value),
         ErrorCode.MALFORMED_QUERY_STRING,
-        "A percent sign is not followed by two hexadecimal digits.");
+        "A percent sign in the parameters is not followed by two hexadecimal digits.");
   }
 
   @ParameterizedTest

@@ -16,7 +16,8 @@ public final class LogicRules {
   public static Decision advance(int current, AdvanceLogic command) {
     if (command.level() < current) {
       return Rejections.of(
-          ErrorCode.INVALID_PARAMETER_VALUE, "Logic is at level " + current + " and stays there.");
+          ErrorCode.INVALID_PARAMETER_VALUE,
+          "The level of logic is already " + current + " and cannot be lowered.");
     }
     return command.level() == current
         ? Decision.reply(new Reply.Done())

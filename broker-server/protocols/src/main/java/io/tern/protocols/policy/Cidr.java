@@ -49,6 +49,6 @@ public record Cidr(InetAddress first, int prefixBits) {
 
   private static IllegalArgumentException malformed(String text) {
     return new IllegalArgumentException(
-        "'" + text + "' is not a range of addresses; write 10.0.0.0/8 or fd00::/8");
+        "'" + text + "' is not a CIDR range, such as 10.0.0.0/8 or fd00::/8");
   }
 }

@@ -83,7 +83,7 @@ public final class PolicyMistakes {
         statement.actions().stream().anyMatch(each -> each.matches(single.lowerCase()));
     return namesBoth
         ? Optional.empty()
-        : Optional.of(start + "; batches are decided by " + single.name() + ".");
+        : Optional.of(start + "; batch requests are authorized by " + single.name() + ".");
   }
 
   private static Stream<String> malformedActions(Statement statement) {
@@ -106,7 +106,7 @@ public final class PolicyMistakes {
         .map(arn ->
             "has the resource "
                 + quoted(arn)
-                + ", but no name contains a comma, a blank or a character beyond ASCII.");
+                + ", but no name contains a comma, a space or a non-ASCII character.");
   }
 
   private static Stream<String> malformedValues(Statement statement) {

@@ -70,7 +70,7 @@ public final class PolicyReader {
     }
     Members document =
         JsonValue.parseUnique(json)
-            .orElseThrow(() -> wrong("it is no JSON object, or has a member twice"));
+            .orElseThrow(() -> wrong("it is not a JSON object, or it has a duplicate key"));
     return new PolicyReader(owner).document(name, document.members());
   }
 
@@ -99,7 +99,7 @@ public final class PolicyReader {
     Set<String> labels = new HashSet<>();
     for (JsonValue each : each(members.get("Statement"))) {
       if (!(each instanceof Members parts)) {
-        throw wrong("a Statement is no object");
+        throw wrong("a Statement is not an object");
       }
       Statement statement = statement(parts.members());
       if (!statement.label().isEmpty() && !labels.add(statement.label())) {
@@ -153,7 +153,7 @@ public final class PolicyReader {
     }
     int variable = hasVariables ? text.indexOf("${") : -1;
     if (variable >= 0 && Arn.split(text.substring(0, variable)).isEmpty()) {
-      throw wrong("a Resource has a variable before its last part: " + text);
+      throw wrong("a Resource may have a variable only in the last part of its ARN: " + text);
     }
     return ArnPattern.ofResource(PolicyText.of(text, hasVariables), owner == Owner.IDENTITY);
   }
@@ -161,7 +161,7 @@ public final class PolicyReader {
   private @Nullable Principals principals(Map<String, JsonValue> parts, boolean allows) {
     if (owner == Owner.IDENTITY) {
       if (parts.containsKey("Principal") || parts.containsKey("NotPrincipal")) {
-        throw wrong("a policy of a user or role names no Principal");
+        throw wrong("a policy of a user or role must not have a Principal");
       }
       return null;
     }
@@ -172,7 +172,7 @@ public final class PolicyReader {
     }
     boolean isNot = oneOf(parts, "Principal", "NotPrincipal");
     if (isNot && allows) {
-      throw wrong("NotPrincipal is for Deny only");
+      throw wrong("NotPrincipal can only be used with Deny");
     }
     JsonValue value = parts.get(isNot ? "NotPrincipal" : "Principal");
     if (value instanceof Text all && all.text().equals("*")) {
@@ -192,11 +192,11 @@ public final class PolicyReader {
             case "Service" -> services.addAll(texts(names, kind));
             // Nobody comes with a canonical id, and who comes with a token has a role by then.
             case "Federated", "CanonicalUser" -> texts(names, kind).forEach(named::add);
-            default -> throw wrong("an unknown kind of Principal: " + kind);
+            default -> throw wrong("it has an unknown type of Principal: " + kind);
           }
         });
     if (services.contains("*")) {
-      throw wrong("a Service is named by an asterisk");
+      throw wrong("a Service principal cannot be an asterisk");
     }
     return new Principals(
         named.remove("*"), Set.copyOf(accounts), Set.copyOf(named), Set.copyOf(services));
@@ -212,7 +212,7 @@ public final class PolicyReader {
     if (ACCOUNT.matcher(number).matches()) {
       accounts.add(number);
     } else if (name.length() > 1 && name.contains("*")) {
-      throw wrong("a Principal has an asterisk inside: " + name);
+      throw wrong("a Principal cannot contain a partial wildcard: " + name);
     } else {
       named.add(name);
     }
@@ -224,13 +224,13 @@ public final class PolicyReader {
       return conditions;
     }
     if (!(value instanceof Members operators)) {
-      throw wrong("a Condition is no object");
+      throw wrong("a Condition is not an object");
     }
     operators
         .members()
         .forEach((operator, compared) -> {
           if (!(compared instanceof Members keys)) {
-            throw wrong("what " + operator + " compares is no object");
+            throw wrong("the value of " + operator + " is not an object");
           }
           keys.members()
               .forEach((key, values) ->
@@ -241,7 +241,7 @@ public final class PolicyReader {
                               texts(values, key).stream()
                                   .map(text -> PolicyText.of(text, hasVariables))
                                   .toList())
-                          .orElseThrow(() -> wrong("an unknown operator: " + operator))));
+                          .orElseThrow(() -> wrong("it has an unknown operator: " + operator))));
         });
     return List.copyOf(conditions);
   }
@@ -249,7 +249,7 @@ public final class PolicyReader {
   /** Which of the two a statement has, the second meaning all but these. */
   private static boolean oneOf(Map<String, JsonValue> parts, String these, String others) {
     if (parts.containsKey(these) == parts.containsKey(others)) {
-      throw wrong("a statement has both or none of " + these + " and " + others);
+      throw wrong("a statement must have exactly one of " + these + " and " + others);
     }
     return parts.containsKey(others);
   }
@@ -257,7 +257,7 @@ public final class PolicyReader {
   private static void known(Map<String, JsonValue> members, Set<String> names) {
     for (String name : members.keySet()) {
       if (!names.contains(name)) {
-        throw wrong("an unknown element: " + name);
+        throw wrong("it has an unknown element: " + name);
       }
     }
   }
@@ -265,7 +265,7 @@ public final class PolicyReader {
   private static List<String> texts(@Nullable JsonValue value, String name) {
     List<String> texts = each(value).stream().map(each -> text(each, name)).toList();
     if (texts.isEmpty()) {
-      throw wrong(name + " names nothing");
+      throw wrong(name + " is an empty list");
     }
     return texts;
   }
@@ -275,7 +275,7 @@ public final class PolicyReader {
     return switch (value) {
       case Text text -> text.text();
       case Literal literal when !literal.text().equals("null") -> literal.text();
-      case null, default -> throw wrong(name + " is no text");
+      case null, default -> throw wrong(name + " is not a string");
     };
   }
 

@@ -22,7 +22,8 @@ public record Verdict(Reason reason, String decidedBy) {
 
     /** Tern's own: AWS never stores such a policy. */
     RESOURCE_UNREADABLE(
-        "because the resource-based policy cannot be read. The owner of the account can replace it; 'tern access export' shows what is wrong with it");
+        "because the resource-based policy cannot be read. The account's root user"
+            + " can replace it; 'tern access export' shows what is wrong with it");
 
     private final String text;
 

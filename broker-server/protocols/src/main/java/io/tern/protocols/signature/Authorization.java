@@ -40,7 +40,7 @@ record Authorization(String credential, String signedHeaders, String signature) 
 
   private static String value(String header, int equals, int end, String before) {
     if (!before.isEmpty()) {
-      throw Refusals.incomplete("The Authorization header has a part twice.");
+      throw Refusals.incomplete("The Authorization header has the same parameter twice.");
     }
     return equals < end && header.charAt(equals) == '='
         ? header.substring(equals + 1, end).strip()

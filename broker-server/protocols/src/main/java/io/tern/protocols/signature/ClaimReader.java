@@ -40,7 +40,8 @@ public final class ClaimReader {
     Map<String, String> inUrl = ofUrl(request.rawQuery());
     boolean isInUrl = inUrl.containsKey(SIGNATURE) || inUrl.containsKey(CREDENTIAL);
     if (inHeader && isInUrl) {
-      throw Refusals.incomplete("A request is signed in its header or in its URL, not in both.");
+      throw Refusals.incomplete(
+          "A request can be signed in its Authorization header or in its URL, but not in both.");
     }
     if (inHeader) {
       return Optional.of(ofHeader(request, header));
@@ -184,7 +185,7 @@ public final class ClaimReader {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
     } catch (IllegalArgumentException malformed) {
-      throw Refusals.incomplete("A parameter of the URL has a malformed escape.");
+      throw Refusals.incomplete("A parameter of the URL has invalid percent-encoding.");
     }
   }
 }

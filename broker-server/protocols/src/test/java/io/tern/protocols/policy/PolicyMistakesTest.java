@@ -51,7 +51,7 @@ class PolicyMistakesTest {
     "sgs:PurgeQueue, the nearest is sqs:PurgeQueue.",
     "tern:BackupPartitions, the nearest is tern:BackUpPartition.",
     "sts:AsumeRole, the nearest is sts:AssumeRole.",
-    "sqs:SendMessageBatch, batches are decided by sqs:SendMessage."
+    "sqs:SendMessageBatch, batch requests are authorized by sqs:SendMessage."
   })
   void anUnknownActionIsAcceptedWithAWarning(String action, String hint) {
     String parts = "'Action':'" + action + "','Resource':'*'";

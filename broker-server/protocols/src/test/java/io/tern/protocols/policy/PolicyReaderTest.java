@@ -21,12 +21,12 @@ class PolicyReaderTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "\"Action\": \"sqs:*\", \"Action\": \"*\", \"Resource\": \"*\" | or has a member twice",
-        "\"Action\": \"*\", \"NotAction\": \"sqs:*\", \"Resource\": \"*\" | both or none of Action",
-        "\"Action\": \"*\" | both or none of Resource and NotResource",
+        "\"Action\": \"sqs:*\", \"Action\": \"*\", \"Resource\": \"*\" | has a duplicate key",
+        "\"Action\": \"*\", \"NotAction\": \"sqs:*\", \"Resource\": \"*\" | exactly one of Action",
+        "\"Action\": \"*\" | exactly one of Resource and NotResource",
         "\"Action\": \"*\", \"Resource\": \"orders\" | neither an ARN nor an asterisk: orders",
-        "\"Action\": \"*\", \"Resource\": \"arn:aws:sqs:*:${aws:username}:q\" | a variable before",
-        "\"Action\": \"*\", \"Resource\": \"*\", \"Principal\": \"*\" | names no Principal",
+        "\"Action\": \"*\", \"Resource\": \"arn:aws:sqs:*:${aws:username}:q\" | a variable only in the last",
+        "\"Action\": \"*\", \"Resource\": \"*\", \"Principal\": \"*\" | must not have a Principal",
         "\"Action\": \"*\", \"Resource\": \"*\", \"Condition\": {\"Like\": {\"a\": \"b\"}} | Like",
         "\"Action\": \"*\", \"Resource\": \"*\", \"Condition\": {\"NullIfExists\": {\"a\": \"true\"}}"
             + " | an unknown operator: NullIfExists",

@@ -25,11 +25,12 @@ public final class Mails {
     String unsubscribe = links.unsubscribe(notice.subscriptionArn());
     String text =
         notice.text()
-            + "\n\n--\nYou receive this mail because this address is subscribed to the topic "
+            + "\n\n--\nYou are receiving this email because this address is subscribed to"
+            + " the topic "
             + notice.topicArn()
             + ".\nTo stop receiving notifications from this topic, visit this link to unsubscribe:\n"
             + unsubscribe
-            + "\n\nPlease do not reply to this mail: nobody reads answers to it.\n";
+            + "\n\nPlease do not reply to this email. Replies are not read.\n";
     return mail(notice, text, unsubscribe);
   }
 

@@ -74,7 +74,7 @@ public final class Pem {
     List<Block> keys = blocks(pem, "PRIVATE KEY");
     if (keys.isEmpty()) {
       throw new IllegalArgumentException(
-          what + " is not PEM: no line is -----BEGIN PRIVATE KEY-----");
+          what + " is not in PEM format: it lacks the line -----BEGIN PRIVATE KEY-----");
     }
     JcaPEMKeyConverter converter =
         new JcaPEMKeyConverter().setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
@@ -84,7 +84,7 @@ public final class Pem {
         case PEMKeyPair pair -> converter.getPrivateKey(pair.getPrivateKeyInfo());
         case null, default ->
             throw new IllegalArgumentException(
-                what + " has a passphrase; openssl pkey -in FILE takes it away");
+                what + " has a passphrase; remove it with openssl pkey -in FILE");
       };
     } catch (IOException | DecoderException e) {
       throw new IllegalArgumentException(what + " is damaged", e);

@@ -29,7 +29,7 @@ public final class RsaSigner implements Signer {
       signature.update(stringToSign.getBytes(UTF_8));
       return Base64.getEncoder().encodeToString(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("The signing key does not sign", e);
+      throw new IllegalStateException("Signing with the signing key failed", e);
     }
   }
 

@@ -56,7 +56,7 @@ public final class SigningIdentities {
       KeyPair pair = generator.generateKeyPair();
       return SigningIdentity.of(pair.getPrivate(), selfSigned(pair, random, now));
     } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
-      throw new IllegalStateException("A certificate could not be made", e);
+      throw new IllegalStateException("A certificate could not be created", e);
     }
   }
 
@@ -107,7 +107,8 @@ public final class SigningIdentities {
       List<X509Certificate> found = Pem.certificates(pem);
       if (found.isEmpty()) {
         throw new IllegalArgumentException(
-            "The signing certificate is not PEM: no line is -----BEGIN CERTIFICATE-----");
+            "The signing certificate is not in PEM format: it lacks the line -----BEGIN"
+                + " CERTIFICATE-----");
       }
       return found;
     } catch (CertificateException e) {

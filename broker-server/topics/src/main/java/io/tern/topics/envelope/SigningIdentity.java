@@ -42,7 +42,7 @@ public record SigningIdentity(String id, RSAPrivateKey key, X509Certificate cert
       throw new IllegalArgumentException("The signing key has fewer than " + LEAST_BITS + " bits");
     }
     if (!belongTogether(key, certificate)) {
-      throw new IllegalArgumentException("The signing certificate is not the signing key's");
+      throw new IllegalArgumentException("The signing certificate does not match the signing key");
     }
     return new SigningIdentity(id(certificate), own, certificate);
   }

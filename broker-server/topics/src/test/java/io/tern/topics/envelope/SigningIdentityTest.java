@@ -144,7 +144,7 @@ class SigningIdentityTest {
   void whatDoesNotBelongTogetherIsRefused() {
     SigningIdentity other = SigningIdentities.generate(new SecureRandom(), NOW);
     assertThatThrownBy(() -> SigningIdentities.load(KEY_PEM, other.certificatePem()))
-        .hasMessageContaining("not the signing key's");
+        .hasMessageContaining("does not match the signing key");
     assertThatThrownBy(() -> SigningIdentities.load("", IDENTITY.certificatePem()))
         .hasMessageContaining("signing key");
     assertThatThrownBy(() -> SigningIdentities.load(KEY_PEM, KEY_PEM))

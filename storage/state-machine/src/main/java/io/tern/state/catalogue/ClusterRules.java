@@ -27,7 +27,7 @@ final class ClusterRules {
     }
     if (command.dataPartitions() < 1) {
       return Rejections.of(
-          ErrorCode.INVALID_PARAMETER_VALUE, "A cluster has at least one data partition.");
+          ErrorCode.INVALID_PARAMETER_VALUE, "A cluster must have at least one data partition.");
     }
     return Decision.done(
         List.of(new ClusterInitialized(command.sealingKey(), command.dataPartitions())));

@@ -76,7 +76,8 @@ final class Definitions {
     for (PartitionId partition : lastNumbers.keySet()) {
       if (state.crossing().isFull(partition)) {
         return Rejections.of(
-            ErrorCode.REQUEST_THROTTLED, "Too many definitions wait for the queue's partition.");
+            ErrorCode.REQUEST_THROTTLED,
+            "Too many changes are waiting for the queue's partition. Please try again.");
       }
       effects.add(new OutboxGrew(partition));
     }

@@ -145,7 +145,9 @@ final class HandOver {
       return Decision.of(reply, changes);
     }
     return state.crossing().isFull(topic.partition())
-        ? Rejections.of(ErrorCode.THROTTLED, "Too many definitions wait for the topic's partition.")
+        ? Rejections.of(
+            ErrorCode.THROTTLED,
+            "Too many changes are waiting for the topic's partition. Please try again.")
         : new Decision(reply, changes, List.of(new OutboxGrew(topic.partition())));
   }
 

@@ -41,7 +41,7 @@ final class MembershipRules {
   /** The catalogue's level bounds those of all partitions, so every node must know it. */
   static Decision advance(CatalogueView state, AdvanceLogic command) {
     return command.level() > Math.max(state.logic(), LogicGate.knownToAll(state.membership()))
-        ? refused("A node of the cluster does not know logic level " + command.level() + ".")
+        ? refused("A node of the cluster does not support logic level " + command.level() + ".")
         : LogicRules.advance(state.logic(), command);
   }
 
@@ -49,13 +49,17 @@ final class MembershipRules {
     NodeDefinition known = state.membership().node(command.peer());
     NodeState standing = known == null ? NodeState.ACTIVE : known.state();
     if (!isWellFormed(command)) {
-      return refused("A node has a name, a zone and addresses of at most 255 characters.");
+      return refused(
+          "A node must have a name, a zone and addresses, each of at most 255 characters.");
     }
     if (command.knownLogic() < state.logic()) {
       return refused("The cluster is at logic level " + state.logic() + ": start a newer version.");
     }
     if (standing == NodeState.LOST || (known != null && !known.name().equals(command.name()))) {
-      return refused("The peer " + command.peer().text() + " is not that node any more.");
+      return refused(
+          "The peer "
+              + command.peer().text()
+              + " was replaced, or belongs to a node with another name.");
     }
     long changedMillis = known == null ? state.clock().queueMillis() : known.changedMillis();
     NodeDefinition node =
@@ -91,7 +95,7 @@ final class MembershipRules {
     }
     changes.add(new NodeDefined(node));
     return state.membership().nodes().size() >= ClusterLimits.NODES
-        ? Rejections.of(ErrorCode.THROTTLED, "The cluster has as many nodes as it can.")
+        ? Rejections.of(ErrorCode.THROTTLED, "The cluster has reached its maximum number of nodes.")
         : Decision.done(changes);
   }
 
@@ -136,7 +140,7 @@ final class MembershipRules {
     int partitions = state.dataPartitions() + state.membership().addedPartitions();
     if (command.total() < partitions || command.total() > ClusterLimits.PARTITIONS) {
       return refused(
-          "The number of partitions may rise from "
+          "The number of partitions can only be increased, and must be from "
               + partitions
               + " to "
               + ClusterLimits.PARTITIONS);
@@ -159,7 +163,10 @@ final class MembershipRules {
     }
     return isAllowed(state, now, next)
         ? Decision.done(List.of(new PlacementRecorded(next)))
-        : refused("Partition " + next.partition().number() + " cannot be placed so now.");
+        : refused(
+            "Partition "
+                + next.partition().number()
+                + " cannot be given this placement at the moment.");
   }
 
   private static boolean isAllowed(CatalogueView state, Placement now, Placement next) {
@@ -182,7 +189,7 @@ final class MembershipRules {
         || settings.replicas() > ClusterLimits.REPLICAS
         || settings.leaderZone().length() > ClusterLimits.NODE_TEXT_CHARACTERS) {
       return refused(
-          "A partition has an odd number of replicas, at most " + ClusterLimits.REPLICAS);
+          "A partition must have an odd number of replicas, at most " + ClusterLimits.REPLICAS);
     }
     return settings.equals(state.membership().settings())
         ? Decision.reply(new Reply.Done())
@@ -190,7 +197,9 @@ final class MembershipRules {
   }
 
   private static Decision closed() {
-    return refused("Not every node of the cluster is known to look for its replicas here.");
+    return refused(
+        "Replicas cannot be moved until every node of the cluster has registered with"
+            + " a version that supports it.");
   }
 
   private static Decision refused(String why) {

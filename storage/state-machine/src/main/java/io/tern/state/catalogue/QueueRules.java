@@ -69,7 +69,8 @@ final class QueueRules {
               + " same name.");
     }
     if (state.queues() >= Limits.QUEUES) {
-      return Rejections.of(ErrorCode.OVER_LIMIT, "The cluster holds as many queues as it can.");
+      return Rejections.of(
+          ErrorCode.OVER_LIMIT, "The cluster has reached its maximum number of queues.");
     }
     boolean fifo = checked.containsKey(QueueAttributes.FIFO_QUEUE);
     Refused unfit = RedriveRules.refusalOfNew(state, command.name(), fifo, checked);

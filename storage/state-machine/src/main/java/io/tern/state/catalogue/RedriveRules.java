@@ -37,7 +37,9 @@ final class RedriveRules {
       return invalid(text, "Dead-letter queue must be same type of queue as the source.");
     }
     if (fifo && target.parts() > 1) {
-      return invalid(text, "A FIFO queue that is spread cannot be a dead-letter queue.");
+      return invalid(
+          text,
+          "A FIFO queue that is spread over several partitions cannot be a dead-letter queue.");
     }
     if (!target.name().account().equals(queue.account())) {
       return invalid(text, "Dead-letter queue must be owned by the same account as the source.");
@@ -48,7 +50,7 @@ final class RedriveRules {
           "The redrive allow policy of the dead-letter queue does not permit this source queue.");
     }
     return state.sources(name).size() >= Limits.DEAD_LETTER_SOURCES
-        ? invalid(text, "Too many queues have this dead-letter queue.")
+        ? invalid(text, "Too many queues use this dead-letter queue.")
         : null;
   }
 

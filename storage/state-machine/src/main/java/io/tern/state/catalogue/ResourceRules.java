@@ -41,7 +41,8 @@ final class ResourceRules {
       return Decision.reply(new Reply.Outdated());
     }
     if (known == null && state.topics().resources() >= Limits.RESOURCES) {
-      return Rejections.of(ErrorCode.THROTTLED, "The cluster holds as many resources as it can.");
+      return Rejections.of(
+          ErrorCode.THROTTLED, "The cluster has reached its maximum number of resources.");
     }
     ResourceDefinition next =
         new ResourceDefinition(
@@ -87,7 +88,8 @@ final class ResourceRules {
       return Decision.reply(new Reply.Done());
     }
     return known.size() >= Limits.SIGNING_KEYS
-        ? Rejections.of(ErrorCode.THROTTLED, "The cluster has as many signing keys as it can.")
+        ? Rejections.of(
+            ErrorCode.THROTTLED, "The cluster has reached its maximum number of signing keys.")
         : Decision.done(List.of(new SigningKeyAdded(command.key())));
   }
 }

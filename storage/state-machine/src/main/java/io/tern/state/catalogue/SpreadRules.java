@@ -45,7 +45,8 @@ final class SpreadRules {
     }
     boolean isTarget = partitions.size() > 1 && !state.sources(name).isEmpty();
     return isTarget && attributes.containsKey(QueueAttributes.FIFO_QUEUE)
-        ? invalid("A FIFO queue that is spread cannot be a dead-letter queue.")
+        ? invalid(
+            "A FIFO queue that is spread over several partitions cannot be a dead-letter queue.")
         : null;
   }
 
@@ -60,7 +61,10 @@ final class SpreadRules {
     int wanted = wanted(attributes);
     if (wanted < queue.parts()) {
       return refused(
-          invalid("The queue is spread over " + queue.parts() + " partitions and stays so."));
+          invalid(
+              "The queue is spread over "
+                  + queue.parts()
+                  + " partitions, and that number cannot be reduced."));
     }
     if (RedriveRules.isFifo(queue)) {
       // Groups would move to other parts and lose their order.
@@ -100,7 +104,7 @@ final class SpreadRules {
   }
 
   private static Refused tooFew(int partitions) {
-    return invalid("The cluster has " + partitions + " partitions for queues.");
+    return invalid("The cluster has only " + partitions + " partitions for queues.");
   }
 
   private static Refused invalid(String reason) {

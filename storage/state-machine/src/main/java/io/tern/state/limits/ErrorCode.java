@@ -122,20 +122,33 @@ public enum ErrorCode implements ApiError {
 
   // Encryption with a managed key; the texts say what each one is.
   KMS_ACCESS_DENIED(
-      SQS, "KmsAccessDenied", "KMS.AccessDeniedException", 400, "The caller may not use the key."),
-  KMS_DISABLED(SQS, "KmsDisabled", "KMS.DisabledException", 400, "The key is disabled."),
+      SQS,
+      "KmsAccessDenied",
+      "KMS.AccessDeniedException",
+      400,
+      "You are not authorized to use the KMS key."),
+  KMS_DISABLED(SQS, "KmsDisabled", "KMS.DisabledException", 400, "The KMS key is disabled."),
   KMS_INVALID_KEY_USAGE(
       SQS,
       "KmsInvalidKeyUsage",
       "KMS.InvalidKeyUsageException",
       400,
-      "The key is for another use."),
+      "The KMS key cannot be used for this operation."),
   KMS_INVALID_STATE(
-      SQS, "KmsInvalidState", "KMS.InvalidStateException", 400, "The key is in a wrong state."),
-  KMS_NOT_FOUND(SQS, "KmsNotFound", "KMS.NotFoundException", 400, "The key can't be found."),
+      SQS,
+      "KmsInvalidState",
+      "KMS.InvalidStateException",
+      400,
+      "The state of the KMS key does not allow this request."),
+  KMS_NOT_FOUND(SQS, "KmsNotFound", "KMS.NotFoundException", 400, "The KMS key was not found."),
   KMS_OPT_IN_REQUIRED(
-      SQS, "KmsOptInRequired", "KMS.OptInRequired", 400, "The key needs a subscription."),
-  KMS_THROTTLED(SQS, "KmsThrottled", "KMS.ThrottlingException", 400, "The key service throttles."),
+      SQS,
+      "KmsOptInRequired",
+      "KMS.OptInRequired",
+      400,
+      "The access key needs a subscription for the KMS service."),
+  KMS_THROTTLED(
+      SQS, "KmsThrottled", "KMS.ThrottlingException", 400, "The request was throttled by KMS."),
 
   /** Deprecated by AWS in favour of RECEIPT_HANDLE_IS_INVALID; kept because the model names it. */
   INVALID_ID_FORMAT(
@@ -158,7 +171,8 @@ public enum ErrorCode implements ApiError {
   ENDPOINT_NOT_FOUND(SNS, "NotFound", 404, "Endpoint does not exist"),
   /** What is to be tagged, or a number of the SMS sandbox. */
   SNS_RESOURCE_NOT_FOUND(SNS, "ResourceNotFound", 404, "Resource does not exist"),
-  AUTHORIZATION_ERROR(SNS, "AuthorizationError", 403, "The caller may not do this."),
+  AUTHORIZATION_ERROR(
+      SNS, "AuthorizationError", 403, "You are not authorized to perform this action."),
   SNS_INTERNAL_ERROR(SNS, "InternalError", 500, "The request failed because of an internal error."),
   /** Too many SMS requests; every other one is refused with THROTTLING. */
   THROTTLED(SNS, "Throttled", 429, "Rate exceeded"),
@@ -189,20 +203,22 @@ public enum ErrorCode implements ApiError {
       400,
       "The length of all the messages put together is more than the limit."),
   TAG_LIMIT_EXCEEDED(SNS, "TagLimitExceeded", 400, "The topic would have too many tags."),
-  STALE_TAG(SNS, "StaleTag", 400, "The tag has been added to the resource at the same time."),
+  STALE_TAG(SNS, "StaleTag", 400, "Another request changed the resource's tags at the same time."),
   TAG_POLICY(SNS, "TagPolicy", 400, "The tag policy forbids the request."),
   CONCURRENT_ACCESS(SNS, "ConcurrentAccess", 400, "The resource is being changed; try again."),
   /** DeleteTopic while the topic has an archive policy. */
   INVALID_STATE(SNS, "InvalidState", 400, "The topic's state forbids the request."),
-  SNS_KMS_ACCESS_DENIED(SNS, "KMSAccessDenied", 400, "The caller may not use the key."),
-  SNS_KMS_DISABLED(SNS, "KMSDisabled", 400, "The key is disabled."),
-  SNS_KMS_INVALID_STATE(SNS, "KMSInvalidState", 400, "The key is in a wrong state."),
-  SNS_KMS_NOT_FOUND(SNS, "KMSNotFound", 400, "The key can't be found."),
-  SNS_KMS_OPT_IN_REQUIRED(SNS, "KMSOptInRequired", 403, "The key needs a subscription."),
-  SNS_KMS_THROTTLING(SNS, "KMSThrottling", 400, "The key service throttles."),
+  SNS_KMS_ACCESS_DENIED(SNS, "KMSAccessDenied", 400, "You are not authorized to use the KMS key."),
+  SNS_KMS_DISABLED(SNS, "KMSDisabled", 400, "The KMS key is disabled."),
+  SNS_KMS_INVALID_STATE(
+      SNS, "KMSInvalidState", 400, "The state of the KMS key does not allow this request."),
+  SNS_KMS_NOT_FOUND(SNS, "KMSNotFound", 400, "The KMS key was not found."),
+  SNS_KMS_OPT_IN_REQUIRED(
+      SNS, "KMSOptInRequired", 403, "The access key needs a subscription for the KMS service."),
+  SNS_KMS_THROTTLING(SNS, "KMSThrottling", 400, "The request was throttled by KMS."),
   OPTED_OUT(SNS, "OptedOut", 400, "The phone number has opted out of messages."),
   USER_ERROR(SNS, "UserError", 400, "A parameter of the request is invalid."),
-  VERIFICATION_EXCEPTION(SNS, "VerificationException", 400, "The password is not the one sent."),
+  VERIFICATION_EXCEPTION(SNS, "VerificationException", 400, "The one-time password is incorrect."),
 
   // Errors of the framework around every AWS service.
 
@@ -258,12 +274,12 @@ public enum ErrorCode implements ApiError {
       "The request is too large."),
 
   // The first line, with the parameters of a GET, or the headers are longer than is read.
-  REQUEST_URI_TOO_LONG(FRAMEWORK, "RequestUriTooLong", 414, "The address is too long."),
+  REQUEST_URI_TOO_LONG(FRAMEWORK, "RequestUriTooLong", 414, "The request URL is too long."),
   REQUEST_HEADERS_TOO_LARGE(
       FRAMEWORK, "RequestHeaderSectionTooLarge", 431, "The headers of the request are too large."),
 
   /** The body of the request came too slowly; retrying is right. */
-  REQUEST_TIMEOUT(FRAMEWORK, "RequestTimeout", 408, "The body did not arrive in time."),
+  REQUEST_TIMEOUT(FRAMEWORK, "RequestTimeout", 408, "The request body did not arrive in time."),
 
   /** A fault of ours. */
   INTERNAL_FAILURE(
@@ -319,8 +335,10 @@ public enum ErrorCode implements ApiError {
       403,
       "The security token included in the request is expired"),
   EXPIRED_IDENTITY_TOKEN(FRAMEWORK, "ExpiredTokenException", 400, "The ID Token is expired."),
-  INVALID_IDENTITY_TOKEN(FRAMEWORK, "InvalidIdentityToken", 400, "The ID Token is no valid JWT."),
-  IDP_COMMUNICATION_ERROR(FRAMEWORK, "IDPCommunicationError", 400, "The issuer cannot be reached."),
+  INVALID_IDENTITY_TOKEN(
+      FRAMEWORK, "InvalidIdentityToken", 400, "The ID Token is not a valid JWT."),
+  IDP_COMMUNICATION_ERROR(
+      FRAMEWORK, "IDPCommunicationError", 400, "The token's issuer cannot be reached."),
   MALFORMED_POLICY_DOCUMENT(FRAMEWORK, "MalformedPolicyDocument", 400, "The policy is malformed."),
 
   /** More requests than SNS serves; SQS says REQUEST_THROTTLED. */

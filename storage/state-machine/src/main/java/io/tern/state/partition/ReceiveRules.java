@@ -68,7 +68,7 @@ final class ReceiveRules {
     if (room <= 0) {
       return fifo
           ? NOTHING
-          : Rejections.of(ErrorCode.OVER_LIMIT, "Too many messages of the queue are in flight.");
+          : Rejections.of(ErrorCode.OVER_LIMIT, "The queue has too many in-flight messages.");
     }
     int max = Math.clamp(command.maxMessages(), 1, Limits.BATCH_ENTRIES);
     return new ReceiveRules(state, queue, command)

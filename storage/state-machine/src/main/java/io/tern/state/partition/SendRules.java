@@ -86,7 +86,6 @@ final class SendRules {
   }
 
   private static Decision tooManyDelayed() {
-    return Rejections.of(
-        ErrorCode.REQUEST_THROTTLED, "Too many messages of the queue are delayed.");
+    return Rejections.of(ErrorCode.REQUEST_THROTTLED, "The queue has too many delayed messages.");
   }
 }
