@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * last counts. Strict about types.
  */
 final class JsonReader {
-  private static final int NUMBER_CHARACTERS = 64;
+  static final int NUMBER_CHARACTERS = 64;
   private static final int NAME_CHARACTERS = 1_024;
   private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
 
@@ -193,7 +193,10 @@ final class JsonReader {
       }
       case INTEGER ->
           (int) readInteger(parser, token, member, Integer.MIN_VALUE, Integer.MAX_VALUE);
-      case LONG -> readInteger(parser, token, member, Long.MIN_VALUE, Long.MAX_VALUE);
+      case LONG ->
+          member.isTimestamp()
+              ? readMillis(parser, token, member)
+              : readInteger(parser, token, member, Long.MIN_VALUE, Long.MAX_VALUE);
       case DOUBLE -> readDouble(parser, token, member);
       case BOOLEAN -> {
         expect(
@@ -239,6 +242,12 @@ final class JsonReader {
       readMember(parser, token, unwrapped, nested);
     }
     return nested.build();
+  }
+
+  private static long readMillis(JsonParser parser, JsonToken token, Member member)
+      throws IOException {
+    expect(token.isNumeric(), member, "a number of seconds since 1970");
+    return DocumentReader.truncated(JsonScanner.decimal(parser.getText()).movePointRight(3));
   }
 
   private static double readDouble(JsonParser parser, JsonToken token, Member member)

@@ -1,14 +1,10 @@
 package io.tern.protocols;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Message;
 import io.tern.protocols.ShapePlan.Member;
-import io.tern.state.limits.ErrorCode;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one JSON document straight into bytes. {@link AwsJson} uses it for its answers, {@link
@@ -17,103 +13,37 @@ import java.util.List;
  * <p>A writer of its own because an answer is a few hundred bytes and setting up a general one
  * costs more than writing them.
  */
-final class JsonWriter {
+final class JsonWriter extends DocumentWriter {
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-  private byte[] bytes = new byte[512];
-  private int size;
-  private int depth;
+  private @Nullable Base64Blocks base64;
 
-  /** Writes a message as an object; empty members are left out unless the API requires them. */
-  void shape(ShapePlan plan, Message message) {
-    startObject();
-    for (Member member : plan.members()) {
-      switch (member.arity()) {
-        case SINGLE -> single(member, message);
-        case LIST -> list(member, message);
-        case MAP -> map(member, message);
-      }
-    }
-    endObject();
+  /** The records of one request have the same arrival time, which is spelled once. */
+  private long lastMillis;
+
+  private byte @Nullable [] lastTime;
+
+  @Override
+  void integer(long value) {
+    raw(Long.toString(value));
   }
 
-  private void single(Member member, Message message) {
-    if (member.isAlways() || message.hasField(member.field())) {
-      key(member);
-      value(member, message.getField(member.field()));
-    }
+  @Override
+  void bool(boolean value) {
+    raw(Boolean.toString(value));
   }
 
-  private void list(Member member, Message message) {
-    List<?> values = (List<?>) message.getField(member.field());
-    if (values.isEmpty() && !member.isAlways()) {
-      return;
+  @Override
+  void time(long millis) {
+    if (lastTime == null || millis != lastMillis) {
+      lastMillis = millis;
+      lastTime = BigDecimal.valueOf(millis, 3).toString().getBytes(StandardCharsets.US_ASCII);
     }
-    key(member);
-    elements(member, values);
+    append(lastTime);
   }
 
-  private void elements(Member member, List<?> values) {
-    startArray();
-    for (Object value : values) {
-      comma();
-      value(member, value);
-    }
-    endArray();
-  }
-
-  private void map(Member member, Message message) {
-    List<?> entries = (List<?>) message.getField(member.field());
-    if (entries.isEmpty() && !member.isAlways()) {
-      return;
-    }
-    key(member);
-    entries(member, entries);
-  }
-
-  private void entries(Member member, List<?> entries) {
-    startObject();
-    for (Object element : entries) {
-      Message entry = (Message) element;
-      comma();
-      text((String) entry.getField(member.mapKey()));
-      append((byte) ':');
-      value(member, entry.getField(member.mapValue()));
-    }
-    endObject();
-  }
-
-  /** Writes one value in the form the member has. */
-  void value(Member member, Object value) {
-    switch (member.form()) {
-      case TEXT -> text((String) value);
-      case INTEGER, LONG, BOOLEAN -> raw(value.toString());
-      case DOUBLE -> number((Double) value);
-      case ENUM -> text(((EnumValueDescriptor) value).getName());
-      case BLOB -> blob((ByteString) value);
-      case SHAPE -> nested(member, (Message) value);
-    }
-  }
-
-  private void nested(Member member, Message message) {
-    if (++depth > JsonReader.RECURSIVE_DEPTH) {
-      throw new TernException(
-          ErrorCode.INTERNAL_FAILURE,
-          "The member %s of the answer is nested more than %d levels deep."
-              .formatted(member.jsonName(), JsonReader.RECURSIVE_DEPTH));
-    }
-    Member unwrapped = member.shape().unwrapped();
-    if (unwrapped == null) {
-      shape(member.shape(), message);
-    } else if (unwrapped.arity() == ShapePlan.Arity.LIST) {
-      elements(unwrapped, (List<?>) message.getField(unwrapped.field()));
-    } else {
-      entries(unwrapped, (List<?>) message.getField(unwrapped.field()));
-    }
-    depth--;
-  }
-
-  private void number(double value) {
+  @Override
+  void number(double value) {
     if (Double.isFinite(value)) {
       raw(Doubles.text(value));
     } else {
@@ -147,39 +77,41 @@ final class JsonWriter {
     }
   }
 
+  @Override
   void startObject() {
     append((byte) '{');
   }
 
+  @Override
   void endObject() {
     append((byte) '}');
   }
 
+  @Override
   void startArray() {
     append((byte) '[');
   }
 
+  @Override
   void endArray() {
     append((byte) ']');
   }
 
+  @Override
   void key(Member member) {
     comma();
     append(member.jsonKey());
   }
 
+  @Override
   void key(String name) {
     comma();
     text(name);
     append((byte) ':');
   }
 
-  void member(String name, String value) {
-    key(name);
-    text(value);
-  }
-
-  /** Separates from what stands before; nothing is written at the beginning of a container. */
+  /** Nothing is written at the beginning of a container. */
+  @Override
   void comma() {
     if (size == 0) {
       return;
@@ -190,11 +122,8 @@ final class JsonWriter {
     }
   }
 
-  byte[] toByteArray() {
-    return Arrays.copyOf(bytes, size);
-  }
-
-  private void text(String value) {
+  @Override
+  void text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     reserve(utf8.length + 2);
     append((byte) '"');
@@ -234,34 +163,22 @@ final class JsonWriter {
     }
   }
 
-  private void blob(ByteString value) {
+  @Override
+  void blob(ByteString value) {
+    if (base64 == null) {
+      base64 = new Base64Blocks();
+    }
     append((byte) '"');
-    append(Base64.getEncoder().encode(value.toByteArray()));
+    base64.encode(value, this);
     append((byte) '"');
+  }
+
+  @Override
+  long encodedSize(long blobBytes) {
+    return blobBytes * 4 / 3;
   }
 
   private void raw(String ascii) {
     append(ascii.getBytes(StandardCharsets.US_ASCII));
-  }
-
-  private void append(byte b) {
-    reserve(1);
-    bytes[size++] = b;
-  }
-
-  private void append(byte[] source) {
-    append(source, 0, source.length);
-  }
-
-  private void append(byte[] source, int from, int to) {
-    reserve(to - from);
-    System.arraycopy(source, from, bytes, size, to - from);
-    size += to - from;
-  }
-
-  private void reserve(int more) {
-    if (bytes.length - size < more) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
-    }
   }
 }

@@ -18,6 +18,7 @@ public final class Operation {
   private final String key;
   private final OperationSpelling spelling;
   private final Needs needs;
+  private final boolean isStreaming;
   private final Message requestPrototype;
   private final Message responsePrototype;
   private final ShapePlan requestPlan;
@@ -28,6 +29,7 @@ public final class Operation {
       String name,
       OperationSpelling spelling,
       Needs needs,
+      boolean isStreaming,
       Message requestPrototype,
       Message responsePrototype) {
     this.service = service;
@@ -35,6 +37,7 @@ public final class Operation {
     this.key = key(service.getName(), name);
     this.spelling = spelling;
     this.needs = needs;
+    this.isStreaming = isStreaming;
     this.requestPrototype = requestPrototype;
     this.responsePrototype = responsePrototype;
     this.requestPlan =
@@ -87,6 +90,11 @@ public final class Operation {
     return needs;
   }
 
+  /** Whether it answers with a stream of responses. */
+  public boolean isStreaming() {
+    return isStreaming;
+  }
+
   public Message requestPrototype() {
     return requestPrototype;
   }
@@ -100,7 +108,7 @@ public final class Operation {
     return !spelling.getNotOnQueuePath();
   }
 
-  /** Whether its answer in AWS Query has a result element, be it an empty one. */
+  /** Whether its answer has a result element in AWS Query, or a body in Kinesis. */
   boolean hasResult() {
     return spelling.getEmptyResult() || !responsePlan.members().isEmpty();
   }

@@ -12,6 +12,7 @@ import io.tern.proto.sts.StsGrpc;
 import io.tern.proto.wire.QueryStyle;
 import io.tern.proto.wire.ServiceSpelling;
 import io.tern.proto.wire.WireProto;
+import io.tern.state.limits.Limits;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -82,6 +83,7 @@ public final class OperationTable {
               description.getName(),
               description.getOptions().getExtension(WireProto.operation),
               Needs.of(description),
+              description.isServerStreaming(),
               prototype(method.getRequestMarshaller()),
               prototype(method.getResponseMarshaller()));
       byAction.put(operation.name(), operation);
@@ -139,6 +141,16 @@ public final class OperationTable {
   /** What credential scopes call the service. */
   public String service() {
     return service.getName();
+  }
+
+  /** How long a request may be, over HTTP and over gRPC. */
+  public int requestBytes() {
+    return Math.max(service.getRequestBytes(), Limits.REQUEST_BYTES);
+  }
+
+  /** Whether AWS has an operation of this name that Tern refuses. */
+  boolean isUnsupported(String name) {
+    return service.getUnsupportedOperationsList().contains(name);
   }
 
   /** What stands before the dot in X-Amz-Target; empty when the service has none. */

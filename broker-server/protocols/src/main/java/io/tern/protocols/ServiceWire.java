@@ -1,5 +1,6 @@
 package io.tern.protocols;
 
+import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class ServiceWire {
     return new ServiceWire(table, AwsJson.Dialect.JSON_1_0, null, SpokenErrors.JSON, List.of());
   }
 
-  /** A service that speaks AWS JSON 1.1, as Kinesis does. */
+  /** A service that speaks AWS JSON 1.1, as Firehose does. */
   public static ServiceWire json11(OperationTable table) {
     return new ServiceWire(table, AwsJson.Dialect.JSON_1_1, null, SpokenErrors.JSON, List.of());
   }
@@ -103,6 +104,12 @@ public final class ServiceWire {
         OperationTable.sts(), null, AwsQuery.Dialect.STS, SpokenErrors.UNCHANGED, List.of());
   }
 
+  /** Kinesis, in AWS JSON 1.1 and CBOR. */
+  public static ServiceWire kinesis() {
+    OperationTable table = OperationTable.of(KinesisGrpc.getServiceDescriptor());
+    return of(table, new KinesisProtocol(table, true)).with(new KinesisProtocol(table, false));
+  }
+
   /** With one more protocol, which gets the requests that it {@link WireProtocol#claims claims}. */
   public ServiceWire with(WireProtocol protocol) {
     List<WireProtocol> more = Stream.concat(own.stream(), Stream.of(protocol)).toList();
@@ -135,7 +142,7 @@ public final class ServiceWire {
   /** AWS Query in the form that the request accepts; without it, the protocol the service has. */
   WireProtocol queryOrOther(WireRequest request) {
     if (query == null || queryAsJson == null) {
-      return json == null ? own.getFirst() : json;
+      return json == null ? own.getLast() : json;
     }
     boolean wantsJson =
         request.header("accept").toLowerCase(Locale.ROOT).contains("application/json")

@@ -103,6 +103,9 @@ final class ShapePlan {
     private final @Nullable ShapePlan shape;
     private final QuerySpelling spelling;
     private final byte[] jsonKey;
+    private final byte[] cborKey;
+    private final int number;
+    private final boolean timestamp;
     private final boolean always;
     private final boolean required;
     private final boolean nested;
@@ -119,6 +122,9 @@ final class ShapePlan {
       this.nested = style == QueryStyle.NESTED;
       this.spelling = spelling(field, nested);
       this.jsonKey = ("\"" + field.getJsonName() + "\":").getBytes(StandardCharsets.US_ASCII);
+      this.cborKey = CborWriter.encoded(field.getJsonName());
+      this.number = field.getNumber();
+      this.timestamp = field.getOptions().getExtension(WireProto.timestamp);
       this.always = field.getOptions().getExtension(WireProto.always);
       this.required = field.getOptions().getExtension(WireProto.required);
     }
@@ -194,6 +200,21 @@ final class ShapePlan {
     /** The name as it stands in a JSON document, with quotes and colon. */
     byte[] jsonKey() {
       return jsonKey;
+    }
+
+    /** The name as it stands in a CBOR document. */
+    byte[] cborKey() {
+      return cborKey;
+    }
+
+    /** The number of its field. */
+    int number() {
+      return number;
+    }
+
+    /** Whether its values are milliseconds since 1970. */
+    boolean isTimestamp() {
+      return timestamp;
     }
 
     /** Whether an answer has the member even when it is empty. */

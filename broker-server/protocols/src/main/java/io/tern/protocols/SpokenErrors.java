@@ -17,6 +17,8 @@ record SpokenErrors(Map<ErrorCode, ApiError> names) {
   /** The names that AWS's JSON services have in common. */
   static final SpokenErrors JSON = new SpokenErrors(inJson());
 
+  static final SpokenErrors KINESIS = JSON.with(inKinesis());
+
   private record BadRequest(String shape, String text) implements ApiError {
     @Override
     public int httpStatus() {
@@ -57,6 +59,29 @@ record SpokenErrors(Map<ErrorCode, ApiError> names) {
         ErrorCode.MISSING_PARAMETER,
         ErrorCode.VALIDATION_ERROR);
     return Collections.unmodifiableMap(codes);
+  }
+
+  /** Every SDK takes a LimitExceededException for throttling, and tries again. */
+  private static Map<ErrorCode, ApiError> inKinesis() {
+    Map<ErrorCode, ApiError> codes = new EnumMap<>(ErrorCode.class);
+    rename(
+        codes,
+        "LimitExceededException",
+        ErrorCode.REQUEST_THROTTLED,
+        ErrorCode.THROTTLED,
+        ErrorCode.THROTTLING);
+    rename(
+        codes,
+        "InvalidArgumentException",
+        ErrorCode.INVALID_PARAMETER_VALUE,
+        ErrorCode.INVALID_PARAMETER_COMBINATION,
+        ErrorCode.INVALID_ATTRIBUTE_VALUE,
+        ErrorCode.MISSING_PARAMETER,
+        ErrorCode.MALFORMED_POLICY_DOCUMENT);
+    codes.put(
+        ErrorCode.MISSING_AUTHENTICATION_TOKEN,
+        new BadRequest("MissingAuthenticationTokenException", "Missing Authentication Token"));
+    return codes;
   }
 
   private static void rename(Map<ErrorCode, ApiError> codes, String shape, ErrorCode... common) {

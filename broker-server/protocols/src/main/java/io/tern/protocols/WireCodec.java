@@ -2,7 +2,6 @@ package io.tern.protocols;
 
 import com.google.protobuf.Message;
 import io.tern.state.limits.ErrorCode;
-import io.tern.state.limits.Limits;
 import java.util.List;
 
 /**
@@ -31,8 +30,7 @@ public final class WireCodec {
       }
     }
     String target = request.header("x-amz-target");
-    return !target.isEmpty()
-            || startsWithIgnoringCase(request.contentType(), "application/x-amz-json")
+    return !target.isEmpty() || request.hasContentType("application/x-amz-json")
         ? services.ofJson(request, target)
         : services.ofQuery(request);
   }
@@ -43,12 +41,13 @@ public final class WireCodec {
    * @throws TernException when it is not a well-formed call of a known operation; nothing else
    */
   public Decoded decode(WireRequest request) {
-    if (request.body().length > Limits.REQUEST_BYTES) {
+    WireProtocol protocol = protocolOf(request);
+    if (request.body().length > protocol.requestBytes()) {
       throw new TernException(
           ErrorCode.REQUEST_ENTITY_TOO_LARGE,
-          "The request body is longer than " + Limits.REQUEST_BYTES + " bytes.");
+          "The request body is longer than " + protocol.requestBytes() + " bytes.");
     }
-    return protocolOf(request).decode(request);
+    return protocol.decode(request);
   }
 
   /** Renders the answer of a handler, or the error that says why it cannot be rendered. */
@@ -63,9 +62,5 @@ public final class WireCodec {
   /** Renders an error, also one of a request that could not be decoded. */
   public WireResponse renderError(WireProtocol protocol, TernException error, String requestId) {
     return protocol.renderError(error, requestId);
-  }
-
-  private static boolean startsWithIgnoringCase(String text, String prefix) {
-    return text.regionMatches(true, 0, prefix, 0, prefix.length());
   }
 }

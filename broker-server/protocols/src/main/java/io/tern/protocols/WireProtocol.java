@@ -1,6 +1,7 @@
 package io.tern.protocols;
 
 import com.google.protobuf.Message;
+import io.tern.state.limits.Limits;
 
 /**
  * One way to put the API on HTTP. Chosen by {@link WireCodec} for each request; a caller is always
@@ -14,6 +15,11 @@ public interface WireProtocol {
    */
   default boolean claims(WireRequest request) {
     return false;
+  }
+
+  /** How long the body of a request may be. */
+  default int requestBytes() {
+    return Limits.REQUEST_BYTES;
   }
 
   /** A short name for metrics and logs. */

@@ -38,4 +38,9 @@ public record WireRequest(
   public String contentType() {
     return header("content-type");
   }
+
+  /** Whether the content type begins like this, in any case. */
+  boolean hasContentType(String start) {
+    return contentType().regionMatches(true, 0, start, 0, start.length());
+  }
 }

@@ -68,7 +68,10 @@ final class AnyMessage {
   /** The first member is always set: Query cannot say that an element is there and empty. */
   private Message shape(Member member, Message.Builder message) {
     fill(message, member.shape());
-    Member first = member.shape().members().getFirst();
+    Member first = member.shape().members().isEmpty() ? null : member.shape().members().getFirst();
+    if (first == null || first.arity() != ShapePlan.Arity.SINGLE) {
+      return message.build();
+    }
     return message.setField(first.field(), value(first, message)).build();
   }
 

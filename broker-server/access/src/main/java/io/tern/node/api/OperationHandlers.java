@@ -23,13 +23,21 @@ public final class OperationHandlers {
 
   /** Answers one operation. */
   @FunctionalInterface
-  public interface Handler<Q extends Message, A extends Message> {
+  public interface Handler<Q extends Message, A> {
     CompletableFuture<? extends A> handle(Caller caller, Q request);
   }
 
-  private record Row<Q extends Message>(Class<Q> request, Handler<Q, ?> handler) {
-    CompletableFuture<? extends Message> handle(Caller caller, Message message) {
+  private record Row<Q extends Message>(
+      Class<Q> request, Handler<Q, ?> handler, Consumer<Message> validation) {
+    CompletableFuture<?> handle(Caller caller, Message message) {
+      if (!caller.signed()) {
+        validation.accept(message);
+      }
       return handler.handle(caller, request.cast(message));
+    }
+
+    Row<Q> validated(Consumer<Message> check) {
+      return new Row<>(request, handler, validation.andThen(check));
     }
 
     Row<Q> checked(Consumer<Message> check) {
@@ -38,7 +46,8 @@ public final class OperationHandlers {
           (caller, message) -> {
             check.accept(message);
             return handler.handle(caller, message);
-          });
+          },
+          validation);
     }
 
     Row<Q> aside(int bytes, Executor pool) {
@@ -46,15 +55,16 @@ public final class OperationHandlers {
           request,
           (caller, message) ->
               message.getSerializedSize() <= bytes
-                  ? handler.handle(caller, message).thenApply(answer -> (Message) answer)
+                  ? handler.handle(caller, message).thenApply(answer -> (Object) answer)
                   : caller.bringHome(
                       CompletableFuture.completedFuture(message)
                           .thenComposeAsync(
                               asked ->
                                   handler
                                       .handle(caller.at(pool), asked)
-                                      .thenApply(answer -> (Message) answer),
-                              pool)));
+                                      .thenApply(answer -> (Object) answer),
+                              pool)),
+          validation);
     }
 
     Row<Q> after(Supplier<CompletableFuture<?>> part) {
@@ -67,8 +77,9 @@ public final class OperationHandlers {
                 : caller
                     .bringHome(made)
                     .thenCompose(
-                        _ -> handler.handle(caller, message).thenApply(answer -> (Message) answer));
-          });
+                        _ -> handler.handle(caller, message).thenApply(answer -> (Object) answer));
+          },
+          validation);
     }
   }
 
@@ -92,8 +103,27 @@ public final class OperationHandlers {
   }
 
   /** Adds the handler of an operation of the table's service. */
-  public <Q extends Message> void add(String operation, Class<Q> request, Handler<Q, ?> handler) {
-    rows.put(Operation.key(service, operation), new Row<>(request, handler));
+  public <Q extends Message> void add(
+      String operation, Class<Q> request, Handler<Q, Message> handler) {
+    rows.put(Operation.key(service, operation), new Row<>(request, handler, _ -> {}));
+  }
+
+  /** Adds the handler of an operation that answers with a stream. */
+  public <Q extends Message> void addStreaming(
+      String operation, Class<Q> request, Handler<Q, EventSource> handler) {
+    rows.put(Operation.key(service, operation), new Row<>(request, handler, _ -> {}));
+  }
+
+  /**
+   * The same table, whose requests are validated even before their resources are looked up for the
+   * permission check. A caller without credentials is told about those first.
+   *
+   * @param validation throws {@link TernException}
+   */
+  public OperationHandlers validated(Consumer<Message> validation) {
+    OperationHandlers validating = new OperationHandlers(service);
+    rows.forEach((key, row) -> validating.rows.put(key, row.validated(validation)));
+    return validating;
   }
 
   /**
@@ -150,7 +180,18 @@ public final class OperationHandlers {
   /** Runs the operation; errors a caller can cause fail the future with TernException. */
   public CompletableFuture<? extends Message> handle(
       Operation operation, Caller caller, Message given) {
-    Row<?> row = rows.get(operation.key());
+    return run(operation, false, caller, given);
+  }
+
+  /** The same for an operation that answers with a stream. */
+  public CompletableFuture<EventSource> open(Operation operation, Caller caller, Message given) {
+    return run(operation, true, caller, given);
+  }
+
+  @SuppressWarnings("unchecked") // A handler returns what the description of its operation says.
+  private <A> CompletableFuture<A> run(
+      Operation operation, boolean isStreaming, Caller caller, Message given) {
+    Row<?> row = operation.isStreaming() == isStreaming ? rows.get(operation.key()) : null;
     if (row == null) {
       return CompletableFuture.failedFuture(
           new TernException(
@@ -159,10 +200,13 @@ public final class OperationHandlers {
     }
     try {
       Message request = SourceIdentity.inherited(caller.identity(), given);
+      if (caller.signed()) {
+        row.validation().accept(request);
+      }
       CompletableFuture<Void> leave = guard.admit(operation.needs(), caller, request);
       return RequestAuthorizer.hasPassed(leave)
-          ? row.handle(caller, request)
-          : leave.thenCompose(_ -> row.handle(caller, request).thenApply(answer -> answer));
+          ? (CompletableFuture<A>) row.handle(caller, request)
+          : leave.thenCompose(_ -> (CompletableFuture<A>) row.handle(caller, request));
     } catch (TernException mistake) {
       return CompletableFuture.failedFuture(mistake);
     }

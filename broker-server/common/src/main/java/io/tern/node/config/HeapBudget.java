@@ -1,5 +1,6 @@
 package io.tern.node.config;
 
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;
 
 /**
@@ -45,6 +46,11 @@ public record HeapBudget(long heapBytes) {
   /** Bodies of requests under way. */
   public long requestBytes() {
     return Math.clamp(heapBytes / 8, 2L * Limits.REQUEST_BYTES, Limits.REQUEST_BYTES_HELD);
+  }
+
+  /** Events of streaming answers that the clients of one port have not read yet. */
+  public long unreadEventBytes() {
+    return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 16, 16 * MEBIBYTE);
   }
 
   /**

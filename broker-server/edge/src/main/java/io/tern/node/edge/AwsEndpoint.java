@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +37,7 @@ public final class AwsEndpoint {
   private final Vertx vertx;
   private final TernConfig config;
   private final RequestHandler handler;
+  private final EventStreams events;
   private final EarlyErrors refusals;
   private final BrowserRequestFilter pages;
   private final RootPage root;
@@ -60,7 +62,13 @@ public final class AwsEndpoint {
       WallClock clock) {
     this.vertx = vertx;
     this.config = config;
-    this.handler = new RequestHandler(codec, operations, authenticator, metrics, clock);
+    this.events = new EventStreams(clock);
+    Executor workers =
+        task -> {
+          var _ = vertx.executeBlocking(Executors.callable(task), false);
+        };
+    this.handler =
+        new RequestHandler(codec, operations, authenticator, metrics, events, workers, clock);
     this.refusals = new EarlyErrors(handler, vertx);
     this.pages = new BrowserRequestFilter(config, () -> !authenticator.isOpen());
     this.root = new RootPage(config, pages);
@@ -110,6 +118,8 @@ public final class AwsEndpoint {
     options
         .getInitialSettings()
         .setMaxConcurrentStreams(ConnectionLimits.HTTP_STREAMS)
+        .setInitialWindowSize(ConnectionLimits.HTTP_STREAM_WINDOW_BYTES)
+        .setMaxFrameSize(ConnectionLimits.HTTP_CHUNK_BYTES)
         .setMaxHeaderListSize(Limits.HEADER_BYTES + Limits.REQUEST_LINE_BYTES);
     return options
         .setHost(host)
@@ -120,6 +130,8 @@ public final class AwsEndpoint {
         .setIdleTimeoutUnit(TimeUnit.SECONDS)
         .setMaxHeaderSize(Limits.HEADER_BYTES)
         .setMaxInitialLineLength(Limits.REQUEST_LINE_BYTES)
+        .setHttp2ConnectionWindowSize(ConnectionLimits.HTTP_CONNECTION_WINDOW_BYTES)
+        .setMaxChunkSize(ConnectionLimits.HTTP_CHUNK_BYTES)
         .setHandle100ContinueAutomatically(false)
         .setHttp2ClearTextEnabled(true)
         .setPerFrameWebSocketCompressionSupported(false)
@@ -188,6 +200,7 @@ public final class AwsEndpoint {
 
     private void endOverdue() {
       budget.endStalled();
+      events.abortStalled();
       long now = clock.monotonicNanos();
       List<Exchange> overdue = new ArrayList<>();
       for (Map.Entry<Exchange, Long> entry : underWay.entrySet()) {

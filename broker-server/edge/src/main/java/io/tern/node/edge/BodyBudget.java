@@ -56,10 +56,15 @@ public final class BodyBudget {
   }
 
   /** Ends the bodies that come too slowly for anybody to wait for them. */
-  public synchronized void endStalled() {
+  public void endStalled() {
+    endStalled(ConnectionLimits.UPLOAD_STEP_MILLIS);
+  }
+
+  /** Ends those that have made no progress for this long. */
+  synchronized void endStalled(long millis) {
     long now = clock.monotonicNanos();
     for (Upload next = stalest(); next != null; next = stalest()) {
-      if (!next.isStalled(now, ConnectionLimits.UPLOAD_STEP_MILLIS)) {
+      if (!next.isStalled(now, millis)) {
         return;
       }
       next.giveWay();

@@ -23,7 +23,6 @@ import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -75,7 +74,7 @@ final class ConsoleCall implements Exchange.Handler {
       String baseUrl,
       Executor home,
       CompletableFuture<Void> gone,
-      Consumer<WireResponse> answer) {
+      Exchange.Answer answer) {
     long started = node.clock().monotonicNanos();
     Supplier<Caller> caller =
         () ->

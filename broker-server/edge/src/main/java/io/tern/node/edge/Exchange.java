@@ -1,19 +1,25 @@
 package io.tern.node.edge;
 
+import io.netty.buffer.Unpooled;
 import io.tern.node.access.Origin;
+import io.tern.protocols.Operation;
+import io.tern.protocols.StreamingProtocol;
 import io.tern.protocols.TernException;
+import io.tern.protocols.WireBody;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.ErrorCode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** One request and its answer on one event loop, with the limits on body and time. */
 final class Exchange {
@@ -22,6 +28,11 @@ final class Exchange {
     /** How long the body may be. */
     int mostBytes();
 
+    /** The same for a request that is longer than that: its service may allow more. */
+    default int mostBytes(WireRequest head) {
+      return mostBytes();
+    }
+
     /** Handles the request; the answer is given on the home executor. */
     void handle(
         WireRequest request,
@@ -29,10 +40,19 @@ final class Exchange {
         String baseUrl,
         Executor home,
         CompletableFuture<Void> gone,
-        Consumer<WireResponse> answer);
+        Answer answer);
 
     /** The answer to a request that the server cannot read, or has no room for. */
     WireResponse renderError(WireRequest request, TernException error, String requestId);
+  }
+
+  /** Takes the answer, once, on the home executor. */
+  interface Answer {
+    void accept(WireResponse whole);
+
+    /** Begins a stream of events; empty if the request has ended meanwhile. */
+    Optional<EventStreams.Outlet> stream(
+        StreamingProtocol protocol, Operation operation, String requestId);
   }
 
   private final HttpServerRequest request;
@@ -46,6 +66,8 @@ final class Exchange {
   private final BodyBudget.Upload upload;
   private boolean running;
   private boolean answered;
+  private boolean streaming;
+  private int mostBytes;
 
   Exchange(
       HttpServerRequest request,
@@ -61,6 +83,7 @@ final class Exchange {
     this.origin = origin;
     this.leaving = leaving;
     this.ended = ended;
+    this.mostBytes = handler.mostBytes();
     this.upload = budget.begin(() -> home.execute(this::tooSlow));
   }
 
@@ -91,6 +114,10 @@ final class Exchange {
 
   /** The time for the body, for the answer, or for reading it, is over. */
   void overdue() {
+    if (streaming) {
+      // Its source decides how long it lasts, and EventStreams how long an event may wait.
+      return;
+    }
     if (answered) {
       var _ = request.connection().close();
     } else if (running) {
@@ -110,10 +137,17 @@ final class Exchange {
 
   private boolean tooLong(String contentLength) {
     try {
-      return Long.parseLong(contentLength) > handler.mostBytes();
+      return tooLong(Long.parseLong(contentLength));
     } catch (NumberFormatException malformed) {
       return true;
     }
+  }
+
+  private boolean tooLong(long bodyBytes) {
+    if (bodyBytes > mostBytes) {
+      mostBytes = handler.mostBytes(EarlyErrors.head(request));
+    }
+    return bodyBytes > mostBytes;
   }
 
   private void append(Buffer chunk) {
@@ -122,7 +156,7 @@ final class Exchange {
     }
     int length = chunk.length();
     int bodyBytes = body.length() + length;
-    if (bodyBytes > handler.mostBytes()) {
+    if (tooLong(bodyBytes)) {
       refuse(ErrorCode.REQUEST_ENTITY_TOO_LARGE);
       return;
     }
@@ -148,7 +182,7 @@ final class Exchange {
         origin.baseUrl(),
         home,
         gone,
-        this::answer);
+        new Reply());
   }
 
   /** An answer before the request was read: the rest of the body is not waited for. */
@@ -164,14 +198,28 @@ final class Exchange {
   }
 
   private void answer(WireResponse wire) {
+    if (writeHead(wire)) {
+      var _ = request.response().end(buffer(wire.content())).onComplete(written -> ended.run());
+    }
+  }
+
+  /** Small bodies are copied: Vert.x writes its own kind of buffer with less work. */
+  static Buffer buffer(WireBody body) {
+    return body.length() <= ConnectionLimits.UPLOAD_STEP_BYTES
+        ? Buffer.buffer(body.length()).appendBytes(body.array(), 0, body.length())
+        : BufferInternal.buffer(Unpooled.wrappedBuffer(body.array(), 0, body.length()));
+  }
+
+  /** False if the request has been answered already, or nobody waits for the answer. */
+  private boolean writeHead(WireResponse wire) {
     if (answered) {
-      return;
+      return false;
     }
     release();
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
       ended.run();
-      return;
+      return false;
     }
     response.setStatusCode(wire.status());
     if (!wire.contentType().isEmpty()) {
@@ -183,11 +231,11 @@ final class Exchange {
     if (leaving.getAsBoolean() && request.version() == HttpVersion.HTTP_1_1) {
       response.putHeader("Connection", "close");
     }
-    var _ = response.end(Buffer.buffer(wire.body())).onComplete(written -> ended.run());
+    return true;
   }
 
   private void disconnect() {
-    if (!answered) {
+    if (!answered || streaming) {
       release();
       gone.complete(null);
     }
@@ -198,5 +246,26 @@ final class Exchange {
     answered = true;
     upload.release();
     body.clear();
+  }
+
+  /** What the handler answers through. */
+  private final class Reply implements Answer {
+    @Override
+    public void accept(WireResponse whole) {
+      answer(whole);
+    }
+
+    @Override
+    public Optional<EventStreams.Outlet> stream(
+        StreamingProtocol protocol, Operation operation, String requestId) {
+      WireResponse start = protocol.renderStart(requestId);
+      if (!writeHead(start)) {
+        gone.complete(null);
+        return Optional.empty();
+      }
+      streaming = true;
+      var _ = request.response().setChunked(true).write(buffer(start.content()));
+      return Optional.of(new HttpEvents(request, protocol, operation, ended));
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
+import io.tern.node.api.EventSource;
 import io.tern.node.api.Failures;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.config.RandomIds;
@@ -14,16 +15,19 @@ import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.protocols.CredentialScope;
 import io.tern.protocols.Decoded;
+import io.tern.protocols.Operation;
+import io.tern.protocols.StreamingProtocol;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireProtocol;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
+import io.tern.state.limits.ConnectionLimits;
+import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,8 @@ final class RequestHandler implements Exchange.Handler {
   private final OperationHandlers operations;
   private final Authenticator authenticator;
   private final RequestMetrics metrics;
+  private final EventStreams events;
+  private final Executor workers;
   private final WallClock clock;
 
   RequestHandler(
@@ -48,11 +54,15 @@ final class RequestHandler implements Exchange.Handler {
       OperationHandlers operations,
       Authenticator authenticator,
       RequestMetrics metrics,
+      EventStreams events,
+      Executor workers,
       WallClock clock) {
     this.codec = codec;
     this.operations = operations;
     this.authenticator = authenticator;
     this.metrics = metrics;
+    this.events = events;
+    this.workers = workers;
     this.clock = clock;
   }
 
@@ -62,19 +72,33 @@ final class RequestHandler implements Exchange.Handler {
   }
 
   @Override
+  public int mostBytes(WireRequest head) {
+    return codec.protocolOf(head).requestBytes();
+  }
+
+  @Override
   public void handle(
       WireRequest request,
       Origin origin,
       String baseUrl,
       Executor home,
       CompletableFuture<Void> gone,
-      Consumer<WireResponse> answer) {
+      Exchange.Answer answer) {
     long started = clock.monotonicNanos();
+    CompletableFuture<Origin> came = CompletableFuture.completedFuture(origin);
+    CompletableFuture<Read> read =
+        request.body().length <= ConnectionLimits.EVENT_LOOP_BODY_BYTES
+            ? came.thenCompose(_ -> read(request, origin, home, gone))
+            : came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
+                .whenCompleteAsync((_, _) -> {}, home);
     var _ =
-        CompletableFuture.completedFuture(origin)
-            .thenCompose(_ -> authenticate(request, origin, home))
-            .thenAccept(identity ->
-                serve(request, caller(request, identity, baseUrl, home, gone), started, answer))
+        read.thenAccept(call ->
+                serve(
+                    request,
+                    call.decoded(),
+                    caller(request, call.identity(), baseUrl, home, gone),
+                    started,
+                    answer))
             .exceptionally(failure -> {
               TernException error = Failures.told(failure);
               metrics.done("unknown", error.code(), clock.monotonicNanos() - started);
@@ -83,21 +107,29 @@ final class RequestHandler implements Exchange.Handler {
             });
   }
 
-  private CompletableFuture<Identity> authenticate(
-      WireRequest request, Origin origin, Executor home) {
+  /** Who calls, and what. */
+  private record Read(Identity identity, Decoded decoded) {}
+
+  /** The two steps whose work grows with the body. */
+  private CompletableFuture<Read> read(
+      WireRequest request, Origin origin, Executor executor, CompletableFuture<Void> gone) {
+    if (gone.isDone()) {
+      throw new TernException(ErrorCode.SERVICE_UNAVAILABLE);
+    }
     if (!authenticator.isOpen()) {
       RequestOrigin.requireAddress(origin);
     }
-    return authenticator.authenticate(request, origin, home);
+    return authenticator
+        .authenticate(request, origin, executor)
+        .thenApply(identity -> new Read(identity, codec.decode(request)));
   }
 
   /**
-   * @throws TernException for a request that cannot be read, or was signed for another service
+   * @throws TernException for a request that was signed for another service
    */
   private void serve(
-      WireRequest request, Caller untraced, long started, Consumer<WireResponse> answer) {
+      WireRequest request, Decoded decoded, Caller untraced, long started, Exchange.Answer answer) {
     String requestId = requestId();
-    Decoded decoded = codec.decode(request);
     authenticator.checkService(untraced.identity(), decoded.operation().service());
     Caller caller = untraced.with(metrics.tracing().begin(decoded.request(), request.headers()));
     LinkPage page = page(request, decoded, caller);
@@ -108,19 +140,36 @@ final class RequestHandler implements Exchange.Handler {
     }
     var _ =
         run(decoded, caller)
-            .whenComplete((message, failure) -> {
+            .whenComplete((result, failure) -> {
               TernException error = failure == null ? null : Failures.told(failure);
+              Message message = result instanceof Message whole ? whole : null;
               metrics.done(
                   decoded.operation().name(),
                   error == null ? null : error.code(),
                   clock.monotonicNanos() - started,
                   caller.trace());
               AuditLog.answered(caller, decoded.request(), message, requestId, error);
-              answer.accept(
-                  error == null
-                      ? answered(decoded, page, message, requestId)
-                      : refused(decoded, page, error, requestId));
+              if (error != null) {
+                answer.accept(refused(decoded, page, error, requestId));
+              } else if (message != null) {
+                answer.accept(answered(decoded, page, message, requestId));
+              } else {
+                caller
+                    .home()
+                    .execute(
+                        () -> stream(decoded, caller, (EventSource) result, requestId, answer));
+              }
             });
+  }
+
+  private void stream(
+      Decoded decoded,
+      Caller caller,
+      EventSource source,
+      String requestId,
+      Exchange.Answer answer) {
+    answer.stream((StreamingProtocol) decoded.protocol(), decoded.operation(), requestId)
+        .ifPresent(outlet -> events.send(source, outlet, caller.home(), caller.gone()));
   }
 
   private WireResponse answered(
@@ -189,9 +238,13 @@ final class RequestHandler implements Exchange.Handler {
     return codec.renderError(protocol, error, requestId);
   }
 
-  private CompletableFuture<? extends Message> run(Decoded decoded, Caller caller) {
+  /** Ends with a message, or with the source of a stream. */
+  private CompletableFuture<?> run(Decoded decoded, Caller caller) {
+    Operation operation = decoded.operation();
     try {
-      return operations.handle(decoded.operation(), caller, decoded.request());
+      return operation.isStreaming() && decoded.protocol() instanceof StreamingProtocol
+          ? operations.open(operation, caller, decoded.request())
+          : operations.handle(operation, caller, decoded.request());
     } catch (RuntimeException fault) {
       return CompletableFuture.failedFuture(fault);
     }

@@ -5,21 +5,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The body of a request while it comes in. It is kept in blocks: an array that doubled would hold
- * much more than a slow sender has sent. Used by {@link Exchange}.
+ * The body of a request while it comes in. Large chunks are kept as they are and small ones are
+ * gathered in blocks: an array that doubled would hold much more than a slow sender has sent. Used
+ * by {@link Exchange}.
  */
 final class UploadedBody {
   private static final byte[] NOTHING = {};
 
-  private final List<byte[]> blocks = new ArrayList<>();
+  /** From this size on, keeping a chunk costs less than copying it. */
+  private static final int KEPT_BYTES = 4_096;
+
+  private final List<Part> parts = new ArrayList<>();
+
+  /** The last part, if that is a block. */
+  private byte[] block = NOTHING;
+
   private int length;
   private int free;
 
-  /** A piece of the body that can be copied from. */
+  /** A piece of the body that can be copied from, now or later. */
   @FunctionalInterface
   interface Chunk {
     void copy(int from, int to, byte[] target, int at);
   }
+
+  private record Part(Chunk source, int from, int to) {}
 
   /** Bytes that came. */
   int length() {
@@ -29,6 +39,9 @@ final class UploadedBody {
   /** Bytes of memory that so many more would take beside what is there. */
   int memoryFor(int bytes) {
     int missing = Math.max(0, bytes - free);
+    if (missing >= KEPT_BYTES) {
+      return bytes;
+    }
     return missing == 0
         ? 0
         : Math.max(missing, Math.min(length, ConnectionLimits.UPLOAD_STEP_BYTES));
@@ -36,48 +49,62 @@ final class UploadedBody {
 
   /** Takes the next bytes. */
   void append(int bytes, Chunk chunk) {
+    int memory = memoryFor(bytes);
     int fitting = Math.min(free, bytes);
     if (fitting > 0) {
-      byte[] last = blocks.getLast();
-      chunk.copy(0, fitting, last, last.length - free);
+      chunk.copy(0, fitting, block, block.length - free);
     }
-    int memory = memoryFor(bytes);
     free -= fitting;
-    if (memory > 0) {
-      byte[] block = new byte[memory];
+    if (bytes - fitting >= KEPT_BYTES) {
+      parts.add(new Part(chunk, fitting, bytes));
+      block = NOTHING;
+    } else if (memory > 0) {
+      add(new byte[memory]);
       chunk.copy(fitting, bytes, block, 0);
-      blocks.add(block);
       free = memory - (bytes - fitting);
     }
     length += bytes;
   }
 
+  private void add(byte[] added) {
+    block = added;
+    Chunk source = (from, to, target, at) -> System.arraycopy(added, from, target, at, to - from);
+    parts.add(new Part(source, 0, added.length));
+  }
+
   /** Its first bytes: they tell in which protocol the caller speaks. */
   byte[] start() {
-    return blocks.isEmpty() ? NOTHING : blocks.getFirst();
+    return parts.isEmpty() ? NOTHING : first(parts.getFirst().to());
   }
 
   /** All of it in one piece. */
   byte[] whole() {
-    if (blocks.size() <= 1 && free == 0) {
-      return start();
-    }
-    byte[] whole = new byte[length];
-    int at = 0;
-    for (byte[] block : blocks) {
-      int used = Math.min(block.length, length - at);
-      System.arraycopy(block, 0, whole, at, used);
-      at += used;
-    }
-    blocks.clear();
-    blocks.add(whole);
+    byte[] whole = first(length);
+    parts.clear();
+    add(whole);
     free = 0;
     return whole;
   }
 
+  private byte[] first(int bytes) {
+    if (parts.size() <= 1 && block.length == bytes) {
+      return block;
+    }
+    byte[] first = new byte[bytes];
+    int at = 0;
+    for (int i = 0; at < bytes; i++) {
+      Part part = parts.get(i);
+      int used = Math.min(part.to() - part.from(), bytes - at);
+      part.source().copy(part.from(), part.from() + used, first, at);
+      at += used;
+    }
+    return first;
+  }
+
   /** Forgets the bytes. */
   void clear() {
-    blocks.clear();
+    parts.clear();
+    block = NOTHING;
     length = 0;
     free = 0;
   }

@@ -20,6 +20,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionLimiter;
 import io.tern.node.edge.BodyBudget;
+import io.tern.node.edge.EventStreams;
 import io.tern.node.edge.HealthPages.Health;
 import io.tern.node.encryption.KeyringUpdater;
 import io.tern.node.metrics.RequestMetrics;
@@ -106,12 +107,13 @@ public final class GrpcEndpoint {
             apis.authorizer(),
             streams,
             budget,
+            new EventStreams(clock),
             metrics,
             timer,
             clock);
     List<ServerServiceDefinition> ours = definitions();
     this.services = ours.stream().map(service -> service.getServiceDescriptor().getName()).toList();
-    NettyServerBuilder plain = server(ours, room, new SlowMessages(budget, loops));
+    NettyServerBuilder plain = server(ours, room, new SlowMessages(budget, loops, apis.services()));
     this.server = TlsOnly.asConfigured(plain, config.security().tls().clients()).build();
   }
 
@@ -128,9 +130,10 @@ public final class GrpcEndpoint {
     services.forEach(service -> health.setStatus(service, status));
   }
 
-  /** Ends the streams and backups whose callers have lost access. */
+  /** Ends the streams and backups whose callers have lost access, or have stopped reading. */
   public void checkCallers() {
     streams.checkCallers();
+    ports.events().abortStalled();
   }
 
   /** Streams of messages that are open. */
@@ -170,7 +173,7 @@ public final class GrpcEndpoint {
             room)
         .withOption(ChannelOption.SO_BACKLOG, Limits.ACCEPT_BACKLOG)
         .withChildOption(ChannelOption.TCP_NODELAY, true)
-        .maxInboundMessageSize(Limits.REQUEST_BYTES)
+        .maxInboundMessageSize(slow.largestMessageBytes())
         .maxInboundMetadataSize(Limits.HEADER_BYTES)
         .maxConcurrentCallsPerConnection(GrpcLimits.GRPC_CALLS)
         .flowControlWindow(GrpcLimits.GRPC_WINDOW_BYTES)

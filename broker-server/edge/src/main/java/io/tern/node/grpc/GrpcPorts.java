@@ -3,6 +3,7 @@ package io.tern.node.grpc;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.BodyBudget;
+import io.tern.node.edge.EventStreams;
 import io.tern.node.metrics.RequestMetrics;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -13,6 +14,7 @@ record GrpcPorts(
     RequestAuthorizer authorizer,
     OpenStreams streams,
     BodyBudget budget,
+    EventStreams events,
     RequestMetrics metrics,
     ScheduledExecutorService timer,
     WallClock clock) {}

@@ -10,23 +10,39 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.tern.node.edge.BodyBudget;
+import io.tern.protocols.OperationTable;
+import io.tern.state.limits.Limits;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the messages of gRPC while they come in: gRPC tells its calls only of whole ones, and
- * holds what a slow sender has sent. One that is too slow ends its call as unavailable. All of a
- * call happens on its event loop.
+ * holds what a slow sender has sent. One that is too slow ends its call as unavailable, one that is
+ * too large for its service as exhausted. All of a call happens on its event loop.
  */
 final class SlowMessages extends ServerStreamTracer.Factory implements ServerInterceptor {
   private static final Context.Key<Incoming> INCOMING = Context.key("incoming");
 
   private final BodyBudget budget;
   private final GrpcLoops loops;
+  private final Map<String, Integer> messageBytes;
 
-  SlowMessages(BodyBudget budget, GrpcLoops loops) {
+  SlowMessages(BodyBudget budget, GrpcLoops loops, List<OperationTable> services) {
     this.budget = budget;
     this.loops = loops;
+    this.messageBytes =
+        services.stream()
+            .collect(
+                Collectors.toMap(table -> table.grpc().getName(), OperationTable::requestBytes));
+  }
+
+  /** gRPC has one limit for the whole port. */
+  int largestMessageBytes() {
+    return messageBytes.values().stream().reduce(Limits.REQUEST_BYTES, Math::max);
   }
 
   @Override
@@ -45,15 +61,26 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
     ServerCall.Listener<Q> listener = next.startCall(endable, headers);
     incoming.started(
         call.getMethodDescriptor().getType().clientSendsOneMessage(),
-        () -> {
-          endable.end();
+        messageBytes.getOrDefault(
+            call.getMethodDescriptor().getServiceName(), Limits.REQUEST_BYTES),
+        status -> {
+          endable.close(status, new Metadata());
           listener.onCancel();
         });
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
+      public void onMessage(Q message) {
+        if (!incoming.isTooLarge) {
+          super.onMessage(message);
+        }
+      }
+
+      @Override
       public void onHalfClose() {
         incoming.forget();
-        super.onHalfClose();
+        if (!incoming.isTooLarge) {
+          super.onHalfClose();
+        }
       }
     };
   }
@@ -63,7 +90,9 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
    */
   private final class Incoming extends ServerStreamTracer {
     private final Executor home;
-    private @Nullable Runnable end;
+    private @Nullable Consumer<Status> end;
+    private int mostBytes = Integer.MAX_VALUE;
+    private boolean isTooLarge;
     private BodyBudget.@Nullable Upload upload;
     private boolean isOnly;
     private int bytes;
@@ -78,7 +107,8 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
       return context.withValue(INCOMING, this);
     }
 
-    void started(boolean hasOneMessage, Runnable ending) {
+    void started(boolean hasOneMessage, int mostMessageBytes, Consumer<Status> ending) {
+      mostBytes = mostMessageBytes;
       isOnly = hasOneMessage;
       end = ending;
       if (hasOneMessage) {
@@ -96,6 +126,10 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
       BodyBudget.Upload current = upload == null ? begin() : upload;
       upload = current;
       bytes += (int) more;
+      if (bytes > mostBytes && !isTooLarge) {
+        isTooLarge = true;
+        home.execute(this::tooLarge);
+      }
       if (!current.comes((int) more, (int) more, bytes)) {
         int message = messages;
         // Not at once: gRPC is in the middle of reading.
@@ -127,7 +161,17 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
     private void tooSlow(int message) {
       if (message == messages && end != null) {
         forget();
-        end.run();
+        end.accept(Status.UNAVAILABLE.withDescription("The message did not arrive in time."));
+      }
+    }
+
+    /** In the words that gRPC has for its own limit. */
+    private void tooLarge() {
+      if (end != null) {
+        forget();
+        end.accept(
+            Status.RESOURCE_EXHAUSTED.withDescription(
+                "gRPC message exceeds maximum size " + mostBytes));
       }
     }
   }
@@ -138,14 +182,6 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
 
     Endable(ServerCall<Q, A> call) {
       super(call);
-    }
-
-    void end() {
-      if (!ended) {
-        close(
-            Status.UNAVAILABLE.withDescription("The message did not arrive in time."),
-            new Metadata());
-      }
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
+import io.tern.node.api.EventSource;
 import io.tern.node.api.Failures;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
@@ -16,7 +17,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer, on the event loop of its connection; never blocks. */
+/**
+ * One request and its answer, which is a message or a stream of them, on the event loop of its
+ * connection; never blocks.
+ */
 final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.Listener<Q> {
 
   /**
@@ -29,7 +33,7 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
   }
 
   private final String name;
-  private final Work<Q, A> work;
+  private final Work<Q, ?> work;
   private final ServerCall<Q, A> call;
   private final GrpcPorts ports;
   private final Executor home;
@@ -37,6 +41,7 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
   private Caller caller;
   private @Nullable Q request;
+  private @Nullable StreamedAnswer events;
   private boolean ended;
 
   /**
@@ -45,7 +50,7 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
    * @param name of the operation, as the metrics show it
    */
   UnaryCall(
-      String name, Work<Q, A> work, ServerCall<Q, A> call, Metadata headers, GrpcPorts ports) {
+      String name, Work<Q, ?> work, ServerCall<Q, A> call, Metadata headers, GrpcPorts ports) {
     this.name = name;
     this.work = work;
     this.call = call;
@@ -84,19 +89,20 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
     caller = caller.with(ports.metrics().tracing().begin(asked, headers));
     var _ =
         run(asked)
-            .whenComplete((message, failure) -> {
+            .whenComplete((result, failure) -> {
               ports.budget().give(bytes);
               TernException error = failure == null ? null : Failures.told(failure);
               home.execute(() -> {
-                AuditLog.answered(caller, asked, message, "", error);
-                answer(started, message, error);
+                AuditLog.answered(
+                    caller, asked, result instanceof Message message ? message : null, "", error);
+                answer(started, result, error);
               });
             });
   }
 
-  private CompletableFuture<? extends A> run(Q asked) {
+  private CompletableFuture<?> run(Q asked) {
     try {
-      CompletableFuture<? extends A> answer =
+      CompletableFuture<?> answer =
           work.run(caller, GrpcCallers.hostOf(call.getAuthority()), asked);
       return answer.isDone()
           ? answer
@@ -106,16 +112,21 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
     }
   }
 
-  private void answer(long started, @Nullable A message, @Nullable TernException error) {
+  @SuppressWarnings("unchecked") // The work answers with the type of its method.
+  private void answer(long started, @Nullable Object result, @Nullable TernException error) {
     long nanos = ports.clock().monotonicNanos() - started;
     ports.metrics().done(name, error == null ? null : error.code(), nanos, caller.trace());
     if (ended) {
       return;
     }
     ended = true;
-    if (message != null && error == null) {
+    if (result instanceof EventSource source) {
       call.sendHeaders(new Metadata());
-      call.sendMessage(message);
+      events = new StreamedAnswer((ServerCall<Q, Message>) call);
+      ports.events().send(source, events, home, gone);
+    } else if (result != null && error == null) {
+      call.sendHeaders(new Metadata());
+      call.sendMessage((A) result);
       call.close(Status.OK, new Metadata());
     } else {
       GrpcErrors.close(call, error == null ? new TernException(ErrorCode.INTERNAL_FAILURE) : error);
@@ -126,6 +137,13 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
     if (!ended) {
       ended = true;
       call.close(status, new Metadata());
+    }
+  }
+
+  @Override
+  public void onReady() {
+    if (events != null) {
+      events.onReady();
     }
   }
 

@@ -41,13 +41,16 @@ final class UnaryServices {
             method,
             handler(
                 operation.name(),
-                (caller, _, request) -> operations.handle(operation, caller, request))));
+                (caller, _, request) ->
+                    operation.isStreaming()
+                        ? operations.open(operation, caller, request)
+                        : operations.handle(operation, caller, request))));
     return definition.build();
   }
 
   /** What takes the calls of one method. */
   <Q extends Message, A extends Message> ServerCallHandler<Q, A> handler(
-      String name, UnaryCall.Work<Q, A> work) {
+      String name, UnaryCall.Work<Q, ?> work) {
     return (call, headers) -> new UnaryCall<>(name, work, call, headers, ports);
   }
 

@@ -98,7 +98,7 @@ class BodyBudgetTest {
     return budget.begin(() -> ended.add(name));
   }
 
-  private static final class StoppedClock implements WallClock {
+  static final class StoppedClock implements WallClock {
     private long nanos;
 
     void pass(long millis) {

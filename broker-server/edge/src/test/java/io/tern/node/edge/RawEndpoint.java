@@ -49,6 +49,22 @@ final class RawEndpoint implements AutoCloseable {
   /** Listens on that address. */
   RawEndpoint(String host, boolean isClosed, String baseUrl, boolean behindProxy, String... origins)
       throws IOException {
+    this(new OperationHandlers("kinesis"), host, isClosed, baseUrl, behindProxy, origins);
+  }
+
+  /** Also answers these operations of Kinesis. */
+  RawEndpoint(OperationHandlers kinesis) throws IOException {
+    this(kinesis, "127.0.0.1", false, "", false);
+  }
+
+  private RawEndpoint(
+      OperationHandlers kinesis,
+      String host,
+      boolean isClosed,
+      String baseUrl,
+      boolean behindProxy,
+      String... origins)
+      throws IOException {
     this.port = freePort();
     TernConfig config = config(host, port, ConsoleConfig.OFF, baseUrl, behindProxy, origins);
     TestAccess access =
@@ -69,8 +85,13 @@ final class RawEndpoint implements AutoCloseable {
         new AwsEndpoint(
             vertx,
             config,
-            new WireCodec(List.of(ServiceWire.sqs(), ServiceWire.sns(), ServiceWire.sts())),
-            sqs.and(sns),
+            new WireCodec(
+                List.of(
+                    ServiceWire.sqs(),
+                    ServiceWire.sns(),
+                    ServiceWire.sts(),
+                    ServiceWire.kinesis())),
+            sqs.and(sns).and(kinesis),
             access.authenticator(),
             new RequestMetrics(new SimpleMeterRegistry(), Tracing.OFF),
             new HealthPages(() -> new HealthPages.Health(true, "ready")),

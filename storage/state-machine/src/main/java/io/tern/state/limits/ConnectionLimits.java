@@ -54,6 +54,18 @@ public final class ConnectionLimits {
   /** Requests at once on one connection of HTTP/2. */
   public static final int HTTP_STREAMS = 1_000;
 
+  /** Bytes that a client may send ahead in one request of HTTP/2: a usual batch of records. */
+  public static final int HTTP_STREAM_WINDOW_BYTES = 1_048_576;
+
+  /** The same for all requests of a connection. */
+  public static final int HTTP_CONNECTION_WINDOW_BYTES = 4 * 1_048_576;
+
+  /** The largest piece in which a body is handed over: a frame of HTTP/2, a chunk of HTTP/1.1. */
+  public static final int HTTP_CHUNK_BYTES = 65_536;
+
+  /** A longer body is authenticated and decoded on a worker, since that takes milliseconds. */
+  public static final int EVENT_LOOP_BODY_BYTES = 2 * 1_048_576;
+
   /** How long a port with TLS waits for the first byte, and then for the end of the handshake. */
   public static final long HANDSHAKE_MILLIS = 10_000;
 

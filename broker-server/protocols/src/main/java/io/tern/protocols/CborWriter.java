@@ -1,0 +1,108 @@
+package io.tern.protocols;
+
+import com.google.protobuf.ByteString;
+import io.tern.protocols.ShapePlan.Member;
+import java.nio.charset.StandardCharsets;
+
+/** Writes one document in the CBOR of Kinesis. Maps and arrays have indefinite length. */
+final class CborWriter extends DocumentWriter {
+
+  /** The bytes of a text. */
+  static byte[] encoded(String text) {
+    CborWriter out = new CborWriter();
+    out.text(text);
+    return out.toByteArray();
+  }
+
+  @Override
+  void startObject() {
+    append((byte) (Cbor.MAP | Cbor.INDEFINITE));
+  }
+
+  @Override
+  void endObject() {
+    append((byte) Cbor.BREAK);
+  }
+
+  @Override
+  void startArray() {
+    append((byte) (Cbor.ARRAY | Cbor.INDEFINITE));
+  }
+
+  @Override
+  void endArray() {
+    append((byte) Cbor.BREAK);
+  }
+
+  @Override
+  void comma() {}
+
+  @Override
+  void key(Member member) {
+    append(member.cborKey());
+  }
+
+  @Override
+  void key(String name) {
+    text(name);
+  }
+
+  @Override
+  void text(String value) {
+    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+    head(Cbor.TEXT, utf8.length);
+    append(utf8);
+  }
+
+  @Override
+  void integer(long value) {
+    head(value < 0 ? Cbor.NEGATIVE : Cbor.UNSIGNED, value < 0 ? ~value : value);
+  }
+
+  @Override
+  void number(double value) {
+    fixed(Cbor.DOUBLE, Double.doubleToLongBits(value), Long.BYTES);
+  }
+
+  @Override
+  void bool(boolean value) {
+    append((byte) (value ? Cbor.TRUE : Cbor.FALSE));
+  }
+
+  /** The SDKs expect whole milliseconds here, although the RFC says seconds. */
+  @Override
+  void time(long millis) {
+    append((byte) Cbor.TIME_TAG);
+    integer(millis);
+  }
+
+  @Override
+  void blob(ByteString value) {
+    head(Cbor.BYTES, value.size());
+    reserve(value.size());
+    value.copyTo(bytes, size);
+    size += value.size();
+  }
+
+  @Override
+  long encodedSize(long blobBytes) {
+    return blobBytes;
+  }
+
+  private void head(int majorType, long argument) {
+    if (argument < Cbor.ONE_BYTE) {
+      append((byte) (majorType | (int) argument));
+      return;
+    }
+    int power = argument <= 0xff ? 0 : argument <= 0xffff ? 1 : argument <= 0xffff_ffffL ? 2 : 3;
+    fixed(majorType | (Cbor.ONE_BYTE + power), argument, 1 << power);
+  }
+
+  private void fixed(int first, long value, int length) {
+    reserve(1 + length);
+    bytes[size++] = (byte) first;
+    for (int shift = 8 * (length - 1); shift >= 0; shift -= 8) {
+      bytes[size++] = (byte) (value >>> shift);
+    }
+  }
+}

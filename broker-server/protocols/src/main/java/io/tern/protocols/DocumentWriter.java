@@ -1,0 +1,181 @@
+package io.tern.protocols;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Message;
+import io.tern.protocols.ShapePlan.Member;
+import io.tern.state.limits.ErrorCode;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Writes one message straight into bytes. This class walks the message and holds the buffer; {@link
+ * JsonWriter} and {@link CborWriter} spell the values.
+ */
+abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
+  byte[] bytes = new byte[512];
+  int size;
+  private int depth;
+
+  abstract void startObject();
+
+  abstract void endObject();
+
+  abstract void startArray();
+
+  abstract void endArray();
+
+  /** Separates the next element of a list from the one before. */
+  abstract void comma();
+
+  abstract void key(Member member);
+
+  abstract void key(String name);
+
+  abstract void text(String value);
+
+  abstract void integer(long value);
+
+  abstract void number(double value);
+
+  abstract void bool(boolean value);
+
+  abstract void time(long millis);
+
+  abstract void blob(ByteString value);
+
+  /** About how many bytes blobs of this total size take. */
+  abstract long encodedSize(long blobBytes);
+
+  /** Writes a message as an object; empty members are left out unless the API requires them. */
+  final void shape(ShapePlan plan, Message message) {
+    startObject();
+    for (Member member : plan.members()) {
+      switch (member.arity()) {
+        case SINGLE -> single(member, message);
+        case LIST -> list(member, message);
+        case MAP -> map(member, message);
+      }
+    }
+    endObject();
+  }
+
+  private void single(Member member, Message message) {
+    if (member.isAlways() || message.hasField(member.field())) {
+      key(member);
+      value(member, message.getField(member.field()));
+    }
+  }
+
+  private void list(Member member, Message message) {
+    List<?> values = (List<?>) message.getField(member.field());
+    if (values.isEmpty() && !member.isAlways()) {
+      return;
+    }
+    key(member);
+    if (!KinesisRecords.write(this, member, values)) {
+      elements(member, values);
+    }
+  }
+
+  private void elements(Member member, List<?> values) {
+    startArray();
+    for (Object value : values) {
+      comma();
+      value(member, value);
+    }
+    endArray();
+  }
+
+  private void map(Member member, Message message) {
+    List<?> entries = (List<?>) message.getField(member.field());
+    if (entries.isEmpty() && !member.isAlways()) {
+      return;
+    }
+    key(member);
+    entries(member, entries);
+  }
+
+  private void entries(Member member, List<?> entries) {
+    startObject();
+    for (Object element : entries) {
+      Message entry = (Message) element;
+      key((String) entry.getField(member.mapKey()));
+      value(member, entry.getField(member.mapValue()));
+    }
+    endObject();
+  }
+
+  /** Writes one value in the form the member has. */
+  final void value(Member member, Object value) {
+    switch (member.form()) {
+      case TEXT -> text((String) value);
+      case INTEGER, LONG -> {
+        if (member.isTimestamp()) {
+          time((Long) value);
+        } else {
+          integer(((Number) value).longValue());
+        }
+      }
+      case BOOLEAN -> bool((Boolean) value);
+      case DOUBLE -> number((Double) value);
+      case ENUM -> text(((EnumValueDescriptor) value).getName());
+      case BLOB -> blob((ByteString) value);
+      case SHAPE -> nested(member, (Message) value);
+    }
+  }
+
+  private void nested(Member member, Message message) {
+    if (++depth > JsonReader.RECURSIVE_DEPTH) {
+      throw new TernException(
+          ErrorCode.INTERNAL_FAILURE,
+          "The member %s of the answer is nested more than %d levels deep."
+              .formatted(member.jsonName(), JsonReader.RECURSIVE_DEPTH));
+    }
+    Member unwrapped = member.shape().unwrapped();
+    if (unwrapped == null) {
+      shape(member.shape(), message);
+    } else if (unwrapped.arity() == ShapePlan.Arity.LIST) {
+      elements(unwrapped, (List<?>) message.getField(unwrapped.field()));
+    } else {
+      entries(unwrapped, (List<?>) message.getField(unwrapped.field()));
+    }
+    depth--;
+  }
+
+  final void member(String name, String value) {
+    key(name);
+    text(value);
+  }
+
+  final byte[] toByteArray() {
+    return Arrays.copyOf(bytes, size);
+  }
+
+  /** What has been written, without a copy. Nothing may be written afterwards. */
+  final WireBody toBody() {
+    return new WireBody(bytes, size);
+  }
+
+  final void append(byte b) {
+    reserve(1);
+    bytes[size++] = b;
+  }
+
+  final void append(byte[] source) {
+    append(source, 0, source.length);
+  }
+
+  final void append(byte[] source, int from, int to) {
+    reserve(to - from);
+    System.arraycopy(source, from, bytes, size, to - from);
+    size += to - from;
+  }
+
+  /** Makes room for this many more bytes. */
+  final void reserve(int more) {
+    if (bytes.length - size < more) {
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
+    }
+  }
+}
