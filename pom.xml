@@ -42,9 +42,9 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <awssdk.version>2.54.14</awssdk.version>
-    <!-- The newest SNS client that resolves. -->
-    <sns-sdk.version>2.47.4</sns-sdk.version>
+    <awssdk.version>2.59.7</awssdk.version>
+    <!-- Does not resolve in the version of the other modules of the SDK. -->
+    <sns-message-manager.version>2.47.4</sns-message-manager.version>
     <awssdk1.version>1.12.797</awssdk1.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <perf-test.version>2.22.1</perf-test.version>
@@ -403,10 +403,6 @@
         <version>${spring-cloud-aws.version}</version>
         <exclusions>
           <!-- In the version of the SDK's list, which does not resolve; the tests name another. -->
-          <exclusion>
-            <groupId>software.amazon.awssdk</groupId>
-            <artifactId>sns</artifactId>
-          </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
             <artifactId>sns-message-manager</artifactId>

@@ -8,19 +8,6 @@
   </parent>
   <artifactId>tern-chaos-tests</artifactId>
   <name>Tern chaos tests</name>
-  <dependencyManagement>
-    <dependencies>
-      <!-- A client of a service works with the core of its own version only, and the newest SNS
-           client that resolves is older than the SDK of the other modules. -->
-      <dependency>
-        <groupId>software.amazon.awssdk</groupId>
-        <artifactId>bom</artifactId>
-        <version>${sns-sdk.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <!-- Runs parsers with inputs that lead to ever new places; see fuzz.sh. -->
     <dependency>
@@ -52,21 +39,23 @@
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
+      <artifactId>kinesis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
       <artifactId>sns</artifactId>
-      <version>${sns-sdk.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sns-message-manager</artifactId>
-      <version>${sns-sdk.version}</version>
+      <version>${sns-message-manager.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
-      <!-- Does not resolve in the version of the others; it needs nothing of their core. -->
-      <version>${awssdk.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

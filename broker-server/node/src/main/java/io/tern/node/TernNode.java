@@ -188,6 +188,7 @@ public final class TernNode {
             metrics,
             timer,
             threads.scans(),
+            partition -> Optional.of(partition).filter(this::hosts).map(this::rows),
             vertx,
             clock),
         new Services.Parts(
@@ -330,6 +331,10 @@ public final class TernNode {
     all.addAll(services.tenants());
     return new Tenants(
         raft, new LeaderPorts(router, threads.diskReads(), timer, clock, memory, this::fail), all);
+  }
+
+  private boolean hosts(PartitionId partition) {
+    return raft.partitions().contains(partition);
   }
 
   private MessageReader rows(PartitionId partition) {

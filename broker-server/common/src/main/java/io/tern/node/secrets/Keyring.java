@@ -107,6 +107,24 @@ public final class Keyring {
     return new String(values.open(place.getBytes(UTF_8), value, 0), UTF_8);
   }
 
+  /**
+   * Encrypts a service's data under the active data key; only while {@link #seals}.
+   *
+   * @param owner what the data belongs to; decryption must name the same
+   */
+  public byte[] encrypt(byte[] owner, byte[] plain) {
+    return values.seal(generation(), owner, plain, 0);
+  }
+
+  /**
+   * The reverse of {@link #encrypt}, with any data key that the cluster has had.
+   *
+   * @throws IllegalArgumentException if the data was altered, or has another owner
+   */
+  public byte[] decrypt(byte[] owner, byte[] encrypted) {
+    return values.open(owner, encrypted, 0);
+  }
+
   public static boolean isSealed(String stored) {
     return stored.startsWith(SEALED);
   }

@@ -1,14 +1,18 @@
 package io.tern.node.service;
 
+import io.tern.disk.MessageReader;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.state.PartitionId;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +23,7 @@ import java.util.function.Supplier;
  * @param barrier completes when the mirror has everything acknowledged before; waits out elections
  * @param timer for short tasks that are due later
  * @param scans for reading rows from disk
+ * @param replicas the rows of this node's replica of a partition, if it has one; it may be behind
  * @param vertx for requests to external servers
  */
 public record NodeContext(
@@ -29,6 +34,7 @@ public record NodeContext(
     NodeMetrics metrics,
     ScheduledExecutorService timer,
     ScanPool scans,
+    Function<PartitionId, Optional<MessageReader>> replicas,
     Vertx vertx,
     WallClock clock) {
 

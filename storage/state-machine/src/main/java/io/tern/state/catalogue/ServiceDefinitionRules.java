@@ -3,16 +3,19 @@ package io.tern.state.catalogue;
 import io.tern.state.Change;
 import io.tern.state.Decision;
 import io.tern.state.Effect;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionChange;
+import io.tern.state.TopicDefinitionCommand.RemoveResource;
 import io.tern.state.crossing.OutboxRules;
 import io.tern.state.crossing.ServiceCrossing;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.ServiceLimits;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,15 @@ final class ServiceDefinitionRules {
       return Rejections.of(
           ErrorCode.INVALID_PARAMETER_VALUE,
           "The name of a service's definition must begin with the service's number and a slash.");
+    }
+    if (known != null && Logic.STREAMS.in(state.logic())) {
+      String id = ServiceDefinitions.ID;
+      if (!Objects.equals(known.attributes().get(id), asked.attributes().get(id))) {
+        return Decision.reply(new Reply.Outdated());
+      }
+      if (asked.attributes().containsKey(ServiceDefinitions.REMOVE)) {
+        return ResourceRules.remove(state, new RemoveResource(key));
+      }
     }
     if (crossing(asked).bytes() > ServiceLimits.CROSSING_BYTES) {
       return Rejections.of(ErrorCode.INVALID_PARAMETER_VALUE, "The definition is too large.");

@@ -15,6 +15,12 @@ public final class ServiceDefinitions {
   /** The attribute that holds the number of the partition. The catalogue sets its value. */
   static final String PARTITION = "tern:partition";
 
+  /** The attribute that tells definitions of one name apart. */
+  static final String ID = "tern:id";
+
+  /** The attribute of a put that removes the definition. */
+  static final String REMOVE = "tern:remove";
+
   private static final int NUMBER_DIGITS = 9;
 
   private ServiceDefinitions() {}
@@ -59,6 +65,24 @@ public final class ServiceDefinitions {
     SortedMap<String, String> placed = new TreeMap<>(attributes);
     placed.put(PARTITION, "");
     return placed;
+  }
+
+  /**
+   * The attributes with an id. A put then replaces only a definition with the same id: revisions
+   * begin again when a name is used again, so a late command could otherwise hit the successor.
+   */
+  public static SortedMap<String, String> identified(
+      SortedMap<String, String> attributes, long id) {
+    SortedMap<String, String> identified = new TreeMap<>(attributes);
+    identified.put(ID, Long.toString(id));
+    return identified;
+  }
+
+  /** The attributes of a put that removes the definition, if it has that id and the revision. */
+  public static SortedMap<String, String> removal(long id) {
+    SortedMap<String, String> removal = identified(new TreeMap<>(), id);
+    removal.put(REMOVE, "");
+    return removal;
   }
 
   /** Where the catalogue placed the definition; empty if it is not placed. */

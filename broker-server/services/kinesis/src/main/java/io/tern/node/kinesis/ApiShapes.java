@@ -1,0 +1,56 @@
+package io.tern.node.kinesis;
+
+import io.tern.node.streams.KinesisStream;
+import io.tern.node.streams.Lineage;
+import io.tern.node.streams.RecordPage;
+import io.tern.node.streams.StoredRecord;
+import io.tern.proto.kinesis.ChildShard;
+import io.tern.proto.kinesis.HashKeyRange;
+import io.tern.proto.kinesis.StreamRecord;
+import io.tern.proto.streams.ShardDefinition;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Records and shards as the API shows them. */
+final class ApiShapes {
+  private ApiShapes() {}
+
+  static List<StreamRecord> records(KinesisStream stream, ShardDefinition shard, RecordPage page) {
+    boolean isEncrypted = PutApi.isEncrypted(stream);
+    List<StreamRecord> records = new ArrayList<>(page.records().size());
+    for (StoredRecord stored : page.records()) {
+      StreamRecord.Builder record =
+          StreamRecord.newBuilder()
+              .setSequenceNumber(
+                  SequenceNumber.of(shard, stored.number(), stored.arrivalMillis()).text())
+              .setApproximateArrivalTimestamp(stored.arrivalMillis())
+              .setData(stored.data());
+      if (!stored.key().isEmpty()) {
+        record.setPartitionKeyBytes(stored.key());
+      }
+      if (isEncrypted) {
+        record.setEncryptionType("KMS");
+      }
+      records.add(record.build());
+    }
+    return records;
+  }
+
+  static List<ChildShard> children(RecordPage page) {
+    return page.children().stream()
+        .map(child ->
+            ChildShard.newBuilder()
+                .setShardId(ShardIds.of(child.getIndex()))
+                .addAllParentShards(child.getParentsList().stream().map(ShardIds::of).toList())
+                .setHashKeyRange(hashKeyRange(child))
+                .build())
+        .toList();
+  }
+
+  static HashKeyRange hashKeyRange(ShardDefinition shard) {
+    return HashKeyRange.newBuilder()
+        .setStartingHashKey(Lineage.first(shard).toString())
+        .setEndingHashKey(Lineage.last(shard).toString())
+        .build();
+  }
+}

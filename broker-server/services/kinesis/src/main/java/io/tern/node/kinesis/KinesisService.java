@@ -1,0 +1,57 @@
+package io.tern.node.kinesis;
+
+import io.tern.disk.ServiceStorage;
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.api.ResourceResolver;
+import io.tern.node.partition.Tenant;
+import io.tern.node.service.NodeContext;
+import io.tern.node.service.Service;
+import io.tern.node.shards.ShardMachine;
+import io.tern.node.streams.Streams;
+import io.tern.proto.kinesis.KinesisGrpc;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.ServiceWire;
+import io.tern.state.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** Kinesis Data Streams: ordered, retained records that clients read from a position they keep. */
+public final class KinesisService implements Service {
+  private final ServiceWire wire =
+      ServiceWire.json11(OperationTable.of(KinesisGrpc.getServiceDescriptor()));
+  private final Streams streams;
+
+  public KinesisService(NodeContext node) {
+    this.streams = Streams.of(node);
+  }
+
+  @Override
+  public ServiceWire wire() {
+    return wire;
+  }
+
+  @Override
+  public Optional<ServiceStorage<?, ?, ?, ?>> storage() {
+    return Optional.of(ShardMachine.STORAGE);
+  }
+
+  @Override
+  public ResourceResolver resolver() {
+    return new StreamResolver(streams.directory());
+  }
+
+  @Override
+  public List<Tenant> tenants() {
+    return List.of(streams);
+  }
+
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
+    OperationHandlers handlers = new OperationHandlers(wire.table().service());
+    new StreamApi(streams).addTo(handlers);
+    new PutApi(streams).addTo(handlers);
+    new ReadApi(streams, new ShardIterators(clusterKey, streams.node().clock())).addTo(handlers);
+    return handlers;
+  }
+}

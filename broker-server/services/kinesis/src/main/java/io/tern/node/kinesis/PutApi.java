@@ -1,0 +1,149 @@
+package io.tern.node.kinesis;
+
+import io.tern.node.api.Caller;
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.streams.KinesisError;
+import io.tern.node.streams.KinesisStream;
+import io.tern.node.streams.NewRecord;
+import io.tern.node.streams.PutOutcome;
+import io.tern.node.streams.StreamName;
+import io.tern.node.streams.Streams;
+import io.tern.proto.kinesis.PutRecordRequest;
+import io.tern.proto.kinesis.PutRecordResult;
+import io.tern.proto.kinesis.PutRecordsRequest;
+import io.tern.proto.kinesis.PutRecordsRequestEntry;
+import io.tern.proto.kinesis.PutRecordsResult;
+import io.tern.proto.kinesis.PutRecordsResultEntry;
+import io.tern.proto.streams.ShardDefinition;
+import io.tern.protocols.TernException;
+import io.tern.state.limits.ErrorCode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** PutRecord and PutRecords. */
+final class PutApi {
+  private static final String KMS = "KMS";
+
+  private final Streams streams;
+
+  PutApi(Streams streams) {
+    this.streams = streams;
+  }
+
+  void addTo(OperationHandlers handlers) {
+    handlers.add("PutRecord", PutRecordRequest.class, this::putRecord);
+    handlers.add("PutRecords", PutRecordsRequest.class, this::putRecords);
+  }
+
+  private CompletableFuture<PutRecordResult> putRecord(Caller caller, PutRecordRequest request) {
+    StreamName name = StreamNames.of(caller, request.getStreamName(), request.getStreamArn());
+    PutRecordsRequestEntry entry =
+        PutRecordsRequestEntry.newBuilder()
+            .setData(request.getData())
+            .setPartitionKeyBytes(request.getPartitionKeyBytes())
+            .setExplicitHashKeyBytes(request.getExplicitHashKeyBytes())
+            .build();
+    String after = request.getSequenceNumberForOrdering();
+    // Any earlier record of this client is committed, so this one gets a higher number anyway.
+    if (!after.isEmpty() && SequenceNumber.parse(after).isEmpty()) {
+      throw KinesisError.INVALID_ARGUMENT.with(
+          "ExclusiveMinimumSequenceNumber %s used in PutRecord on stream %s is invalid."
+              .formatted(after, name.underAccount()));
+    }
+    return write(
+        caller,
+        name,
+        new NewRecords(List.of(entry), false, request.getDryRun()),
+        (stream, outcomes) -> {
+          PutRecordsResultEntry written = entry(outcomes.getFirst());
+          PutRecordResult.Builder result =
+              PutRecordResult.newBuilder()
+                  .setShardId(written.getShardId())
+                  .setSequenceNumber(written.getSequenceNumber());
+          return (isEncrypted(stream) ? result.setEncryptionType(KMS) : result).build();
+        });
+  }
+
+  private CompletableFuture<PutRecordsResult> putRecords(Caller caller, PutRecordsRequest request) {
+    return write(
+        caller,
+        StreamNames.of(caller, request.getStreamName(), request.getStreamArn()),
+        new NewRecords(request.getRecordsList(), true, request.getDryRun()),
+        (stream, outcomes) -> {
+          PutRecordsResult.Builder result = PutRecordsResult.newBuilder();
+          int failed = 0;
+          for (PutOutcome outcome : outcomes) {
+            result.addRecords(entry(outcome));
+            failed += outcome instanceof PutOutcome.Failed ? 1 : 0;
+          }
+          result.setFailedRecordCount(failed);
+          return (isEncrypted(stream) ? result.setEncryptionType(KMS) : result).build();
+        });
+  }
+
+  private <T> CompletableFuture<T> write(
+      Caller caller,
+      StreamName name,
+      NewRecords request,
+      BiFunction<KinesisStream, List<PutOutcome>, T> answer) {
+    Executor home = caller.home();
+    Function<KinesisStream, CompletableFuture<T>> put =
+        stream -> {
+          List<NewRecord> records = request.checked(stream);
+          return streams
+              .writer()
+              .write(stream, records, home)
+              .thenApply(outcomes -> answer.apply(stream, requireAny(outcomes, request.isBatch())));
+        };
+    // The stream's settings may have been changed through another node a moment ago.
+    return streams
+        .directory()
+        .use(
+            name,
+            home,
+            stream ->
+                request.suits(stream)
+                    ? put.apply(stream)
+                    : streams.directory().refresh(stream, home).thenCompose(put));
+  }
+
+  /**
+   * When no record was written, the whole call fails, so that the SDK retries it. Throttled records
+   * of a batch are reported one by one, as on AWS.
+   */
+  private static List<PutOutcome> requireAny(List<PutOutcome> outcomes, boolean isBatch) {
+    if (outcomes.getFirst() instanceof PutOutcome.Failed(TernException error)
+        && !(isBatch && error.code() == KinesisError.THROUGHPUT_EXCEEDED)
+        && outcomes.stream().allMatch(PutOutcome.Failed.class::isInstance)) {
+      throw error;
+    }
+    return outcomes;
+  }
+
+  private static PutRecordsResultEntry entry(PutOutcome outcome) {
+    PutRecordsResultEntry.Builder entry = PutRecordsResultEntry.newBuilder();
+    return switch (outcome) {
+      case PutOutcome.Written(ShardDefinition shard, long number, long arrivalMillis) ->
+          entry
+              .setShardId(ShardIds.of(shard.getIndex()))
+              .setSequenceNumber(SequenceNumber.of(shard, number, arrivalMillis).text())
+              .build();
+      case PutOutcome.Failed(TernException error) ->
+          entry
+              .setErrorCode(
+                  error.code().isThrottling()
+                      ? KinesisError.THROUGHPUT_EXCEEDED.shape()
+                      : ErrorCode.INTERNAL_FAILURE.shape())
+              .setErrorMessage(error.detail().isEmpty() ? error.code().text() : error.detail())
+              .build();
+    };
+  }
+
+  /** Whether the stream reports encryption. With a master key, all streams are encrypted anyway. */
+  static boolean isEncrypted(KinesisStream stream) {
+    return !stream.definition().getKeyId().isEmpty();
+  }
+}

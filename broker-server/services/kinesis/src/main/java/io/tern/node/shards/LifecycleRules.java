@@ -1,0 +1,111 @@
+package io.tern.node.shards;
+
+import io.tern.proto.streams.DeletedStream;
+import io.tern.proto.streams.Extent;
+import io.tern.proto.streams.ShardState;
+import io.tern.proto.streams.StreamReply;
+import io.tern.proto.streams.StreamState;
+import io.tern.proto.streams.Trim;
+import io.tern.state.service.ServiceContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides how a partition follows the catalogue, and when its segments expire. */
+final class LifecycleRules {
+  private LifecycleRules() {}
+
+  /** Adopts a newer version of a stream. Repeated and older ones change nothing. */
+  static StreamReply sync(ShardIndex index, StreamState stream, List<ShardChange> changes) {
+    if (index.isDeleted(stream.getId())) {
+      return ShardMachine.reply(StreamReply.Status.DELETED);
+    }
+    StreamState known = index.stream(stream.getId());
+    if (known == null || known.getVersion() < stream.getVersion()) {
+      for (ShardState shard : index.shardsOf(stream.getId())) {
+        if (shard.getShard() >= stream.getNextShard()) {
+          // A resharding made it during a backup, after the catalogue had been copied.
+          changes.add(new ShardChange.ShardDropped(ShardKey.of(shard)));
+        } else if (shard.getSegment() != 0 && !Shards.isOpen(stream, shard.getShard())) {
+          ShardDraft draft = new ShardDraft(shard, changes);
+          draft.closeSegment();
+          draft.finish();
+        }
+      }
+      changes.add(new ShardChange.StreamSynced(stream));
+    }
+    return ShardMachine.reply(StreamReply.Status.DONE);
+  }
+
+  static StreamReply drop(
+      ShardIndex index, long stream, ServiceContext now, List<ShardChange> changes) {
+    if (!index.isDeleted(stream)) {
+      if (index.deletions().size() >= ShardLimits.DELETED_STREAMS) {
+        changes.add(new ShardChange.DeletionForgotten(index.deletions().iterator().next().getId()));
+      }
+      changes.add(
+          new ShardChange.StreamDropped(
+              DeletedStream.newBuilder()
+                  .setId(stream)
+                  .setExpiresMillis(now.time().queueMillis() + ShardLimits.DELETED_MILLIS)
+                  .build()));
+    }
+    return ShardMachine.reply(StreamReply.Status.DONE);
+  }
+
+  static StreamReply trim(
+      ShardIndex index, Trim trim, ServiceContext now, List<ShardChange> changes) {
+    StreamState stream = index.stream(trim.getStream());
+    ShardState shard = index.shard(new ShardKey(trim.getStream(), trim.getShard()));
+    if (stream == null || shard == null || stream.getVersion() == 0) {
+      return ShardMachine.reply(StreamReply.Status.BEHIND);
+    }
+    ShardDraft draft = new ShardDraft(shard, changes);
+    for (Extent segment : trim.getClosedSegmentsList()) {
+      if (segment.getEndNumber() > draft.state().getTrimmedNumber()
+          && hasExpired(segment, stream, now)) {
+        draft.deleteSegment(segment);
+      }
+    }
+    Extent open = Shards.openSegment(shard);
+    if (shard.getSegment() != 0
+        && draft.state().getStoredBytes() == open.getLength()
+        && hasExpired(open, stream, now)) {
+      draft.closeSegment();
+      draft.deleteSegment(open);
+    }
+    if (draft.state().getStoredBytes() == 0 && !Shards.isOpen(stream, shard.getShard())) {
+      changes.add(new ShardChange.ShardDropped(ShardKey.of(shard)));
+    } else if (!changes.isEmpty()) {
+      draft.finish();
+    }
+    return ShardMachine.reply(StreamReply.Status.DONE);
+  }
+
+  /** Both clocks must agree, so that a wall clock that jumps ahead deletes nothing. */
+  private static boolean hasExpired(Extent segment, StreamState stream, ServiceContext now) {
+    long retentionMillis = Shards.retentionMillis(stream);
+    return now.time().wallMillis() - segment.getLastMillis() > retentionMillis
+        && now.retentionMillis() - segment.getLastClockMillis() > retentionMillis;
+  }
+
+  /**
+   * A backup copies the partitions at slightly different moments, so each stream waits for the
+   * restored catalogue's version. Consumers may hold later numbers, so those are skipped.
+   */
+  static List<ShardChange> restored(ShardIndex index, long firstNumber) {
+    List<ShardChange> changes = new ArrayList<>();
+    for (StreamState stream : index.streams()) {
+      changes.add(new ShardChange.StreamSynced(stream.toBuilder().clearVersion().build()));
+    }
+    for (ShardState shard : index.shards()) {
+      ShardDraft draft = new ShardDraft(shard, changes);
+      draft.closeSegment();
+      draft.skipTo(firstNumber);
+      draft.finish();
+    }
+    for (DeletedStream stream : index.deletions()) {
+      changes.add(new ShardChange.DeletionForgotten(stream.getId()));
+    }
+    return changes;
+  }
+}

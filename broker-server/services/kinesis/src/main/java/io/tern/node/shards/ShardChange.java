@@ -1,0 +1,45 @@
+package io.tern.node.shards;
+
+import io.tern.disk.SegmentFrame;
+import io.tern.proto.streams.DeletedStream;
+import io.tern.proto.streams.Extent;
+import io.tern.proto.streams.Piece;
+import io.tern.proto.streams.ShardState;
+import io.tern.proto.streams.StreamState;
+
+/** One fact about the streams of a partition, decided by {@link ShardMachine}. */
+public sealed interface ShardChange {
+  /** The partition has learned of a stream, or of a newer version of it. */
+  record StreamSynced(StreamState state) implements ShardChange {}
+
+  /** A stream and all its records are deleted. */
+  record StreamDropped(DeletedStream stream) implements ShardChange {}
+
+  /** No late command can name the deleted stream any more. */
+  record DeletionForgotten(long stream) implements ShardChange {}
+
+  /** A shard has a new end, or fewer segments. It follows the changes of its segments. */
+  record ShardChanged(ShardState state) implements ShardChange {}
+
+  /** A shard and all its records are deleted. */
+  record ShardDropped(ShardKey shard) implements ShardChange {}
+
+  /** Records were added to the end of a segment. */
+  record FrameAppended(ShardKey shard, long segment, long offset, SegmentFrame frame)
+      implements ShardChange {}
+
+  /** Some frames have an index row. */
+  record BlockIndexed(ShardKey shard, Extent block) implements ShardChange {}
+
+  /** A segment will not grow any more. */
+  record SegmentClosed(ShardKey shard, Extent segment) implements ShardChange {}
+
+  /** A segment has expired. */
+  record SegmentDeleted(ShardKey shard, Extent segment) implements ShardChange {}
+
+  /** The next piece of a large chunk has arrived. */
+  record PieceAdded(Piece piece) implements ShardChange {}
+
+  /** An upload was completed or abandoned. */
+  record UploadEnded(long upload) implements ShardChange {}
+}

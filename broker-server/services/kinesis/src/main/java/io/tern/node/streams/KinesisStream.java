@@ -1,0 +1,142 @@
+package io.tern.node.streams;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.tern.disk.UnreadableBytes;
+import io.tern.proto.streams.ShardDefinition;
+import io.tern.proto.streams.StreamDefinition;
+import io.tern.proto.streams.StreamState;
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** One revision of a stream's definition, prepared for requests. It never changes. */
+public final class KinesisStream {
+  private static final String ATTRIBUTE = "definition";
+
+  private final ResourceDefinition source;
+  private final StreamName name;
+  private final StreamDefinition definition;
+  private final NavigableMap<Integer, ShardDefinition> shards = new TreeMap<>();
+  private final List<ShardDefinition> open;
+  private final HashKey[] firstHashes;
+
+  KinesisStream(ResourceDefinition source) {
+    this.source = source;
+    this.name = StreamName.of(source.key());
+    this.definition = parse(source.attributes().getOrDefault(ATTRIBUTE, ""));
+    definition.getShardsList().forEach(shard -> shards.put(shard.getIndex(), shard));
+    this.open =
+        shards.values().stream()
+            .filter(KinesisStream::isOpen)
+            .sorted(Comparator.comparing(shard -> HashKey.of(shard.getFirstHash())))
+            .toList();
+    this.firstHashes =
+        open.stream().map(shard -> HashKey.of(shard.getFirstHash())).toArray(HashKey[]::new);
+  }
+
+  private static StreamDefinition parse(String text) {
+    try {
+      return StreamDefinition.parseFrom(Base64.getDecoder().decode(text));
+    } catch (InvalidProtocolBufferException damaged) {
+      throw new UnreadableBytes("The definition of a stream cannot be parsed.", damaged);
+    }
+  }
+
+  /** A definition as the catalogue stores it. */
+  static SortedMap<String, String> attributes(StreamDefinition definition) {
+    return ServiceDefinitions.identified(
+        new TreeMap<>(
+            Map.of(ATTRIBUTE, Base64.getEncoder().encodeToString(definition.toByteArray()))),
+        definition.getId());
+  }
+
+  public static boolean isOpen(ShardDefinition shard) {
+    return shard.getClosedMillis() == 0;
+  }
+
+  ResourceDefinition source() {
+    return source;
+  }
+
+  public StreamName name() {
+    return name;
+  }
+
+  public StreamDefinition definition() {
+    return definition;
+  }
+
+  public long id() {
+    return definition.getId();
+  }
+
+  /** An open or closed shard. One that a resharding only plans is not there yet. */
+  public Optional<ShardDefinition> shard(int index) {
+    return Optional.ofNullable(shards.get(index));
+  }
+
+  /** In the order of their hash keys, which they cover without a gap. */
+  public List<ShardDefinition> openShards() {
+    return open;
+  }
+
+  /** The place in {@link #openShards} of the shard that has this hash key. */
+  int placeOf(HashKey hash) {
+    int found = Arrays.binarySearch(firstHashes, hash);
+    return found >= 0 ? found : -found - 2;
+  }
+
+  /** The shards that continue a closed one. */
+  public List<ShardDefinition> children(int index) {
+    return shards.tailMap(index, false).values().stream()
+        .filter(shard -> shard.getParentsList().contains(index))
+        .toList();
+  }
+
+  /** Records that arrived before this time have expired. */
+  public long horizonMillis(long nowMillis) {
+    return Math.max(
+        definition.getExpiredBeforeMillis(),
+        nowMillis - TimeUnit.HOURS.toMillis(definition.getRetentionHours()));
+  }
+
+  /** The partitions that have a shard of the stream, or will have one. */
+  List<PartitionId> partitions() {
+    return Stream.concat(shards.values().stream(), definition.getPlannedShardsList().stream())
+        .map(ShardDefinition::getPartition)
+        .distinct()
+        .map(PartitionId::new)
+        .toList();
+  }
+
+  /** What a partition must know. A planned resharding counts as done, which closes its parents. */
+  StreamState stateIn(PartitionId partition) {
+    StreamState.Builder state =
+        StreamState.newBuilder()
+            .setId(id())
+            .setVersion(definition.getVersion())
+            .setRetentionHours(definition.getRetentionHours())
+            .setNextShard(definition.getNextShard())
+            .setRegion(name.region())
+            .setAccount(name.account())
+            .setName(name.name());
+    // Only whether a shard is closed matters here, so any time will do.
+    for (ShardDefinition shard : Lineage.afterPlan(definition, 1)) {
+      if (isOpen(shard) && shard.getPartition() == partition.number()) {
+        state.addOpenShards(shard.getIndex());
+      }
+    }
+    return state.build();
+  }
+}

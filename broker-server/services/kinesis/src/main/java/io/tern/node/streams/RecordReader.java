@@ -1,0 +1,171 @@
+package io.tern.node.streams;
+
+import io.tern.disk.MessageReader;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.service.NodeContext;
+import io.tern.proto.streams.Frames;
+import io.tern.proto.streams.Position;
+import io.tern.proto.streams.ReadRequest;
+import io.tern.proto.streams.ReadResult;
+import io.tern.proto.streams.ShardDefinition;
+import io.tern.state.PartitionId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Reads records for clients. A node that has a replica of the shard reads from it, so that records
+ * need not travel between nodes. Only the leader can say that there are no more.
+ */
+public final class RecordReader {
+  private final NodeContext node;
+  private final StreamDirectory directory;
+  private final StreamCommands commands;
+  private final StreamEdits edits;
+  private final Chunks chunks;
+
+  /**
+   * How much one read may return.
+   *
+   * @param waitMillis how long it waits for records if there are none
+   */
+  public record Amount(int records, int bytes, long waitMillis) {}
+
+  public RecordReader(
+      NodeContext node,
+      StreamDirectory directory,
+      StreamCommands commands,
+      StreamEdits edits,
+      Chunks chunks) {
+    this.node = node;
+    this.directory = directory;
+    this.commands = commands;
+    this.edits = edits;
+    this.chunks = chunks;
+  }
+
+  /** The position after the newest record of a shard. */
+  public CompletableFuture<Position> end(
+      KinesisStream stream, ShardDefinition shard, Executor home) {
+    return askLeader(stream, shard, request(stream, shard).build(), home)
+        .thenApply(result -> Position.newBuilder().setNumber(result.getNextNumber()).build());
+  }
+
+  /** The unexpired records from a position on. The future completes on that executor. */
+  public CompletableFuture<RecordPage> read(
+      KinesisStream stream, ShardDefinition shard, Position from, Amount amount, Executor home) {
+    long horizonMillis = stream.horizonMillis(node.clock().wallMillis());
+    ReadRequest request =
+        request(stream, shard)
+            .setPosition(
+                from.toBuilder().setFromMillis(Math.max(from.getFromMillis(), horizonMillis)))
+            .setMaxRecords(amount.records())
+            .setMaxBytes(amount.bytes())
+            .setWaitMillis(amount.waitMillis())
+            .build();
+    return frames(stream, shard, request, home)
+        .thenCompose(result -> {
+          RecordPage page = RecordPage.of(chunks, request, result);
+          // The horizon is not kept: a clock that was ahead must not hide records for good.
+          Position next = page.next().toBuilder().setFromMillis(from.getFromMillis()).build();
+          CompletableFuture<List<ShardDefinition>> children =
+              result.getClosed() && page.caughtUp() && page.records().isEmpty()
+                  ? children(stream, shard, home)
+                  : CompletableFuture.completedFuture(List.of());
+          return children.thenApply(
+              found -> new RecordPage(page.records(), next, page.caughtUp(), found));
+        });
+  }
+
+  /** A shard is closed in its partition before the catalogue lists its children. */
+  private CompletableFuture<List<ShardDefinition>> children(
+      KinesisStream stream, ShardDefinition shard, Executor home) {
+    return (KinesisStream.isOpen(shard)
+            ? edits.settled(stream, home)
+            : CompletableFuture.completedFuture(stream))
+        .thenApply(newest -> newest.children(shard.getIndex()));
+  }
+
+  private CompletableFuture<ReadResult> frames(
+      KinesisStream stream, ShardDefinition shard, ReadRequest request, Executor home) {
+    PartitionId partition = new PartitionId(shard.getPartition());
+    Optional<MessageReader> replica =
+        node.router().term(partition).isPresent()
+            ? Optional.empty()
+            : node.replicas().apply(partition);
+    if (replica.isEmpty()) {
+      return askLeader(stream, shard, request, home);
+    }
+    return node.scans()
+        .read(() -> new ShardRead(request).from(replica.get()))
+        // Whatever is wrong with this replica, the leader has the records too.
+        .exceptionally(_ -> ReadResult.getDefaultInstance())
+        .thenComposeAsync(
+            local -> {
+              if (local.getFramesCount() == 0) {
+                return askLeader(stream, shard, request, home);
+              }
+              return local.getAtEnd()
+                  ? askLeader(stream, shard, rest(request, local), home)
+                      .thenApply(rest -> joined(local, rest))
+                  : CompletableFuture.completedFuture(local);
+            },
+            home);
+  }
+
+  /** What the leader may have beyond the end of a follower. */
+  private static ReadRequest rest(ReadRequest request, ReadResult local) {
+    Frames last = local.getFramesList().getLast();
+    int bytes = local.getFramesList().stream().mapToInt(each -> each.getContent().size()).sum();
+    return request.toBuilder()
+        .setPosition(
+            request.getPosition().toBuilder()
+                .setNumber(local.getNextNumber())
+                .setSegment(last.getSegment())
+                .setOffset(last.getOffset() + last.getContent().size()))
+        .setMaxBytes(Math.max(0, request.getMaxBytes() - bytes))
+        .clearWaitMillis()
+        .build();
+  }
+
+  private static ReadResult joined(ReadResult local, ReadResult rest) {
+    return rest.toBuilder()
+        .clearFrames()
+        .addAllFrames(local.getFramesList())
+        .addAllFrames(rest.getFramesList())
+        .build();
+  }
+
+  private CompletableFuture<ReadResult> askLeader(
+      KinesisStream stream, ShardDefinition shard, ReadRequest request, Executor home) {
+    PartitionId partition = new PartitionId(shard.getPartition());
+    Supplier<CompletableFuture<ReadResult>> ask =
+        () ->
+            node.router()
+                .poll(partition, ShardRead.CALL, new ShardRead(request))
+                .whenCompleteAsync((_, _) -> {}, home);
+    return ask.get()
+        .thenCompose(result ->
+            result.getBehind()
+                ? directory
+                    .refresh(stream, home)
+                    .thenCompose(newest -> commands.sync(newest, partition, home))
+                    .thenCompose(_ -> ask.get())
+                : CompletableFuture.completedFuture(result))
+        .thenApply(result -> {
+          if (result.getBehind()) {
+            throw RaftFailure.unavailable("The partition does not know the stream yet");
+          }
+          return result;
+        });
+  }
+
+  private static ReadRequest.Builder request(KinesisStream stream, ShardDefinition shard) {
+    return ReadRequest.newBuilder()
+        .setStream(stream.id())
+        .setVersion(stream.definition().getVersion())
+        .setShard(shard.getIndex());
+  }
+}

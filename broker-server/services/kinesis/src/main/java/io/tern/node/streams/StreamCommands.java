@@ -1,0 +1,67 @@
+package io.tern.node.streams;
+
+import io.tern.node.api.Replies;
+import io.tern.node.service.NodeContext;
+import io.tern.node.shards.ShardMachine;
+import io.tern.proto.streams.StreamCommand;
+import io.tern.proto.streams.StreamReply;
+import io.tern.state.Command;
+import io.tern.state.Logic;
+import io.tern.state.PartitionId;
+import io.tern.state.Rejections;
+import io.tern.state.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Sends the commands of streams to the catalogue and to data partitions. */
+public final class StreamCommands {
+  private static final long LEVEL_PAUSE_MILLIS = 50;
+  private static final Reply BELOW_LEVEL = Rejections.belowLevel(Logic.STREAMS);
+
+  private final NodeContext node;
+
+  public StreamCommands(NodeContext node) {
+    this.node = node;
+  }
+
+  /** Sends a command to a data partition. The future completes on that executor. */
+  CompletableFuture<StreamReply> send(PartitionId partition, StreamCommand command, Executor home) {
+    return send(partition, ShardMachine.STORAGE.command(command), home)
+        .thenApply(reply -> ShardMachine.STORAGE.reply(reply, Replies::unexpected));
+  }
+
+  /** Tells a partition the stream's version. Fails if the stream has been deleted there. */
+  CompletableFuture<Void> sync(KinesisStream stream, PartitionId partition, Executor home) {
+    return send(partition, syncCommand(stream, partition), home)
+        .thenAccept(reply -> {
+          if (reply.getStatus() == StreamReply.Status.DELETED) {
+            throw stream.name().notFound();
+          }
+        });
+  }
+
+  static StreamCommand syncCommand(KinesisStream stream, PartitionId partition) {
+    return StreamCommand.newBuilder().setSync(stream.stateIn(partition)).build();
+  }
+
+  /** Sends any command that needs the level of streams, which a new cluster reaches in a moment. */
+  public CompletableFuture<Reply> send(PartitionId partition, Command command, Executor home) {
+    return send(partition, command, StreamLimits.LEVEL_WAIT_MILLIS)
+        .whenCompleteAsync((_, _) -> {}, home);
+  }
+
+  private CompletableFuture<Reply> send(PartitionId partition, Command command, long waitMillis) {
+    // An older leader could not even decode the command.
+    CompletableFuture<Reply> reply =
+        Logic.STREAMS.in(node.mirror().cluster().logic())
+            ? node.router().send(partition, command)
+            : CompletableFuture.completedFuture(BELOW_LEVEL);
+    return reply.thenCompose(answer ->
+        waitMillis <= 0 || !answer.equals(BELOW_LEVEL)
+            ? reply
+            : new CompletableFuture<Reply>()
+                .completeOnTimeout(answer, LEVEL_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                .thenCompose(_ -> send(partition, command, waitMillis - LEVEL_PAUSE_MILLIS)));
+  }
+}

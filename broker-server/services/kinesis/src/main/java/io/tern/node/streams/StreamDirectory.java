@@ -1,0 +1,117 @@
+package io.tern.node.streams;
+
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.service.NodeContext;
+import io.tern.node.shards.ShardMachine;
+import io.tern.protocols.TernException;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.ServiceDefinitions;
+import io.tern.state.limits.Limits;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Finds streams in this node's mirror of the catalogue. Any thread may ask. */
+public final class StreamDirectory {
+  private static final String PREFIX =
+      ServiceDefinitions.prefix(ShardMachine.STORAGE.number()) + StreamName.PREFIX;
+
+  private final NodeContext node;
+
+  /** So that each revision is parsed once. {@link #all} removes deleted streams. */
+  private final Map<ResourceKey, KinesisStream> parsed = new ConcurrentHashMap<>();
+
+  public StreamDirectory(NodeContext node) {
+    this.node = node;
+  }
+
+  /** The stream as far as the mirror knows it, which may be a moment behind. */
+  public Optional<KinesisStream> known(StreamName name) {
+    return node.mirror().resource(name.key()).map(this::parse);
+  }
+
+  /** The stream for reading or writing records. Only a miss waits for the mirror. */
+  public CompletableFuture<KinesisStream> find(StreamName name, Executor home) {
+    return known(name).map(CompletableFuture::completedFuture).orElseGet(() -> fresh(name, home));
+  }
+
+  /** The stream with every change that was acknowledged before now. */
+  public CompletableFuture<KinesisStream> fresh(StreamName name, Executor home) {
+    return upToDate(home).thenApply(_ -> known(name).orElseThrow(name::notFound));
+  }
+
+  /** The newest revision of this very stream, and not of a later one with its name. */
+  public CompletableFuture<KinesisStream> refresh(KinesisStream stream, Executor home) {
+    return upToDate(home)
+        .thenApply(_ ->
+            known(stream.name())
+                .filter(newest -> newest.id() == stream.id())
+                .orElseThrow(stream.name()::notFound));
+  }
+
+  /**
+   * Runs an operation on the stream that the mirror knows. If that ends in ResourceNotFound and the
+   * mirror was behind, the operation runs once more: clients take that error as final.
+   */
+  public <T> CompletableFuture<T> use(
+      StreamName name, Executor home, Function<KinesisStream, CompletableFuture<T>> operation) {
+    Optional<KinesisStream> known = known(name);
+    if (known.isEmpty()) {
+      return fresh(name, home).thenCompose(operation);
+    }
+    return CompletableFuture.completedFuture(known.get())
+        .thenCompose(operation)
+        .exceptionallyCompose(failure ->
+            RaftFailure.causeOf(failure) instanceof TernException error
+                    && error.code() == KinesisError.NOT_FOUND
+                ? fresh(name, home).thenCompose(operation)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /** Completes, on that executor, when the mirror has everything acknowledged before now. */
+  public CompletableFuture<Void> upToDate(Executor home) {
+    return node.barrier()
+        .get()
+        .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
+        .whenCompleteAsync((_, _) -> {}, home);
+  }
+
+  /** The streams of an account in a region, by name, after the name that is given. */
+  public List<KinesisStream> list(String region, String account, String after, int most) {
+    return node
+        .mirror()
+        .resources(ResourceKind.SERVICE_DEFINITION, region, account, PREFIX, PREFIX + after, most)
+        .stream()
+        .map(this::parse)
+        .toList();
+  }
+
+  /** The streams of all accounts and regions. */
+  public List<KinesisStream> all() {
+    parsed.keySet().removeIf(key -> node.mirror().resource(key).isEmpty());
+    return node.mirror()
+        .resources()
+        .all(ResourceKind.SERVICE_DEFINITION)
+        .filter(resource -> resource.key().name().startsWith(PREFIX))
+        .map(this::parse)
+        .toList();
+  }
+
+  // The mirror replaces the object with each change, and comparing the content would be slow.
+  @SuppressWarnings("ReferenceEquality")
+  private KinesisStream parse(ResourceDefinition resource) {
+    KinesisStream stream = parsed.get(resource.key());
+    if (stream == null || stream.source() != resource) {
+      stream = new KinesisStream(resource);
+      parsed.put(resource.key(), stream);
+    }
+    return stream;
+  }
+}

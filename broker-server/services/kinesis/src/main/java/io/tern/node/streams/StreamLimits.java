@@ -1,0 +1,56 @@
+package io.tern.node.streams;
+
+import io.tern.node.shards.ShardLimits;
+
+/** The limits of streams outside the rules of shards, which have {@link ShardLimits}. */
+public final class StreamLimits {
+  /** Open shards of one account in one region. */
+  public static final int ACCOUNT_SHARDS = 10_000;
+
+  /** Open shards of one stream. */
+  public static final int STREAM_SHARDS = 1_000;
+
+  /** A stream's definition, with its closed shards, consumers, tags and policies. */
+  public static final int DEFINITION_BYTES = 180 * 1_024;
+
+  /** The records of one PutRecords or GetRecords, with their keys. */
+  public static final int CALL_BYTES = 10 << 20;
+
+  /** Records are put together into a chunk of up to this size; a larger record is alone. */
+  static final int CHUNK_BYTES = 256 * 1_024;
+
+  /** The chunks of one command. A record of 1 MiB fits without being cut into pieces. */
+  static final int COMMAND_BYTES = ShardLimits.PIECE_BYTES + 64 * 1_024;
+
+  /** What one read takes from disk, unless its first block is larger. */
+  public static final int READ_BYTES = 4 << 20;
+
+  /** Reads that may wait for records at the leader of one partition. */
+  static final int WAITING_READS = 20_000;
+
+  /** How often a request follows a stream that changes under it. */
+  static final int ATTEMPTS = 16;
+
+  /** How long a request waits for a new cluster to reach the level of logic for streams. */
+  static final long LEVEL_WAIT_MILLIS = 5_000;
+
+  /** The pause between two rounds of a leader's upkeep. */
+  static final long UPKEEP_MILLIS = 5_000;
+
+  /** Segments that one command deletes. */
+  static final int TRIMMED_SEGMENTS = 256;
+
+  /** Shards whose segments one round of upkeep looks at. */
+  static final int UPKEEP_SHARDS = 256;
+
+  /** The pause after a partition has found expired segments too young by its retention clock. */
+  static final long TRIM_RETRY_MILLIS = 300_000;
+
+  /** How far the clocks of clients and nodes may differ. */
+  public static final long CLOCK_SKEW_MILLIS = 300_000;
+
+  /** How long a shard iterator is valid. */
+  public static final long ITERATOR_MILLIS = 300_000;
+
+  private StreamLimits() {}
+}

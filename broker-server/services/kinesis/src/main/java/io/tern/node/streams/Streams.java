@@ -1,0 +1,69 @@
+package io.tern.node.streams;
+
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.service.NodeContext;
+import io.tern.proto.streams.StreamDefinition;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The parts of a node that serve streams, wired together. As a tenant, it adds their tasks to the
+ * terms that this node leads.
+ */
+public record Streams(
+    NodeContext node,
+    StreamDirectory directory,
+    StreamCommands commands,
+    StreamEdits edits,
+    RecordWriter writer,
+    RecordReader reader)
+    implements Tenant {
+
+  public static Streams of(NodeContext node) {
+    StreamDirectory directory = new StreamDirectory(node);
+    StreamCommands commands = new StreamCommands(node);
+    StreamEdits edits = new StreamEdits(node, directory, commands);
+    Chunks chunks = new Chunks(node.mirror().keyring());
+    return new Streams(
+        node,
+        directory,
+        commands,
+        edits,
+        new RecordWriter(directory, commands, edits, chunks),
+        new RecordReader(node, directory, commands, edits, chunks));
+  }
+
+  @Override
+  public void join(LeaderTerm term) {
+    if (term.partition().isCatalogue()) {
+      term.add(new RepeatedTask(node.timer(), StreamLimits.UPKEEP_MILLIS, this::finishChanges));
+    } else {
+      ShardLeader leader = new ShardLeader(term, node.scans());
+      ShardUpkeep upkeep = new ShardUpkeep(node, directory, term, leader);
+      term.add(leader);
+      term.add(new RepeatedTask(node.timer(), StreamLimits.UPKEEP_MILLIS, upkeep::round));
+    }
+  }
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(ShardRead.CALL);
+  }
+
+  /** Lets the directory forget deleted streams on every node. */
+  @Override
+  public void read() {
+    var _ = directory.all();
+  }
+
+  /** Finishes the changes that their requests have left unfinished. */
+  private CompletableFuture<?> finishChanges() {
+    return CompletableFuture.allOf(
+        directory.all().stream()
+            .filter(stream -> stream.definition().getPhase() != StreamDefinition.Phase.ACTIVE)
+            .map(stream -> edits.tryToFinish(stream, node.timer()))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+}
