@@ -51,6 +51,18 @@
   labels: {severity: warning}
   annotations:
     summary: The disk of {{ or $labels.pod $labels.instance }} is nearly full. A node without room ends itself.
+- alert: TernStreamQuotaFillsUp
+  expr: tern_stream_quota_used_bytes{NODES} / tern_stream_quota_bytes{NODES} > 0.8
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Streams use most of their disk quota on {{ or $labels.pod $labels.instance }}. At the quota, new records are rejected.
+- alert: TernSegmentDamaged
+  expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: A file with records of a stream is damaged on {{ or $labels.pod $labels.instance }} and has not been repaired.
 - alert: TernMemoryFillsUp
   expr: tern_index_bytes{NODES} / tern_index_limit_bytes{NODES} > 0.8
   for: 5m

@@ -24,6 +24,7 @@ resources:
 
 # The persistent volume of each node. Low fsync latency matters more than anything else.
 storage:
+  # Streams may use half of it. To change that, set stream-quota under "options", for example to 70% or 100Gi.
   size: 20Gi
   # The StorageClass. If it is empty, the Kubernetes cluster's default is used.
   className: ""

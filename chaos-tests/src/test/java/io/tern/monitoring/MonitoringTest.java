@@ -30,6 +30,8 @@ class MonitoringTest {
           "TernMasterKeyUnusable",
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
+          "TernStreamQuotaFillsUp",
+          "TernSegmentDamaged",
           "TernDiskSlow",
           "TernLeadersChange",
           "TernReplicasDiffer");

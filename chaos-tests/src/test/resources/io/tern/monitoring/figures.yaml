@@ -10,6 +10,12 @@ tests:
         values: 10x20
       - series: tern_disk_size_bytes{job="tern",instance="n1"}
         values: 100x20
+      - series: tern_stream_quota_used_bytes{job="tern",instance="n1"}
+        values: 90x20
+      - series: tern_stream_quota_bytes{job="tern",instance="n1"}
+        values: 100x20
+      - series: tern_segment_damaged_files{job="tern",instance="n1",partition="1"}
+        values: 1x20
       - series: tern_index_bytes{job="tern",instance="n1"}
         values: 90x20
       - series: tern_index_limit_bytes{job="tern",instance="n1"}
@@ -44,6 +50,18 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: The disk of n1 is nearly full. A node without room ends itself.
+      - alertname: TernStreamQuotaFillsUp
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: Streams use most of their disk quota on n1. At the quota, new records are rejected.
+      - alertname: TernSegmentDamaged
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: A file with records of a stream is damaged on n1 and has not been repaired.
       - alertname: TernMemoryFillsUp
         eval_time: 6m
         exp_alerts:

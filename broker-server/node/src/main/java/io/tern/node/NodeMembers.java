@@ -19,6 +19,7 @@ import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.joining.GreetingService;
+import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
@@ -27,6 +28,8 @@ import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.DiskReserve;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftSettings;
+import io.tern.node.raft.SegmentMaintenance;
+import io.tern.node.raft.SegmentQuota;
 import io.tern.node.raft.SpaceReclaimer;
 import io.tern.proto.peer.KnownPeer;
 import io.tern.state.Command;
@@ -36,6 +39,7 @@ import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.DiskLimits;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.SegmentLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +63,8 @@ final class NodeMembers {
   private final NodeReachability reach;
   private final DiskReserve reserve;
   private final SpaceReclaimer reclaimer;
+  private final SegmentQuota quota;
+  private final SegmentMaintenance segments;
   private final CatalogueListeners listeners;
   private final Registration registration;
   private final ClusterOperations operations;
@@ -80,18 +86,17 @@ final class NodeMembers {
       WallClock clock,
       Consumer<? super NodeRefused> refused) {
     Member self = config.self();
-    KnownPeer here =
-        KnownPeer.newBuilder()
-            .setPeer(peer)
-            .setPeerAddress(self.host() + ":" + self.peerPort())
-            .setRaftAddress(self.host() + ":" + self.raftPort())
-            .build();
+    KnownPeer here = known(peer, self);
     this.raft = raft;
+    this.quota = new SegmentQuota(config.streamQuota(), config.dataDirectory(), raft);
+    this.segments = new SegmentMaintenance(raft, clock);
     this.introductions =
         new PeerAddresses(
             here, config.nodeId(), folder.disk(), mirror::cluster, this::leaders, peers);
     this.admission = new GreetingService(config, folder, introductions::known);
-    this.orders = new ReplicaOrders(peer, raft, diskWork, new LeaderTransfer(router, raft)::to);
+    this.orders =
+        new ReplicaOrders(
+            peer, raft, quota::statuses, diskWork, new LeaderTransfer(router, raft)::to);
     PeerOrders everywhere = new PeerOrders(peer, orders, peers);
     RemoteReplicas replicas = new RemoteReplicas(everywhere, mirror::cluster, this::catalogue);
     this.work = replicas;
@@ -101,7 +106,7 @@ final class NodeMembers {
             mirror::cluster,
             work,
             clock,
-            raft::statuses,
+            quota::statuses,
             (partition, state) ->
                 router.term(partition).ifPresent(term -> term.admission().is(state)));
     this.reserve = new DiskReserve(config.dataDirectory());
@@ -126,6 +131,14 @@ final class NodeMembers {
         () -> new ControllerTask(mirror::cluster, config.members(), work, router, clock);
   }
 
+  private static KnownPeer known(String peer, Member self) {
+    return KnownPeer.newBuilder()
+        .setPeer(peer)
+        .setPeerAddress(self.host() + ":" + self.peerPort())
+        .setRaftAddress(self.host() + ":" + self.raftPort())
+        .build();
+  }
+
   void start(ScheduledExecutorService timer, NodeMetrics metrics) {
     Map<String, Runnable> round = new LinkedHashMap<>();
     round.put("discovering other nodes", introductions::look);
@@ -138,11 +151,17 @@ final class NodeMembers {
     PeriodicTask.start(timer, "watching the disks", DiskLimits.DISK_WATCH_MILLIS, this::watchDisks);
     PeriodicTask.start(
         timer, "freeing disk space", DiskLimits.RECLAIM_ROUND_MILLIS, reclaimer::beginRound);
+    PeriodicTask.start(
+        timer, "maintaining segments", SegmentLimits.ROUND_MILLIS, segments::beginRound);
+    metrics.gauge(MeterName.STREAM_QUOTA, quota::limitBytes);
+    metrics.gauge(MeterName.STREAM_QUOTA_USED, quota::usedBytes);
+    metrics.gauge(MeterName.STREAM_QUOTA_REACHED, () -> quota.isReached() ? 1 : 0);
+    metrics.counter(MeterName.SCRUBBED, segments, SegmentMaintenance::scrubbedBytes);
   }
 
   /** Nodes fill evenly, and fast senders could use up the reserve between two regular looks. */
   private void watchDisks() {
-    if (reserve.isNear()) {
+    if (reserve.isNear() || quota.isNear()) {
       reach.look();
     }
   }

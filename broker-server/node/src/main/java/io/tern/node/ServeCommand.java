@@ -10,6 +10,7 @@ import io.tern.node.config.DnsCacheSettings;
 import io.tern.node.config.Member;
 import io.tern.node.config.OptionSources;
 import io.tern.node.config.Security;
+import io.tern.node.config.StreamQuota;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
@@ -138,6 +139,15 @@ final class ServeCommand implements Callable<Integer> {
           "A partition takes a snapshot (checkpoint) after this many bytes of Raft log"
               + " (default: ${DEFAULT-VALUE}).")
   private long snapshotLogBytes;
+
+  @CommandLine.Option(
+      names = "--stream-quota",
+      defaultValue = StreamQuota.DEFAULT_TEXT,
+      description =
+          "The disk space that the records of streams may take on this node: a percentage of the"
+              + " disk, or a size such as 200Gi. Beyond it, new records are rejected while queues"
+              + " and topics go on (default: ${DEFAULT-VALUE}).")
+  private String streamQuota = StreamQuota.DEFAULT_TEXT;
 
   @CommandLine.Option(
       names = "--log-format",
@@ -319,7 +329,8 @@ final class ServeCommand implements Callable<Integer> {
           snapshotLogBytes,
           delivery.config(region),
           new Security(access.config(isLoopback), tls.config(), masterKey.config()),
-          cluster.electionTimeoutMillis());
+          cluster.electionTimeoutMillis(),
+          StreamQuota.parse(streamQuota));
     } catch (IllegalArgumentException mistake) {
       throw mistake(mistake);
     }

@@ -166,7 +166,7 @@ public final class PartitionStore implements AutoCloseable {
           return null;
         });
     applied = entry;
-    segments.sync();
+    segments.syncForCheckpoint();
     checkpoints.write(directory, entry, CrossingMarks.of(image.crossing()));
   }
 

@@ -37,6 +37,9 @@ public final class SegmentStore {
   private final SegmentDamage damage;
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong count = new AtomicLong();
+  private final AtomicLong appendedBytes = new AtomicLong();
+  private volatile long appendedAtSync;
+  private volatile long appendedAtCheckpoint;
 
   /** Held while syncing, so that a checkpoint waits for what another thread has begun to sync. */
   private final Object syncing = new Object();
@@ -229,9 +232,34 @@ public final class SegmentStore {
     }
   }
 
+  /** What was appended since the store was opened. */
+  public long appendedBytes() {
+    return appendedBytes.get();
+  }
+
+  /** What was appended since the newest checkpoint. */
+  public long appendedSinceCheckpoint() {
+    long atCheckpoint = appendedAtCheckpoint;
+    return appendedBytes.get() - atCheckpoint;
+  }
+
+  /** Syncs if more than that was appended since the last time. Throws {@link StorageFailure}. */
+  public void syncIfMoreThan(long unsyncedBytes) {
+    if (appendedBytes.get() - appendedAtSync > unsyncedBytes) {
+      sync();
+    }
+  }
+
+  /** On the apply thread. */
+  void syncForCheckpoint() {
+    sync();
+    appendedAtCheckpoint = appendedBytes.get();
+  }
+
   /** Makes all that was appended so far durable. */
   void sync() {
     synchronized (syncing) {
+      appendedAtSync = appendedBytes.get();
       List<Path> changed = folder.takeUnsynced();
       if (syncFailure == null && !changed.isEmpty()) {
         try (ExecutorService threads = Executors.newFixedThreadPool(SegmentLimits.PARALLEL_SYNCS)) {
@@ -271,7 +299,9 @@ public final class SegmentStore {
     } catch (IOException e) {
       throw new StorageFailure("Cannot append to " + file(before.path()) + ".", e);
     }
-    grew(before.length() == 0 ? 1 : 0, (long) header.length + content.remaining());
+    long frameBytes = (long) header.length + content.remaining();
+    grew(before.length() == 0 ? 1 : 0, frameBytes);
+    appendedBytes.addAndGet(frameBytes);
   }
 
   /** On the apply thread. */
@@ -297,6 +327,10 @@ public final class SegmentStore {
   private void grew(int segments, long moreBytes) {
     count.addAndGet(segments);
     bytes.addAndGet(moreBytes);
+  }
+
+  Path root() {
+    return folder.root();
   }
 
   SegmentRows rows() {

@@ -33,4 +33,9 @@ public interface ServiceCodec<C, E, R, I> {
   default boolean onlyFreesSpace(C command) {
     return false;
   }
+
+  /** Whether the command may append to segments. Those are refused at the quota for streams. */
+  default boolean appendsToSegments(C command) {
+    return false;
+  }
 }

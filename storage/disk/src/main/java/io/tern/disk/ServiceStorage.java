@@ -60,6 +60,17 @@ public record ServiceStorage<C, E, R, I>(
     throw new IllegalArgumentException("Not a reply of service " + number + ": " + reply);
   }
 
+  /** Whether the encoded command may append to segments. It decodes the whole command. */
+  public boolean appendsToSegments(Command.ServiceCommand command) {
+    try {
+      return !command.onlyFreesSpace()
+          && codec.appendsToSegments(codec.decodeCommand(command.command()));
+    } catch (RuntimeException undecodable) {
+      // The partition rejects it.
+      return false;
+    }
+  }
+
   /** The service's rows in the store of that reader. */
   public ServiceRows rows(MessageReader reader) {
     return reader.serviceRows(number);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.state.Bytes;
+import io.tern.state.limits.SegmentLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -172,6 +173,35 @@ class SegmentStoreTest {
     assertThat(replica.file("ab/7")).doesNotExist();
     assertThat(replica.segments().unusedBytes()).isZero();
     assertThat(replica.segments().bytes()).isEqualTo(A.bytes());
+  }
+
+  @Test
+  void theScrubFindsDamageOnceADayAndResumesAfterARestart() throws IOException {
+    long day = SegmentLimits.SCRUB_PAUSE_MILLIS;
+    replica.apply(rows -> {
+      rows.append("aa/1", 0, C);
+      rows.append(NAME, 0, A);
+    });
+    replica.checkpoint();
+    Files.write(replica.file(NAME), new byte[A.bytes()]);
+    List<Long> read = new ArrayList<>();
+
+    assertThat(scrub(day, read)).isFalse();
+    assertThat(scrub(2 * day, read)).isTrue();
+    replica.reopen();
+    replica.deleteUnused();
+    assertThat(replica.segments().damaged()).isEmpty();
+    assertThat(scrub(2 * day, read)).isTrue();
+
+    assertThat(replica.segments().damaged()).containsExactly(PATH);
+    assertThat(scrub(2 * day, read)).isFalse();
+    assertThat(scrub(3 * day - 1, read)).isFalse();
+    assertThat(read).containsExactly((long) C.bytes());
+    assertThat(scrub(3 * day, read)).isTrue();
+  }
+
+  private boolean scrub(long nowMillis, List<Long> read) {
+    return new SegmentScrub(replica.segments()).verifyNext(nowMillis, read::add);
   }
 
   @Test

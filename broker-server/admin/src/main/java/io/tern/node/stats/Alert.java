@@ -42,6 +42,14 @@ enum Alert {
       "TernDiskFillsUp",
       Severity.LOOK,
       "Increase the disk size, or find the queue that is growing."),
+  STREAM_QUOTA_FILLS_UP(
+      "TernStreamQuotaFillsUp",
+      Severity.LOOK,
+      "Shorten the retention of streams, delete a stream, or increase the disk size or --stream-quota."),
+  SEGMENT_DAMAGED(
+      "TernSegmentDamaged",
+      Severity.LOOK,
+      "Search the node's log for \"needs a repair\", and check its disk. The repair needs another replica."),
   MEMORY_FILLS_UP(
       "TernMemoryFillsUp",
       Severity.LOOK,

@@ -27,6 +27,9 @@ public final class NodeAlerts {
           MeterName.REPLICAS_DIFFERING,
           MeterName.DISK_FREE,
           MeterName.DISK_SIZE,
+          MeterName.STREAM_QUOTA,
+          MeterName.STREAM_QUOTA_USED,
+          MeterName.SEGMENTS_DAMAGED,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
           MeterName.RAFT_FLUSH_P99,
@@ -37,6 +40,7 @@ public final class NodeAlerts {
 
   static final double LEAST_FREE_DISK = 0.2;
   static final double MOST_MEMORY = 0.8;
+  static final double MOST_STREAM_QUOTA = 0.8;
   static final double SLOW_FLUSH_SECONDS = 0.5;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
@@ -80,6 +84,7 @@ public final class NodeAlerts {
   public void read(List<Sample> samples, long wallMillis) {
     List<Sign> signs = new ArrayList<>();
     addRoom(samples, signs);
+    addSegments(samples, signs);
     addSafety(samples, signs);
     addFailures(samples, wallMillis, signs);
     addElections(samples, wallMillis, signs);
@@ -119,6 +124,20 @@ public final class NodeAlerts {
               Alert.DISK_SLOW,
               "The disk of " + node + " is slow, which delays sends.",
               10 * MINUTE));
+    }
+  }
+
+  private void addSegments(List<Sample> samples, List<Sign> signs) {
+    double used =
+        Sample.values(samples, MeterName.STREAM_QUOTA_USED).sum()
+            / Sample.values(samples, MeterName.STREAM_QUOTA).sum();
+    if (used > MOST_STREAM_QUOTA) {
+      String sentence = "Streams use most or all of their disk quota on " + node + ".";
+      signs.add(here(Alert.STREAM_QUOTA_FILLS_UP, sentence, 5 * MINUTE));
+    }
+    if (Sample.values(samples, MeterName.SEGMENTS_DAMAGED).sum() > 0) {
+      String sentence = "A file with records of a stream is damaged on " + node + ".";
+      signs.add(here(Alert.SEGMENT_DAMAGED, sentence, 10 * MINUTE));
     }
   }
 

@@ -41,6 +41,7 @@ class AlertTest {
         .contains(
             "tern_disk_size_bytes{NODES} < " + NodeAlerts.LEAST_FREE_DISK + "\n  for: 5m",
             "tern_index_limit_bytes{NODES} > " + NodeAlerts.MOST_MEMORY + "\n  for: 5m",
+            "tern_stream_quota_bytes{NODES} > " + NodeAlerts.MOST_STREAM_QUOTA + "\n  for: 5m",
             "tern_raft_flush_p99_seconds{NODES}) > "
                 + NodeAlerts.SLOW_FLUSH_SECONDS
                 + "\n  for: 10m",
@@ -54,6 +55,10 @@ class AlertTest {
     "DISK_FREE, 19, 0, 295, ''",
     "DISK_FREE, 20, 0, 300, ''",
     "INDEX_BYTES, 81, 0, 300, TernMemoryFillsUp",
+    "STREAM_QUOTA_USED, 81, 0, 300, TernStreamQuotaFillsUp",
+    "STREAM_QUOTA_USED, 80, 0, 300, ''",
+    "SEGMENTS_DAMAGED, 1, 0, 600, TernSegmentDamaged",
+    "SEGMENTS_DAMAGED, 1, 0, 595, ''",
     "RAFT_FLUSH_P99, 0.6, 0, 600, TernDiskSlow",
     "REPLICAS_DIFFERING, 1, 0, 0, TernReplicasDiffer",
     "CERTIFICATE_EXPIRY, 604799, 0, 0, TernCertificateEnds",
@@ -71,7 +76,13 @@ class AlertTest {
   void aMeterBringsItsCondition(MeterName meter, double first, int rise, int seconds, String name) {
     NodeAlerts signs = new NodeAlerts("n1", false);
     for (int reading = 0; reading * 5 <= seconds; reading++) {
-      MeterName whole = meter == MeterName.DISK_FREE ? MeterName.DISK_SIZE : MeterName.INDEX_LIMIT;
+      MeterName whole =
+          Map.of(
+                  MeterName.DISK_FREE,
+                  MeterName.DISK_SIZE,
+                  MeterName.STREAM_QUOTA_USED,
+                  MeterName.STREAM_QUOTA)
+              .getOrDefault(meter, MeterName.INDEX_LIMIT);
       signs.read(
           List.of(
               new Sample(meter, Map.of(), first + rise * reading),

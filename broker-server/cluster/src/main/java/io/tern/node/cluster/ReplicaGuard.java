@@ -30,6 +30,7 @@ final class ReplicaGuard {
   private final Supplier<List<ReplicaStatus>> own;
   private final BiConsumer<PartitionId, AdmissionControl.State> admission;
   private final Set<PartitionId> full = new ConcurrentSkipListSet<>();
+  private final Set<PartitionId> fullOfRecords = new ConcurrentSkipListSet<>();
   private final Set<Difference> differences = ConcurrentHashMap.newKeySet();
 
   /** A replica here is not what that peer's is. */
@@ -64,17 +65,26 @@ final class ReplicaGuard {
       answering.forEach((peer, other) -> compare(replica, peer, other));
       answering.put(self, replica);
       if (replica.role() == Role.LEADER) {
-        AdmissionControl.State state =
-            !hasRoom(replica.voters(), answering)
-                ? AdmissionControl.State.DISK_FULL
-                : hasMemory(answering.values())
-                    ? AdmissionControl.State.OPEN
-                    : AdmissionControl.State.MEMORY_FULL;
-        settle(replica.partition(), state);
+        settle(replica.partition(), state(replica.voters(), answering));
       } else {
         full.remove(replica.partition());
+        fullOfRecords.remove(replica.partition());
       }
     }
+  }
+
+  private static AdmissionControl.State state(
+      List<String> voters, Map<PeerId, ReplicaStatus> answering) {
+    if (!hasRoom(voters, answering)) {
+      return AdmissionControl.State.DISK_FULL;
+    }
+    if (!hasMemory(answering.values())) {
+      return AdmissionControl.State.MEMORY_FULL;
+    }
+    // One is enough: a follower must store what is committed, and reading frees nothing.
+    return answering.values().stream().anyMatch(ReplicaStatus::segmentsAreFull)
+        ? AdmissionControl.State.SEGMENTS_FULL
+        : AdmissionControl.State.OPEN;
   }
 
   /** Partitions here whose replica was last seen to differ from another one. */
@@ -111,9 +121,16 @@ final class ReplicaGuard {
   /** Told each time: the leader of a new term knows nothing yet. */
   private void settle(PartitionId partition, AdmissionControl.State state) {
     admission.accept(partition, state);
-    if (state != AdmissionControl.State.OPEN && full.add(partition)) {
+    boolean onlyRecords = state == AdmissionControl.State.SEGMENTS_FULL;
+    if (onlyRecords && !partition.isCatalogue() && fullOfRecords.add(partition)) {
+      LOG.warn("partition={} takes no stream records: {}", partition, state.cause());
+    } else if (state == AdmissionControl.State.OPEN && fullOfRecords.remove(partition)) {
+      LOG.info("partition={} takes stream records again", partition);
+    }
+    boolean takesMessages = onlyRecords || state == AdmissionControl.State.OPEN;
+    if (!takesMessages && full.add(partition)) {
       LOG.error("partition={} takes no messages: {}", partition, state.cause());
-    } else if (state == AdmissionControl.State.OPEN && full.remove(partition)) {
+    } else if (takesMessages && full.remove(partition)) {
       LOG.info("partition={} takes messages again", partition);
     }
   }

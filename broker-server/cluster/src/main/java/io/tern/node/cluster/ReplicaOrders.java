@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Carries out what the controller orders of this node's replicas, and says where they stand. Asked
@@ -27,7 +28,7 @@ import java.util.function.BiFunction;
  */
 public final class ReplicaOrders {
   private final String self;
-  private final RaftNode raft;
+  private final Supplier<List<ReplicaStatus>> statuses;
   private final GroupChanges changes;
   private final Executor diskWork;
   private final BiFunction<PartitionId, String, CompletableFuture<Void>> transfer;
@@ -40,10 +41,11 @@ public final class ReplicaOrders {
   public ReplicaOrders(
       String self,
       RaftNode raft,
+      Supplier<List<ReplicaStatus>> statuses,
       Executor diskWork,
       BiFunction<PartitionId, String, CompletableFuture<Void>> transfer) {
     this.self = self;
-    this.raft = raft;
+    this.statuses = statuses;
     this.changes = raft.changes();
     this.diskWork = diskWork;
     this.transfer = transfer;
@@ -73,7 +75,7 @@ public final class ReplicaOrders {
 
   /** Where the replicas of this node stand. */
   public List<ReplicaStatus> standing() {
-    return raft.statuses();
+    return statuses.get();
   }
 
   private interface Work {
@@ -160,6 +162,7 @@ public final class ReplicaOrders {
         .addAllVoters(status.voters())
         .setDiskIsLow(status.diskIsLow())
         .setMemoryIsLow(status.memoryIsLow())
+        .setSegmentsAreFull(status.segmentsAreFull())
         .build();
   }
 
@@ -182,6 +185,7 @@ public final class ReplicaOrders {
         replica.getCheckpointIndex(),
         List.copyOf(replica.getVotersList()),
         replica.getDiskIsLow(),
-        replica.getMemoryIsLow());
+        replica.getMemoryIsLow(),
+        replica.getSegmentsAreFull());
   }
 }

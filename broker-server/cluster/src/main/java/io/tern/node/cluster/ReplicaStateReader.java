@@ -1,5 +1,6 @@
 package io.tern.node.cluster;
 
+import io.tern.disk.SegmentStore;
 import io.tern.disk.StoreClosed;
 import io.tern.disk.StoreReading;
 import io.tern.node.metrics.MeterName;
@@ -76,6 +77,10 @@ public final class ReplicaStateReader {
       values.put(MeterName.ROCKSDB_MEMTABLES, (double) rows.memtablesBytes());
       values.put(MeterName.ROCKSDB_COMPACTION, (double) rows.pendingCompactionBytes());
       values.put(MeterName.ROCKSDB_STOPPED, rows.writeStopped() ? 1.0 : 0.0);
+      SegmentStore segments = raft.reader(partition).segments();
+      values.put(MeterName.SEGMENT_BYTES, (double) segments.bytes());
+      values.put(MeterName.SEGMENT_FILES, (double) segments.count());
+      values.put(MeterName.SEGMENTS_DAMAGED, (double) segments.damaged().size());
     } catch (StoreClosed | RaftFailure replaced) {
       // The next reading finds the store that takes its place.
       return;

@@ -74,6 +74,17 @@ class ReplicaGuardTest {
   }
 
   @Test
+  void oneReplicaWithoutRoomForSegmentsStopsAppends() {
+    own.add(replica(Role.LEADER, 1, List.of("n0", "n1", "n2"), false));
+    ReplicaStatus fine = replica(Role.FOLLOWER, 1, List.of(), false);
+    guard.look(_ -> Map.of(peer(1), fine, peer(2), fine.withFullSegments()));
+    assertThat(open).containsOnly(Map.entry(PARTITION, AdmissionControl.State.SEGMENTS_FULL));
+
+    guard.look(_ -> Map.of(peer(1), fine));
+    assertThat(open).containsOnly(Map.entry(PARTITION, AdmissionControl.State.OPEN));
+  }
+
+  @Test
   void replicasDifferAfterTheSameEntryOnly() {
     own.add(replica(Role.FOLLOWER, 7, List.of(), false));
     guard.look(_ -> Map.of(peer(1), replica(Role.LEADER, 7, List.of(), false)));

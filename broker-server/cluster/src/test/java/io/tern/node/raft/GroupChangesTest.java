@@ -65,7 +65,11 @@ class GroupChangesTest {
           cluster.followers(leader).stream().map(node -> new PeerId(node.id)).toList();
       ReplicaOrders here =
           new ReplicaOrders(
-              leader.id, leader.raft(), Runnable::run, leader.raft()::transferLeadership);
+              leader.id,
+              leader.raft(),
+              leader.raft()::statuses,
+              Runnable::run,
+              leader.raft()::transferLeadership);
       RemoteReplicas work =
           new RemoteReplicas(
               new PeerOrders(leader.id, here, nobody),

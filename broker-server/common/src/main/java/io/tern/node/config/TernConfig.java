@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param delivery how notifications reach the world
  * @param security how it is closed to strangers
  * @param electionTimeoutMillis the election timeout while no node is slow
+ * @param streamQuota the disk space that the records of streams may take
  */
 public record TernConfig(
     String nodeId,
@@ -32,9 +33,10 @@ public record TernConfig(
     long snapshotLogBytes,
     DeliveryConfig delivery,
     Security security,
-    int electionTimeoutMillis) {
+    int electionTimeoutMillis,
+    StreamQuota streamQuota) {
 
-  /** With the default election timeout. */
+  /** With the default election timeout and quota for streams. */
   public TernConfig(
       String nodeId,
       List<Member> members,
@@ -59,7 +61,8 @@ public record TernConfig(
         snapshotLogBytes,
         delivery,
         security,
-        ElectionLimits.DEFAULT_TIMEOUT_MILLIS);
+        ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
+        StreamQuota.parse(StreamQuota.DEFAULT_TEXT));
   }
 
   /**
@@ -114,7 +117,8 @@ public record TernConfig(
         snapshotLogBytes,
         delivery,
         security,
-        electionTimeoutMillis);
+        electionTimeoutMillis,
+        streamQuota);
   }
 
   /**

@@ -40,6 +40,10 @@ public enum MeterName implements MetricName {
   PARKED_POLLS("tern_parked_polls", "Long polls waiting at this node"),
   DISK_FREE("tern_disk_free_bytes", "Free bytes on the data directory's disk"),
   DISK_SIZE("tern_disk_size_bytes", "Size of the data directory's disk in bytes"),
+  STREAM_QUOTA("tern_stream_quota_bytes", "Disk space that the records of streams may take"),
+  STREAM_QUOTA_USED("tern_stream_quota_used_bytes", "Disk space that the records of streams take"),
+  STREAM_QUOTA_REACHED("tern_stream_quota_reached", "1 while this node has no room for records"),
+  SCRUBBED("tern_segment_scrubbed_bytes", "Bytes of segment files that the scrub has verified"),
 
   // Of a queue, from its leader.
   VISIBLE("sqs_approximate_number_of_messages_visible", "Messages that can be received"),
@@ -86,6 +90,9 @@ public enum MeterName implements MetricName {
   ROCKSDB_MEMTABLES("tern_rocksdb_memtables_bytes", "Bytes of rows not yet in table files"),
   ROCKSDB_COMPACTION("tern_rocksdb_pending_compaction_bytes", "Bytes that compaction must rewrite"),
   ROCKSDB_STOPPED("tern_rocksdb_write_stopped", "1 while RocksDB blocks writes"),
+  SEGMENT_BYTES("tern_segment_bytes", "Bytes of segment files, which hold the records of streams"),
+  SEGMENT_FILES("tern_segment_files", "Number of segment files"),
+  SEGMENTS_DAMAGED("tern_segment_damaged_files", "Segment files that wait for a repair"),
 
   // Of a led partition.
   BATCHER_WAITING("tern_batcher_waiting_commands", "Commands waiting to be appended to the log"),

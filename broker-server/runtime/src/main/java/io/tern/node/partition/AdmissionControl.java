@@ -20,7 +20,9 @@ public final class AdmissionControl {
   public enum State {
     OPEN("", ErrorCode.SERVICE_UNAVAILABLE),
     DISK_FULL("the disks of its replicas are full", ErrorCode.SERVICE_UNAVAILABLE),
-    MEMORY_FULL("the memory of a node with a replica is full", ErrorCode.REQUEST_THROTTLED);
+    MEMORY_FULL("the memory of a node with a replica is full", ErrorCode.REQUEST_THROTTLED),
+    /** Only appends to segments are refused, which the two states before also do. */
+    SEGMENTS_FULL("a node with a replica has no room for streams", ErrorCode.REQUEST_THROTTLED);
 
     private final String cause;
     private final ErrorCode code;
@@ -40,6 +42,12 @@ public final class AdmissionControl {
       new Reply.Rejected(
           State.DISK_FULL.code,
           "The disks are full: new messages are rejected until some are deleted.");
+
+  private static final Reply SEGMENTS_REFUSAL =
+      new Reply.Rejected(
+          State.SEGMENTS_FULL.code,
+          "A node has reached its disk quota for streams (--stream-quota), or its disk is nearly"
+              + " full: new records are rejected until older ones expire or a stream is deleted.");
 
   /** The answer to whatever finds no room. */
   public static final Reply.Rejected MEMORY_REFUSAL =
@@ -68,6 +76,9 @@ public final class AdmissionControl {
   @Nullable List<Reply> refusal(List<Command> commands) {
     if (state == State.DISK_FULL && any(commands, LeaderTask::fillsDisk)) {
       return Collections.nCopies(commands.size(), DISK_REFUSAL);
+    }
+    if (state == State.SEGMENTS_FULL && any(commands, LeaderTask::fillsSegments)) {
+      return Collections.nCopies(commands.size(), SEGMENTS_REFUSAL);
     }
     MemoryPressure pressure = pressure();
     return pressure != MemoryPressure.NORMAL

@@ -24,6 +24,11 @@ public interface LeaderTask {
     return false;
   }
 
+  /** Whether the command is refused at the quota for segments. On the caller's thread. */
+  default boolean fillsSegments(Command command) {
+    return false;
+  }
+
   /** Whether the command is taken although memory is short. On the caller's thread. */
   default boolean fits(Command command, MemoryPressure pressure) {
     return true;

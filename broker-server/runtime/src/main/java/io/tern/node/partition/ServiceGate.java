@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * full. The node adds it once, before every tenant that may take over commands.
  */
 public final class ServiceGate implements Tenant {
-  private final Map<Integer, Logic> levels;
+  private final Map<Integer, ServiceStorage<?, ?, ?, ?>> services;
 
   public ServiceGate(List<ServiceStorage<?, ?, ?, ?>> services) {
-    Map<Integer, Logic> byNumber = new TreeMap<>();
-    services.forEach(service -> byNumber.put(service.number(), service.level()));
-    this.levels = byNumber;
+    Map<Integer, ServiceStorage<?, ?, ?, ?>> byNumber = new TreeMap<>();
+    services.forEach(service -> byNumber.put(service.number(), service));
+    this.services = byNumber;
   }
 
   @Override
@@ -56,6 +56,15 @@ public final class ServiceGate implements Tenant {
     @Override
     public boolean fillsDisk(Command command) {
       return command instanceof Command.ServiceCommand service && !service.onlyFreesSpace();
+    }
+
+    @Override
+    public boolean fillsSegments(Command command) {
+      if (!(command instanceof Command.ServiceCommand own)) {
+        return false;
+      }
+      ServiceStorage<?, ?, ?, ?> storage = services.get(own.service());
+      return storage != null && storage.appendsToSegments(own);
     }
 
     @Override
@@ -99,12 +108,12 @@ public final class ServiceGate implements Tenant {
     }
 
     private @Nullable Reply serviceRefusal(int service) {
-      Logic level = levels.get(service);
-      return level == null
+      ServiceStorage<?, ?, ?, ?> storage = services.get(service);
+      return storage == null
           ? new Reply.Rejected(
               ErrorCode.SERVICE_UNAVAILABLE,
               "The partition's leader does not have service " + service + ".")
-          : levelRefusal(level);
+          : levelRefusal(storage.level());
     }
 
     private @Nullable Reply levelRefusal(Logic level) {

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import io.tern.node.config.RandomIds;
 import io.tern.state.limits.DiskLimits;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.SegmentLimits;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,6 +39,15 @@ public final class DiskReserve {
   /** Whether nothing but the reserve is left. */
   boolean isReached() {
     return disk.getUsableSpace() < reserveBytes();
+  }
+
+  /** Whether the space above the reserve is so short that it is left to queues and topics. */
+  boolean leavesNoRoomForSegments() {
+    long queueBytes =
+        Math.min(
+            SegmentLimits.QUEUE_ROOM_BYTES,
+            disk.getTotalSpace() / SegmentLimits.QUEUE_ROOM_DISK_DIVISOR);
+    return disk.getUsableSpace() < reserveBytes() + queueBytes;
   }
 
   /** Whether fast senders could reach the reserve within seconds, or have. */

@@ -111,7 +111,7 @@ final class RaftMaintenance implements AutoCloseable {
       long sinceNanos = nowNanos - takenNanos.getOrDefault(partition, startNanos);
       boolean intervalOver =
           sinceNanos >= TimeUnit.MILLISECONDS.toNanos(settings.snapshotIntervalMillis());
-      if (node.replica(partition).checkpointIsDue(settings.snapshotLogBytes(), intervalOver)) {
+      if (node.replica(partition).checkpointIsDue(threshold(partition), intervalOver)) {
         takenNanos.put(partition, nowNanos);
         checkpoint(partition).join();
       }
@@ -124,6 +124,16 @@ final class RaftMaintenance implements AutoCloseable {
       LOG.warn(
           "No checkpoint of partition {} this time: {}", partition.number(), failure.toString());
     }
+  }
+
+  private long threshold(PartitionId partition) {
+    long segmentBytes = node.reader(partition).segments().appendedSinceCheckpoint();
+    boolean diskHasRoom =
+        segmentBytes > 0 && !new DiskReserve(settings.data()).leavesNoRoomForSegments();
+    return CheckpointThreshold.logBytes(
+        settings.snapshotLogBytes(),
+        segmentBytes,
+        diskHasRoom ? settings.data().toFile().getTotalSpace() : 0);
   }
 
   CompletableFuture<Void> takeCheckpoint(PartitionId partition) {

@@ -89,7 +89,7 @@ final class RatisProperties {
     Log.setSegmentSizeMax(p, bytes(segmentBytes));
     Log.setSegmentCacheNumMax(p, RaftSettings.CACHED_SEGMENTS);
     Log.setSegmentCacheSizeMax(p, bytes(segmentBytes * (RaftSettings.CACHED_SEGMENTS + 1)));
-    Log.setPreallocatedSize(p, bytes(MEBIBYTE));
+    Log.setPreallocatedSize(p, bytes(LogPreallocation.USUAL_BYTES));
     Log.setForceSyncNum(p, WAITING_ENTRIES);
     Log.setQueueElementLimit(p, 16 * WAITING_ENTRIES);
     Log.setQueueByteLimit(p, bytes(16L * RaftSettings.APPEND_BYTES));

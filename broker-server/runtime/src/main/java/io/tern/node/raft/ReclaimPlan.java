@@ -20,6 +20,7 @@ final class ReclaimPlan {
   private int pauseRounds;
   private long segmentsUnusedSince;
   private int segmentsWaitedRounds;
+  private long appendedBytes;
 
   /** Since the last extra checkpoints. At first the log may be of any length. */
   private long loggedBytes = DiskLimits.RECLAIM_LOW_DISK_BYTES;
@@ -42,6 +43,12 @@ final class ReclaimPlan {
             DiskLimits.RECLAIM_LEAST_BYTES,
             DiskLimits.RECLAIM_ALWAYS_BYTES);
     toleratedBytes = diskIsLow ? DiskLimits.RECLAIM_LOW_DISK_BYTES : shareBytes + trafficBytes;
+  }
+
+  /** The log also holds what the open store has appended to segments, which is so much by now. */
+  void segmentsGrewTo(long nowAppendedBytes) {
+    loggedBytes += Math.max(0, nowAppendedBytes - appendedBytes);
+    appendedBytes = nowAppendedBytes;
   }
 
   /** From how many bytes of deleted rows a table is compacted in this round. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters the peers that have a vote as far as this replica knows
  * @param diskIsLow whether its disk has room left for little more than deletions
  * @param memoryIsLow whether its memory has room left for little more than deletions
+ * @param segmentsAreFull whether its node has no room for segments; set by {@link SegmentQuota}
  */
 public record ReplicaStatus(
     PartitionId partition,
@@ -31,7 +32,59 @@ public record ReplicaStatus(
     long checkpointIndex,
     List<String> voters,
     boolean diskIsLow,
-    boolean memoryIsLow) {
+    boolean memoryIsLow,
+    boolean segmentsAreFull) {
+
+  /** On a node that has room for segments. */
+  public ReplicaStatus(
+      PartitionId partition,
+      Role role,
+      boolean ready,
+      long term,
+      @Nullable String leader,
+      long lastLogIndex,
+      long commitIndex,
+      long appliedIndex,
+      long hash,
+      long checkpointIndex,
+      List<String> voters,
+      boolean diskIsLow,
+      boolean memoryIsLow) {
+    this(
+        partition,
+        role,
+        ready,
+        term,
+        leader,
+        lastLogIndex,
+        commitIndex,
+        appliedIndex,
+        hash,
+        checkpointIndex,
+        voters,
+        diskIsLow,
+        memoryIsLow,
+        false);
+  }
+
+  /** The same on a node that has no room for segments. */
+  public ReplicaStatus withFullSegments() {
+    return new ReplicaStatus(
+        partition,
+        role,
+        ready,
+        term,
+        leader,
+        lastLogIndex,
+        commitIndex,
+        appliedIndex,
+        hash,
+        checkpointIndex,
+        voters,
+        diskIsLow,
+        memoryIsLow,
+        true);
+  }
 
   static ReplicaStatus healing(PartitionId partition) {
     return new ReplicaStatus(

@@ -12,9 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,15 +30,7 @@ public final class SpaceReclaimer {
   private final Function<PartitionId, CompletableFuture<?>> emptyEntry;
 
   /** A compaction takes long, so it has its own thread; a round is skipped while one runs. */
-  private final Executor worker =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new SynchronousQueue<>(),
-          Thread.ofPlatform().daemon().name("space-reclaimer").factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final Executor worker = RoundWorker.named("space-reclaimer");
 
   /** Used by the worker alone. */
   private final Map<PartitionId, ReclaimPlan> plans = new HashMap<>();
@@ -93,10 +82,11 @@ public final class SpaceReclaimer {
     StoreSpace space = replica.reader().space();
     Checkpoints checkpoints =
         new Checkpoints(settings.partitionFolder(partition.number()).resolve("checkpoints"));
+    SegmentStore segments = replica.reader().segments();
+    plan.segmentsGrewTo(segments.appendedBytes());
     plan.beginRound(space.fileBytes(), space.takeWrittenBytes(), reserve.isReached());
     long compactedBytes = 0;
     try {
-      SegmentStore segments = replica.reader().segments();
       if (replica.shelf().deleteUnusedSegments(segments)) {
         segments.oldestUnused().ifPresent(plan::foundUnusedSegments);
       }

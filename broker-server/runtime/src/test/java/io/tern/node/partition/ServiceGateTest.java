@@ -125,6 +125,19 @@ class ServiceGateTest {
   }
 
   @Test
+  void atTheQuotaOnlyAppendsToSegmentsAreRefused() {
+    ask(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    Bytes append = Bytes.of(new byte[2]);
+
+    term.admission().is(AdmissionControl.State.SEGMENTS_FULL);
+
+    assertThat(ask(ECHO.command(append)).toString()).contains("THROTTLED", "--stream-quota");
+    assertThat(ask(ECHO.command(WRITE))).isEqualTo(new Reply.ServiceReply(1, WRITE));
+    term.admission().is(AdmissionControl.State.OPEN);
+    assertThat(ask(ECHO.command(append))).isEqualTo(new Reply.ServiceReply(1, append));
+  }
+
+  @Test
   void aCallCarriesNoMoreCrossingsThanFitIntoAnEntry() {
     Crossing large = new ServiceCrossing.Sent(1, Bytes.of(new byte[ServiceLimits.CROSSING_BYTES]));
     List<OutboxEntry> waiting =
@@ -204,6 +217,11 @@ class ServiceGateTest {
     @Override
     public boolean onlyFreesSpace(Bytes command) {
       return command.size() == 0;
+    }
+
+    @Override
+    public boolean appendsToSegments(Bytes command) {
+      return command.size() > 1;
     }
   }
 }

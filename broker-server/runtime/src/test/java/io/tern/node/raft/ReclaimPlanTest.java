@@ -50,6 +50,19 @@ class ReclaimPlanTest {
   }
 
   @Test
+  void deletedSegmentsGetCheckpointsOnlyIfRegularOnesDoNotFreeThem() {
+    for (int round = 0; round < 100; round++) {
+      plan.foundUnusedSegments(round / 5);
+    }
+    assertThat(plan.checkpointIsDue()).isFalse();
+
+    for (int round = 0; round < 10; round++) {
+      plan.foundUnusedSegments(100);
+    }
+    assertThat(checkpointsIn(10, 0, 0, 0, false)).isEqualTo(2);
+  }
+
+  @Test
   void extraCheckpointsPause() {
     assertThat(checkpointsIn(60, 0, 0, 3_000, true)).isEqualTo(20);
   }
