@@ -54,7 +54,12 @@ final class StreamCodec
   /** A sync counts as free, because readers need it and the number of streams is limited. */
   @Override
   public boolean onlyFreesSpace(StreamCommand command) {
-    return !command.hasAppend() && !command.hasPiece();
+    return !appendsToSegments(command);
+  }
+
+  @Override
+  public boolean appendsToSegments(StreamCommand command) {
+    return command.hasAppend() || command.hasPiece();
   }
 
   @Override
