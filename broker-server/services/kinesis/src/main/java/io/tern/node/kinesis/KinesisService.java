@@ -9,8 +9,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.streams.Streams;
-import io.tern.proto.kinesis.KinesisGrpc;
-import io.tern.protocols.OperationTable;
+import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import java.util.List;
@@ -18,8 +17,7 @@ import java.util.Optional;
 
 /** Kinesis Data Streams: ordered, retained records that clients read from a position they keep. */
 public final class KinesisService implements Service {
-  private final ServiceWire wire =
-      ServiceWire.json11(OperationTable.of(KinesisGrpc.getServiceDescriptor()));
+  private final ServiceWire wire = ServiceWire.kinesis();
   private final Streams streams;
 
   public KinesisService(NodeContext node) {
@@ -52,6 +50,7 @@ public final class KinesisService implements Service {
     new StreamApi(streams).addTo(handlers);
     new PutApi(streams).addTo(handlers);
     new ReadApi(streams, new ShardIterators(clusterKey, streams.node().clock())).addTo(handlers);
-    return handlers;
+    EmptyLists.addTo(handlers);
+    return handlers.validated(new RequestConstraints(wire.table()));
   }
 }
