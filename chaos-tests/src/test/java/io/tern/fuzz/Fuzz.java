@@ -35,6 +35,8 @@ public final class Fuzz {
   enum Parser {
     JSON(Fuzz::json),
     QUERY(Fuzz::query),
+    KINESIS(input -> KinesisInput.read("application/x-amz-json-1.1", input)),
+    CBOR(input -> KinesisInput.read("application/x-amz-cbor-1.1", input)),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),
     SEARCH(Fuzz::search),
