@@ -1,7 +1,7 @@
-# The alerts of PrometheusRule. NODES becomes the labels of the nodes of this release.
-# Each has a heading in docs/operations.md that says what to do.
+# The alerts of the PrometheusRule. The chart replaces NODES with the labels of this release's nodes.
+# Each alert has a runbook in docs/operations.md.
 - alert: TernNodeAway
-  # A pod without an address has no up at all: the other nodes miss it, for five minutes.
+  # A pod without an address has no "up" series. The other nodes report it as unreachable, for five minutes.
   expr: >-
     up{NODES} == 0
     or min_over_time((max(tern_nodes_known{NODES}) - max(tern_nodes_reached{NODES}))[2m:30s]) > 0
@@ -9,48 +9,48 @@
   labels: {severity: warning}
   annotations:
     summary: >-
-      {{ with or $labels.pod $labels.instance }}Node {{ . }} does not answer.{{ else }}Nodes that the others do not
-      reach: {{ $value }}.{{ end }} With a second one away, queues stop.
+      {{ with or $labels.pod $labels.instance }}Node {{ . }} is not responding.{{ else }}Number of
+      unreachable nodes: {{ $value }}.{{ end }} If another node fails, queues may become unavailable.
 - alert: TernNoLeader
-  # Without any node there are no figures.
+  # If no node is running, there are no metrics.
   expr: sum(tern_partitions_led{NODES}) < max(tern_partitions_defined{NODES}) or absent(tern_partitions_led{NODES})
   for: 2m
   labels: {severity: critical}
   annotations:
-    summary: At least one partition has no leader; its queues take no messages.
+    summary: At least one partition has no leader, so its queues cannot accept or deliver messages.
 - alert: TernRequestsRefused
   expr: sum(rate(tern_requests_seconds_count{NODES,error="ServiceUnavailable"}[2m])) > 0
   for: 2m
   labels: {severity: critical}
   annotations:
-    summary: Requests are refused for longer than an election takes.
+    summary: Requests have been failing with ServiceUnavailable for longer than a leader election takes.
 - alert: TernFault
-  # The first fault of an operation begins its series, which then did not increase.
+  # An operation's first failure creates its series, so increase() does not see it.
   expr: >-
     sum by (operation) (increase(tern_requests_seconds_count{NODES,error="InternalFailure"}[10m])) > 0
     or sum by (operation) (tern_requests_seconds_count{NODES,error="InternalFailure"}
     unless tern_requests_seconds_count{NODES,error="InternalFailure"} offset 10m) > 0
   labels: {severity: warning}
   annotations:
-    summary: "{{ $labels.operation }} failed by a fault of Tern."
+    summary: "{{ $labels.operation }} failed because of an internal error in Tern."
 - alert: TernReplicasDiffer
   expr: max(tern_replicas_differing{NODES}) > 0
   labels: {severity: critical}
   annotations:
-    summary: Replicas of a partition have applied the same entries and hold different messages.
+    summary: Replicas of a partition have applied the same log entries but hold different data.
 - alert: TernNotificationsLost
   expr: >-
     sum(increase(sns_number_of_notifications_dropped_total{NODES}[10m]))
     + sum(increase(sns_number_of_notifications_failed_to_redrive_to_dlq_total{NODES}[10m]) or vector(0)) > 0
   labels: {severity: warning}
   annotations:
-    summary: Notifications had nowhere to go and are lost.
+    summary: Notifications were lost, because they could not be delivered and no dead-letter queue accepted them.
 - alert: TernDiskFillsUp
   expr: tern_disk_free_bytes{NODES} / tern_disk_size_bytes{NODES} < 0.2
   for: 5m
   labels: {severity: warning}
   annotations:
-    summary: The disk of {{ or $labels.pod $labels.instance }} is nearly full. A node without room ends itself.
+    summary: The disk of {{ or $labels.pod $labels.instance }} is nearly full. A node exits when it runs out of disk space.
 - alert: TernStreamQuotaFillsUp
   expr: tern_stream_quota_used_bytes{NODES} / tern_stream_quota_bytes{NODES} > 0.8
   for: 5m
@@ -68,33 +68,33 @@
   for: 5m
   labels: {severity: warning}
   annotations:
-    summary: The memory of {{ or $labels.pod $labels.instance }} is nearly full. Then its partitions take nothing new.
+    summary: The memory of {{ or $labels.pod $labels.instance }} is nearly full. When it is full, its partitions reject new messages.
 - alert: TernDiskSlow
   expr: max without (partition) (tern_raft_flush_p99_seconds{NODES}) > 0.5
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: The disk of {{ or $labels.pod $labels.instance }} takes long to write the log; senders wait for it.
+    summary: The disk of {{ or $labels.pod $labels.instance }} is slow to write the Raft log, which increases send latency.
 - alert: TernLeadersChange
   expr: max by (partition) (changes(tern_raft_term{NODES}[15m])) > 5
   labels: {severity: warning}
   annotations:
-    summary: Partition {{ $labels.partition }} elects leaders again and again. Its queues pause each time.
+    summary: Partition {{ $labels.partition }} keeps electing new leaders. Its queues pause during each election.
 - alert: TernOpen
   expr: min(tern_access_mode{NODES}) < 2
   for: 10m
   labels: {severity: info}
   annotations:
-    summary: The cluster is not closed. Whoever reaches it may do everything.
+    summary: The cluster does not require authentication. Anyone who can reach it has full access.
 - alert: TernMasterKeyUnusable
   expr: tern_master_key_usable{NODES} == 0
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: Node {{ or $labels.pod $labels.instance }} cannot use its master key, and could not start again.
+    summary: Node {{ or $labels.pod $labels.instance }} cannot use its master key, and would fail to restart.
 - alert: TernCertificateEnds
   expr: tern_certificate_expiry_seconds{NODES} < 7 * 86400
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: A certificate of {{ or $labels.pod $labels.instance }} ends within a week. Then nobody connects.
+    summary: A certificate of {{ or $labels.pod $labels.instance }} expires within a week. After that, new connections fail.

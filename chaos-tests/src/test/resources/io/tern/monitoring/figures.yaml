@@ -36,12 +36,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: Replicas of a partition have applied the same entries and hold different messages.
+              summary: Replicas of a partition have applied the same log entries but hold different data.
       - alertname: TernFault
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning, operation: SendMessage}
-            exp_annotations: {summary: SendMessage failed by a fault of Tern.}
+            exp_annotations: {summary: SendMessage failed because of an internal error in Tern.}
       - alertname: TernDiskFillsUp
         eval_time: 4m
       - alertname: TernDiskFillsUp
@@ -49,7 +49,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
-              summary: The disk of n1 is nearly full. A node without room ends itself.
+              summary: The disk of n1 is nearly full. A node exits when it runs out of disk space.
       - alertname: TernStreamQuotaFillsUp
         eval_time: 6m
         exp_alerts:
@@ -67,19 +67,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
-              summary: The memory of n1 is nearly full. Then its partitions take nothing new.
+              summary: The memory of n1 is nearly full. When it is full, its partitions reject new messages.
       - alertname: TernDiskSlow
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
-              summary: The disk of n1 takes long to write the log; senders wait for it.
+              summary: The disk of n1 is slow to write the Raft log, which increases send latency.
       - alertname: TernLeadersChange
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, partition: "3"}
             exp_annotations:
-              summary: Partition 3 elects leaders again and again. Its queues pause each time.
+              summary: Partition 3 keeps electing new leaders. Its queues pause during each election.
   # All nodes go after ten minutes.
   - interval: 1m
     input_series:
@@ -95,7 +95,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tern}
             exp_annotations:
-              summary: At least one partition has no leader; its queues take no messages.
+              summary: At least one partition has no leader, so its queues cannot accept or deliver messages.
   # Two of three nodes go after ten minutes, one of them without an address: what is wrong is told for as long as it is.
   - interval: 1m
     input_series:
@@ -129,7 +129,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n2}
             exp_annotations: &n2
-              summary: Node n2 does not answer. With a second one away, queues stop.
+              summary: Node n2 is not responding. If another node fails, queues may become unavailable.
       - alertname: TernNodeAway
         eval_time: 200m
         exp_alerts:
@@ -137,7 +137,7 @@ tests:
             exp_annotations: *n2
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Nodes that the others do not reach: 2. With a second one away, queues stop."
+              summary: "Number of unreachable nodes: 2. If another node fails, queues may become unavailable."
       - alertname: TernNoLeader
         eval_time: 10m
       - alertname: TernNoLeader
@@ -145,7 +145,7 @@ tests:
         exp_alerts: &noLeader
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: At least one partition has no leader; its queues take no messages.
+              summary: At least one partition has no leader, so its queues cannot accept or deliver messages.
       - alertname: TernNoLeader
         eval_time: 200m
         exp_alerts: *noLeader
@@ -161,7 +161,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
-              summary: A certificate of n1 ends within a week. Then nobody connects.
+              summary: A certificate of n1 expires within a week. After that, new connections fail.
   - interval: 1m
     input_series:
       - series: tern_master_key_usable{job="tern",instance="n1"}
@@ -176,4 +176,4 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
-              summary: Node n1 cannot use its master key, and could not start again.
+              summary: Node n1 cannot use its master key, and would fail to restart.

@@ -83,12 +83,13 @@ final class JsonReader {
       }
       return message.build();
     } catch (StreamConstraintsException e) {
-      throw refused("The request body is nested too deeply or has too many or too long parts.");
+      throw refused(
+          "The request body is nested too deeply, or its elements are too many or too long.");
     } catch (JacksonException e) {
       throw refused("The request body is not valid JSON.");
     } catch (IOException e) {
       // Malformed UTF-8 in the middle of a character arrives as this.
-      throw refused("The request body is not valid JSON in UTF-8.");
+      throw refused("The request body is not valid UTF-8 encoded JSON.");
     }
   }
 
@@ -293,13 +294,13 @@ final class JsonReader {
 
   private static Object readBlob(JsonParser parser, JsonToken token, Member member)
       throws IOException {
-    expect(token == JsonToken.VALUE_STRING, member, "a string in base64");
+    expect(token == JsonToken.VALUE_STRING, member, "a base64-encoded string");
     try {
       return UnsafeByteOperations.unsafeWrap(parser.getBinaryValue(BASE64));
     } catch (StreamConstraintsException e) {
       throw e;
     } catch (JacksonException e) {
-      throw refused("The member " + member.jsonName() + " must be a string in base64.");
+      throw refused("The member " + member.jsonName() + " must be a base64-encoded string.");
     }
   }
 

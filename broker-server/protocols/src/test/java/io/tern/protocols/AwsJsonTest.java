@@ -121,7 +121,7 @@ class AwsJsonTest {
     assertRefused(
         "SendMessage",
         "{\"MessageAttributes\":{\"a\":{\"BinaryValue\":\"***\"}}}",
-        "The member BinaryValue must be a string in base64.");
+        "The member BinaryValue must be a base64-encoded string.");
   }
 
   @Test
