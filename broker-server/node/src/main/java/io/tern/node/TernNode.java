@@ -207,7 +207,7 @@ public final class TernNode {
         new PeerService(
             router,
             tenants.calls(),
-            new CheckpointSender(raft::pinCheckpoint, threads.checkpointSends()),
+            new CheckpointSender(raft::pinCheckpoint, raft::reader, threads.checkpointSends()),
             preparer(),
             members.orders()),
         members.admission(),

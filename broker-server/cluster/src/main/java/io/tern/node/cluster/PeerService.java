@@ -16,6 +16,8 @@ import io.tern.proto.peer.ReplicaChanged;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.proto.peer.ReplicasDescribed;
 import io.tern.proto.peer.ReplicasRequest;
+import io.tern.proto.peer.SegmentPiece;
+import io.tern.proto.peer.SegmentRequest;
 import io.tern.state.PartitionId;
 import java.util.Set;
 
@@ -51,6 +53,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         new PartitionId(request.getPartition()),
         Set.copyOf(request.getPresentTablesList()),
         chunks);
+  }
+
+  @Override
+  public void readSegment(SegmentRequest request, StreamObserver<SegmentPiece> answer) {
+    checkpoints.sendPiece(request, answer);
   }
 
   @Override

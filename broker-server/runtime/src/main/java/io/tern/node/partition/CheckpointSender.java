@@ -6,9 +6,15 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.tern.disk.CheckpointManifest;
 import io.tern.disk.CheckpointManifest.FileMark;
+import io.tern.disk.MessageReader;
+import io.tern.disk.SegmentCopies;
+import io.tern.disk.SegmentStore;
 import io.tern.node.raft.PinnedCheckpoint;
 import io.tern.node.raft.ReusableTables;
 import io.tern.proto.peer.CheckpointChunk;
+import io.tern.proto.peer.SegmentPiece;
+import io.tern.proto.peer.SegmentRequest;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import java.io.IOException;
@@ -22,16 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams the newest checkpoint of a partition to a node that fell behind. Runs on a pool of its
- * own, for it waits whenever the other side is slow.
+ * Sends the newest checkpoint of a partition, and pieces of its segments, to other nodes. Runs on a
+ * pool of its own, for it waits whenever the other side is slow.
  */
 public final class CheckpointSender {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSender.class);
 
   private final Function<PartitionId, PinnedCheckpoint> pin;
+  private final Function<PartitionId, MessageReader> readers;
   private final Executor pool;
 
-  public CheckpointSender(Function<PartitionId, PinnedCheckpoint> pin, Executor pool) {
+  public CheckpointSender(
+      Function<PartitionId, PinnedCheckpoint> pin,
+      Function<PartitionId, MessageReader> readers,
+      Executor pool) {
+    this.readers = readers;
     this.pin = pin;
     this.pool = pool;
   }
@@ -48,6 +59,26 @@ public final class CheckpointSender {
     call.setOnReadyHandler(() -> wake(ready));
     call.setOnCancelHandler(() -> wake(ready));
     pool.execute(() -> stream(partition, present, call, ready));
+  }
+
+  /** Answers with one piece. Nothing is kept between two requests. */
+  public void sendPiece(SegmentRequest request, StreamObserver<SegmentPiece> answer) {
+    pool.execute(() -> {
+      Bytes frames;
+      try {
+        SegmentStore store = readers.apply(new PartitionId(request.getPartition())).segments();
+        frames =
+            SegmentCopies.piece(store, request.getPath(), request.getOffset(), request.getEnd());
+      } catch (RuntimeException failure) {
+        answer.onError(Status.UNAVAILABLE.withDescription(failure.toString()).asRuntimeException());
+        return;
+      }
+      answer.onNext(
+          SegmentPiece.newBuilder()
+              .setFrames(UnsafeByteOperations.unsafeWrap(frames.array()))
+              .build());
+      answer.onCompleted();
+    });
   }
 
   private void stream(

@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.tern.disk.CheckpointManifest;
+import io.tern.disk.Segment;
 import io.tern.node.peers.OneAnswer;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.CheckpointFetcher;
@@ -13,8 +14,11 @@ import io.tern.proto.peer.CheckpointChunk;
 import io.tern.proto.peer.CheckpointRequest;
 import io.tern.proto.peer.PeerGrpc;
 import io.tern.proto.peer.PreparedCheckpoint;
+import io.tern.proto.peer.SegmentPiece;
+import io.tern.proto.peer.SegmentRequest;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.CatchUpLimits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -63,6 +67,27 @@ public final class PeerCheckpoints implements CheckpointFetcher {
     Arrival arrival = new Arrival(into, silenceMillis);
     PeerGrpc.newStub(channel).fetchCheckpoint(request.build(), arrival);
     return arrival.done;
+  }
+
+  @Override
+  public CompletableFuture<Bytes> frames(
+      PartitionId partition, String node, Segment segment, long offset) {
+    ManagedChannel channel = peers.channel(node).orElse(null);
+    if (channel == null) {
+      return CompletableFuture.failedFuture(new IOException("unknown node " + node));
+    }
+    OneAnswer<SegmentPiece> answer = new OneAnswer<>();
+    PeerGrpc.newStub(channel)
+        .withDeadlineAfter(CatchUpLimits.SEGMENT_PIECE_SECONDS, TimeUnit.SECONDS)
+        .readSegment(
+            SegmentRequest.newBuilder()
+                .setPartition(partition.number())
+                .setPath(segment.path())
+                .setOffset(offset)
+                .setEnd(segment.length())
+                .build(),
+            answer);
+    return answer.future().thenApply(piece -> Bytes.of(piece.getFrames().toByteArray()));
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.tern.node.raft;
 
+import io.tern.disk.Segment;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Brings a checkpoint from another node. Replication asks, the peer calls answer. */
+/** Brings checkpoints and segments from another node. Replication asks, the peer calls answer. */
 public interface CheckpointFetcher {
 
   /**
@@ -17,6 +19,9 @@ public interface CheckpointFetcher {
    * @return that folder, when all its files are there; making them durable is left to replication
    */
   CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into);
+
+  /** The next frames of a segment, not yet verified. Empty if the node has none that is sound. */
+  CompletableFuture<Bytes> frames(PartitionId partition, String node, Segment segment, long offset);
 
   /**
    * Asks a node where its replica stands. If it leads, it first commits an entry and makes a

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.disk.AppliedIndex;
+import io.tern.disk.Checkpoints;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.PartitionMarks.Mark;
 import io.tern.state.Bytes;
@@ -31,7 +32,6 @@ final class PartitionHealing {
   /** A leader makes a checkpoint in that time, or is asked again. */
   private static final long ASK_MILLIS = 70_000;
 
-  private static final long FETCH_MINUTES = 60;
   private static final long FIRST_PAUSE_MILLIS = 500;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -116,6 +116,7 @@ final class PartitionHealing {
         aside,
         damage);
     files.putAside(aside);
+    shelf.trustSegmentsOf(new Checkpoints(aside.resolve("checkpoints")));
     Files.createDirectories(current);
   }
 
@@ -151,8 +152,12 @@ final class PartitionHealing {
         shelf.fetch(leader.node(), leader.standing().index());
     arriving = fetching;
     try {
-      return Optional.of(fetching.get(FETCH_MINUTES, TimeUnit.MINUTES));
-    } catch (ExecutionException | TimeoutException failure) {
+      // It may take hours, and fails by itself when the other node sends nothing.
+      return Optional.of(fetching.get());
+    } catch (InterruptedException ending) {
+      shelf.stopFetching();
+      throw ending;
+    } catch (ExecutionException failure) {
       // The shelf has said so; the next round may find another leader.
       return Optional.empty();
     }

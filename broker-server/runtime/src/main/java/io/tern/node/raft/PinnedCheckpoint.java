@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.disk.SegmentStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -9,9 +10,11 @@ import java.nio.file.Path;
  * RaftNode#pinCheckpoint}; whoever asked for it closes it.
  *
  * @param folder holds the checkpoint's files; its own name is part of the checkpoint
+ * @param segments deletes no file that the checkpoint lists until it is closed
  * @param released called when it is closed
  */
-public record PinnedCheckpoint(Path folder, Runnable released) implements AutoCloseable {
+public record PinnedCheckpoint(Path folder, SegmentStore segments, Runnable released)
+    implements AutoCloseable {
 
   /** Lets go of the files. */
   @Override

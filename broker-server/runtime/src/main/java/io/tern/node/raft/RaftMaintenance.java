@@ -44,6 +44,7 @@ final class RaftMaintenance implements AutoCloseable {
   private final Map<PartitionId, StuckFollowers> followers = new HashMap<>();
   private final Map<PartitionId, StalledFollowers> stalled = new HashMap<>();
   private final LogRetention retention;
+  private final SegmentRepairs repairs;
   private long rounds;
 
   private volatile boolean started;
@@ -55,6 +56,7 @@ final class RaftMaintenance implements AutoCloseable {
     this.ports = ports;
     this.clock = ports.clock();
     this.retention = new LogRetention(settings, clock);
+    this.repairs = new SegmentRepairs(node, ports);
   }
 
   void start() {
@@ -64,6 +66,7 @@ final class RaftMaintenance implements AutoCloseable {
         timer.scheduleWithFixedDelay(
             () -> {
               rounds++;
+              repairs.beginRound();
               retention.retainOnly(node.partitions());
               node.partitions().forEach(partition -> look(partition, startNanos));
             },
@@ -182,6 +185,7 @@ final class RaftMaintenance implements AutoCloseable {
   @Override
   public void close() {
     closing = true;
+    repairs.stop();
     try {
       if (started) {
         timer

@@ -135,6 +135,7 @@ final class Replica extends BaseStateMachine {
   }
 
   void closeStore() {
+    shelf.stopFetching();
     live.close();
     memory.end();
   }
@@ -318,7 +319,7 @@ final class Replica extends BaseStateMachine {
   }
 
   PinnedCheckpoint pinCheckpoint() {
-    return shelf.pin();
+    return shelf.pin(live.reader().segments());
   }
 
   /** Fetches the leader's checkpoint; Ratis then pauses and reinitializes this replica. */

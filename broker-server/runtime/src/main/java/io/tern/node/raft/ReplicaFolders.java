@@ -7,6 +7,7 @@ import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.SegmentStore;
 import io.tern.node.config.WallClock;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.CatchUpLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ final class ReplicaFolders {
   private final WallClock clock;
   private final AtomicInteger pins = new AtomicInteger();
   private final OutgoingTransfers transfers;
+  private final SegmentCatchUp catchUp;
   private volatile AppliedIndex newest = AppliedIndex.NONE;
   private volatile AppliedIndex previous = AppliedIndex.NONE;
 
@@ -50,6 +52,9 @@ final class ReplicaFolders {
    * False once a fetched checkpoint failed its check: a file of our own may have been the cause.
    */
   private volatile boolean reusesOwnTables = true;
+
+  /** While the replica is healed: its last checkpoint, which says what its segments hold. */
+  private volatile @Nullable Path putAside;
 
   /** A checkpoint that came and that Ratis has not yet had opened; a monotonic time, or null. */
   private volatile @Nullable Long adoptedNanos;
@@ -63,6 +68,9 @@ final class ReplicaFolders {
     this.fetcher = ports.fetcher();
     this.clock = ports.clock();
     this.transfers = new OutgoingTransfers(clock);
+    this.catchUp =
+        new SegmentCatchUp(
+            partition, folder.resolve(SegmentStore.FOLDER), ports, folder.toFile()::getUsableSpace);
   }
 
   /** Opens the newest sound checkpoint. What a broken transfer brought stays, for the next one. */
@@ -142,6 +150,7 @@ final class ReplicaFolders {
     // A replica that advances by the log has no more use for the rest of a broken transfer.
     if (usingIncoming.tryAcquire()) {
       try {
+        catchUp.forget();
         FileTrees.delete(incoming);
       } finally {
         usingIncoming.release();
@@ -155,10 +164,8 @@ final class ReplicaFolders {
    * @return whether kept checkpoints hold further files of deleted segments
    */
   boolean deleteUnusedSegments(SegmentStore segments) {
-    // A checkpoint that is arriving may list files that the open store does not know.
-    if (segments.oldestUnused().isEmpty()
-        || usingIncoming.availablePermits() == 0
-        || adoptedNanos != null) {
+    // A transfer, also an interrupted one, brings files that the open store does not know.
+    if (segments.oldestUnused().isEmpty() || isFetching() || Files.exists(incoming)) {
       return false;
     }
     // In this order: a checkpoint can be pinned only while it is kept.
@@ -167,8 +174,24 @@ final class ReplicaFolders {
     return segments.oldestUnused().stream().anyMatch(since -> since > kept);
   }
 
+  /** Whether a checkpoint is arriving, or waits to be opened. */
+  boolean isFetching() {
+    return usingIncoming.availablePermits() == 0 || adoptedNanos != null;
+  }
+
+  /** Ends a transfer for good, because the replica closes. It writes no segment after this. */
+  void stopFetching() {
+    catchUp.stop();
+  }
+
+  /** Has a fetch trust the segments that the newest of these checkpoints lists. */
+  void trustSegmentsOf(Checkpoints former) {
+    putAside = former.newest().map(Checkpoints.Kept::directory).orElse(null);
+  }
+
   /**
-   * Brings the leader's checkpoint onto the shelf, durably: Ratis purges the log right after.
+   * Brings the leader's checkpoint and its segments onto the shelf, durably: Ratis purges the log
+   * right after.
    *
    * @param atLeast a checkpoint of an earlier entry would leave a gap
    */
@@ -183,9 +206,8 @@ final class ReplicaFolders {
           RaftFailure.unavailable("The last transfer is still ending"));
     }
     // Ratis calls with its lock held, and the folder may hold gigabytes.
-    return CompletableFuture.runAsync(this::gatherReusableTables)
-        .thenCompose(_ -> fetcher.fetch(partition, leader, incoming))
-        .thenApplyAsync(_ -> adopt(atLeast))
+    return CompletableFuture.supplyAsync(
+            () -> transfer(leader, atLeast), Thread.ofPlatform().daemon().name("catch-up")::start)
         .whenComplete((index, failure) -> {
           usingIncoming.release();
           if (failure != null) {
@@ -204,6 +226,30 @@ final class ReplicaFolders {
         });
   }
 
+  /**
+   * The leader cannot retain its log for the time that many segments take. So each long round is
+   * followed by a newer checkpoint, and only the log after the last one is needed.
+   */
+  private AppliedIndex transfer(String leader, long atLeast) {
+    try {
+      for (int round = 0; ; round++) {
+        Checkpoints.Kept fetched = fetchVerified(leader, atLeast);
+        Path own = newest.isNone() ? putAside : place(newest);
+        SegmentCatchUp.Round done = catchUp.complete(fetched.directory(), own, leader, round);
+        // A segment that the leader lacks is mostly one that its next checkpoint no longer lists.
+        boolean again =
+            done.bytes() > CatchUpLimits.LAST_ROUND_BYTES || (done.incomplete() > 0 && round == 0);
+        if (!again || round + 1 == CatchUpLimits.ROUNDS) {
+          return adopt(fetched);
+        }
+      }
+    } catch (IOException e) {
+      // The leader asks again at once, and a full disk stays full for a while.
+      catchUp.pause();
+      throw new UncheckedIOException("Cannot keep a fetched checkpoint: " + e.getMessage(), e);
+    }
+  }
+
   private void gatherReusableTables() {
     ReusableTables tables = new ReusableTables(incoming);
     try {
@@ -216,7 +262,10 @@ final class ReplicaFolders {
     }
   }
 
-  private AppliedIndex adopt(long atLeast) {
+  private Checkpoints.Kept fetchVerified(String leader, long atLeast) throws IOException {
+    catchUp.requireRunning();
+    gatherReusableTables();
+    var _ = fetcher.fetch(partition, leader, incoming).join();
     Checkpoints.Kept fetched =
         new Checkpoints(incoming)
             .newest()
@@ -226,15 +275,17 @@ final class ReplicaFolders {
       throw new IllegalStateException(
           "the received checkpoint is too old: it ends at entry " + fetched.applied().index());
     }
+    verify(fetched.directory());
+    return fetched;
+  }
+
+  private AppliedIndex adopt(Checkpoints.Kept fetched) throws IOException {
+    catchUp.requireRunning();
     Path place = checkpoints.place(fetched.applied());
-    try {
-      verify(fetched.directory());
-      FileTrees.delete(place);
-      FileTrees.publish(fetched.directory(), place);
-      FileTrees.delete(incoming);
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot keep the checkpoint " + place, e);
-    }
+    FileTrees.delete(place);
+    FileTrees.publish(fetched.directory(), place);
+    FileTrees.delete(incoming);
+    catchUp.forget();
     adoptedNanos = clock.monotonicNanos();
     return fetched.applied();
   }
@@ -251,7 +302,7 @@ final class ReplicaFolders {
   }
 
   /** The newest checkpoint in files of its own, which stay when the checkpoint is replaced. */
-  PinnedCheckpoint pin() {
+  PinnedCheckpoint pin(SegmentStore segments) {
     for (int attempt = 1; ; attempt++) {
       Checkpoints.Kept kept =
           checkpoints
@@ -263,7 +314,8 @@ final class ReplicaFolders {
               .resolve(kept.directory().getFileName().toString());
       long index = kept.applied().index();
       transfers.began(index);
-      PinnedCheckpoint pinned = new PinnedCheckpoint(folder, () -> transfers.ended(index));
+      PinnedCheckpoint pinned =
+          new PinnedCheckpoint(folder, segments, () -> transfers.ended(index));
       try {
         FileTrees.link(kept.directory(), folder);
         return pinned;

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import io.tern.disk.Checkpoints;
 import io.tern.disk.RestoredCheckpoint;
 import io.tern.disk.RocksSettings;
+import io.tern.disk.SegmentStore;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -18,6 +19,13 @@ import java.util.function.Predicate;
  */
 public final class RestoredReplica {
   private RestoredReplica() {}
+
+  /** Where the replica's segment files belong. They must be durable before {@link #make}. */
+  public static Path segmentFolder(Path data, PartitionId partition) {
+    return RaftSettings.clustered(data)
+        .partitionFolder(partition.number())
+        .resolve(SegmentStore.FOLDER);
+  }
 
   /**
    * Makes the replica, durably.

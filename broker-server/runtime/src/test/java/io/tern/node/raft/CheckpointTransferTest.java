@@ -138,26 +138,19 @@ class CheckpointTransferTest {
 
   /** Its path is not in the shortest form, like the default data directory, ./data. */
   private ReplicaFolders receiver() {
-    RaftPorts usual = source.leader().ports;
     return new ReplicaFolders(
         TestNode.PARTITION,
         folder.resolve("./receiver"),
-        new RaftPorts(
-            usual.rocks(),
-            usual.machines(),
-            usual.ruleFailures(),
-            usual.listener(),
-            new PeerCheckpoints(peers),
-            usual.clock(),
-            usual.fatal(),
-            usual.memory(),
-            usual.tls()));
+        source.leader().portsWith(new PeerCheckpoints(peers)));
   }
 
   private final class Sending extends PeerGrpc.PeerImplBase {
     @Override
     public void fetchCheckpoint(CheckpointRequest request, StreamObserver<CheckpointChunk> chunks) {
-      new CheckpointSender(source.leader().raft()::pinCheckpoint, Thread::startVirtualThread)
+      new CheckpointSender(
+              source.leader().raft()::pinCheckpoint,
+              source.leader().raft()::reader,
+              Thread::startVirtualThread)
           .send(
               TestNode.PARTITION,
               sendsEverything ? Set.of() : Set.copyOf(request.getPresentTablesList()),

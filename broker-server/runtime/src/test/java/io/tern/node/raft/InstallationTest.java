@@ -3,7 +3,9 @@ package io.tern.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.disk.Segment;
 import io.tern.node.config.TlsConfig;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,6 +160,12 @@ class InstallationTest {
       CompletableFuture<Path> fetch = new CompletableFuture<>();
       begun.add(fetch);
       return fetch;
+    }
+
+    @Override
+    public CompletableFuture<Bytes> frames(
+        PartitionId partition, String node, Segment segment, long offset) {
+      return CompletableFuture.completedFuture(Bytes.EMPTY);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
+import io.tern.disk.Segment;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
@@ -118,6 +119,12 @@ final class RaftThroughput implements TermListener {
     @Override
     public CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into) {
       return CompletableFuture.failedFuture(new IllegalStateException("nothing to fetch here"));
+    }
+
+    @Override
+    public CompletableFuture<Bytes> frames(
+        PartitionId partition, String node, Segment segment, long offset) {
+      return CompletableFuture.completedFuture(Bytes.EMPTY);
     }
 
     @Override

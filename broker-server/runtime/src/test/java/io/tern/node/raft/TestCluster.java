@@ -2,7 +2,10 @@ package io.tern.node.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tern.disk.Segment;
+import io.tern.disk.SegmentCopies;
 import io.tern.state.AppliedEntry;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -52,6 +56,12 @@ final class TestCluster implements AutoCloseable {
   /** Called when a checkpoint has been chosen; it arrives when the result completes. */
   volatile Supplier<CompletableFuture<?>> transfer = () -> CompletableFuture.completedFuture(null);
 
+  /** Gets each piece of a segment before it arrives; it may alter it, wait or throw. */
+  volatile UnaryOperator<Bytes> onTheWay = frames -> frames;
+
+  /** The bytes of segments that have arrived. */
+  final AtomicLong segmentBytes = new AtomicLong();
+
   TestCluster(Path root, int nodes, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
     this.root = root;
     this.settings = settings;
@@ -65,6 +75,11 @@ final class TestCluster implements AutoCloseable {
 
   /** With log files of 4 MiB, the smallest there are: only whole files are purged. */
   static TestCluster withSmallSegments(Path root, int nodes, long snapshotLogBytes) {
+    return withSmallSegments(root, nodes, snapshotLogBytes, MachineFactory::real);
+  }
+
+  static TestCluster withSmallSegments(
+      Path root, int nodes, long snapshotLogBytes, MachineFactory machines) {
     return new TestCluster(
         root,
         nodes,
@@ -78,7 +93,7 @@ final class TestCluster implements AutoCloseable {
                 settings.firstElectionMaxMillis(),
                 snapshotLogBytes,
                 600_000),
-        MachineFactory::real);
+        machines);
   }
 
   static List<Peer> peers(int nodes) {
@@ -167,6 +182,16 @@ final class TestCluster implements AutoCloseable {
       } catch (IOException | RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
+    }
+
+    @Override
+    public CompletableFuture<Bytes> frames(
+        PartitionId partition, String node, Segment segment, long offset) {
+      return CompletableFuture.completedFuture(node)
+          .thenApply(id -> running(id).raft().reader(partition).segments())
+          .thenApply(store -> SegmentCopies.piece(store, segment.path(), offset, segment.length()))
+          .thenApply(onTheWay)
+          .whenComplete((frames, _) -> segmentBytes.addAndGet(frames == null ? 0 : frames.size()));
     }
 
     @Override

@@ -92,6 +92,20 @@ final class TestNode implements AutoCloseable, TermListener {
     return raft;
   }
 
+  /** Its ports with another way to fetch. */
+  RaftPorts portsWith(CheckpointFetcher fetcher) {
+    return new RaftPorts(
+        ports.rocks(),
+        ports.machines(),
+        ports.ruleFailures(),
+        ports.listener(),
+        fetcher,
+        ports.clock(),
+        ports.fatal(),
+        ports.memory(),
+        ports.tls());
+  }
+
   TestNode start() {
     raft.start();
     return this;

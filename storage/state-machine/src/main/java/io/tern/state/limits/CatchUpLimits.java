@@ -1,6 +1,6 @@
 package io.tern.state.limits;
 
-/** How much log a replica retains for other replicas that are behind, beside {@link Limits}. */
+/** What a replica retains for others that are behind, and how they fetch it; see {@link Limits}. */
 public final class CatchUpLimits {
 
   /**
@@ -38,6 +38,27 @@ public final class CatchUpLimits {
 
   /** Table files that a replica may list as already present when it asks for a checkpoint. */
   public static final int REUSABLE_TABLES = 50_000;
+
+  /** Segments are copied in pieces of this size, unless a single frame is larger. */
+  public static final int SEGMENT_PIECE_BYTES = 2 << 20;
+
+  /** The time in which another node must deliver a piece. */
+  public static final long SEGMENT_PIECE_SECONDS = 60;
+
+  /** The rate of repairs, and of the first round of a replica's catch-up. */
+  public static final long SEGMENT_BYTES_PER_SECOND = 100L << 20;
+
+  /** After a round of more segment bytes than this, the replica asks for a newer checkpoint. */
+  public static final long LAST_ROUND_BYTES = 16L << 20;
+
+  /** The most checkpoints that a replica fetches before it installs one. */
+  public static final int ROUNDS = 8;
+
+  /** The pause after a transfer that the replica's own disk could not take. */
+  public static final long DISK_FAILURE_PAUSE_SECONDS = 5;
+
+  /** The longest pause between two attempts to repair a segment. */
+  public static final long REPAIR_PAUSE_SECONDS = 60;
 
   private CatchUpLimits() {}
 }
