@@ -4,7 +4,7 @@ MVN := deploy/local/progress.sh ./mvnw -q
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -Dtern.test.jvm='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g'
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return space zone-return kubernetes kubernetes-pages image package library warm run cluster bench viewer
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream space zone-return kubernetes kubernetes-pages image package library warm run cluster bench viewer
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -71,6 +71,9 @@ recovery: build ## Measures how long queues take no message after a fault: make 
 
 follower-return: ## A follower of a large backlog catches up while 10 MB a second are sent: make follower-return MEGABYTES=5000
 	@$(MVN) verify -pl chaos-tests -am -Dtest='ReturningFollowerTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.backlog.megabytes=$(or $(MEGABYTES),5000)
+
+large-stream: ## Measures a start, a follower's return and a second backup with a large stream; needs four times its size: make large-stream MEGABYTES=20000
+	@$(MVN) verify -pl chaos-tests -am -Dtest='LargeStreamTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.stream.megabytes=$(or $(MEGABYTES),20000) $(ARGS)
 
 space: ## Removes a large backlog in each way, and waits for its disk space on three nodes: make space MEGABYTES=3000
 	@$(MVN) verify -pl chaos-tests -am -Dtest='SpaceReturnTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.space.megabytes=$(or $(MEGABYTES),3000)

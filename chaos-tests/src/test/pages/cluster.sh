@@ -35,7 +35,7 @@ ready
 run tern-cluster-status tern-cluster-backup tern-cluster-restore
 rm -r /var/backups/tern /var/lib/tern/*
 page docs/backup.md
-run back-up
+run back-up incremental-backups
 page docs/cli.md
 run tern-cluster-drain
 wait "${process[n2]}"

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.awaitility.Awaitility;
 
 /**
  * Where a node's replica of a partition stands, from the page that it serves at /replicas. For
@@ -37,6 +39,27 @@ public record ReplicaState(int partition, String role, long applied, String hash
       throw new UncheckedIOException(e);
     }
     return replicas;
+  }
+
+  /** The replica of that partition on a node. */
+  static ReplicaState at(NodeProcess node, int partition) {
+    return node.replicas().stream()
+        .filter(replica -> replica.partition() == partition)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Waits until all nodes have the same state of that partition. */
+  static void awaitSame(TernCluster cluster, int partition, Duration patience) {
+    Awaitility.await("all replicas have the same state")
+        .atMost(patience)
+        .until(() ->
+            cluster.nodes().stream()
+                    .map(node -> at(node, partition))
+                    .map(replica -> List.of(replica.applied(), replica.hash()))
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   public boolean leads() {

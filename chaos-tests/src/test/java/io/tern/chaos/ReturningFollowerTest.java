@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -61,13 +60,13 @@ class ReturningFollowerTest {
       String url = sqs.createQueue(r -> r.queueName("backlog")).queueUrl();
       IntStream.range(0, hadMegabytes).parallel().forEach(_ -> sendMegabyte(sqs, url));
       NodeProcess follower = cluster.node(replica(cluster.node(1)).leads() ? 2 : 1);
-      awaitSameState(cluster);
+      ReplicaState.awaitSame(cluster, PARTITION, PATIENCE);
       follower.kill();
       IntStream.range(0, missedMegabytes).parallel().forEach(_ -> sendMegabyte(sqs, url));
 
       long peakMegabytes = catchUpUnderLoad(cluster, follower, () -> sendMegabyte(sqs, url));
 
-      awaitSameState(cluster);
+      ReplicaState.awaitSame(cluster, PARTITION, PATIENCE);
       QueueAttributeName count = QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES;
       String held =
           sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(count))
@@ -122,22 +121,7 @@ class ReturningFollowerTest {
     sentMegabytes.incrementAndGet();
   }
 
-  private static void awaitSameState(TernCluster cluster) {
-    await("all replicas have the same state")
-        .atMost(PATIENCE)
-        .until(() ->
-            cluster.nodes().stream()
-                    .map(ReturningFollowerTest::replica)
-                    .map(replica -> List.of(replica.applied(), replica.hash()))
-                    .distinct()
-                    .count()
-                == 1);
-  }
-
   private static ReplicaState replica(NodeProcess node) {
-    return node.replicas().stream()
-        .filter(replica -> replica.partition() == PARTITION)
-        .findFirst()
-        .orElseThrow();
+    return ReplicaState.at(node, PARTITION);
   }
 }

@@ -26,7 +26,7 @@ public record Outcome(int exit, String out, String err) {
   }
 
   /** What it printed is one document. */
-  JsonNode json() {
+  public JsonNode json() {
     done();
     try {
       return JSON.readTree(out);

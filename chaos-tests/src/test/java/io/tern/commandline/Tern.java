@@ -18,13 +18,20 @@ public final class Tern {
   private static final long ENDS_WITHIN_SECONDS = 120;
 
   private final Map<String, String> environment;
+  private final long endsWithinSeconds;
 
   Tern(String endpoint) {
     this(Map.of("TERN_ENDPOINT", endpoint));
   }
 
   public Tern(Map<String, String> environment) {
+    this(environment, ENDS_WITHIN_SECONDS);
+  }
+
+  /** For commands that may take longer than usual. */
+  public Tern(Map<String, String> environment, long endsWithinSeconds) {
     this.environment = environment;
+    this.endsWithinSeconds = endsWithinSeconds;
   }
 
   /** Runs it to its end. */
@@ -50,7 +57,7 @@ public final class Tern {
       builder.environment().putAll(environment);
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       Process process = builder.start();
-      if (!process.waitFor(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(endsWithinSeconds, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException(line + " does not end");
       }

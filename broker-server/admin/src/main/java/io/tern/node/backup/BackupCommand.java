@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code tern cluster backup}. */
@@ -31,6 +32,7 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern cluster backup /var/backups/tern/monday",
+      "  tern cluster backup /var/backups/tern/tuesday --base /var/backups/tern/monday",
       "",
       "  tern cluster backup https://s3.example.com/my-bucket/tern/monday"
     })
@@ -46,6 +48,15 @@ public final class BackupCommand implements Callable<Integer> {
               + " not contain a backup yet.")
   private String place = "";
 
+  @CommandLine.Option(
+      names = "--base",
+      paramLabel = "PLACE",
+      description =
+          "An earlier backup. The stream records that it holds are taken from there instead of"
+              + " from the cluster. The new backup is complete by itself, so you may delete the"
+              + " earlier one afterwards.")
+  private @Nullable String base;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public BackupCommand(Console console) {
@@ -59,10 +70,14 @@ public final class BackupCommand implements Callable<Integer> {
       throw CommandFailure.refused(
           "a backup already exists there, see " + target.show(ManifestFile.NAME));
     }
-    BackupRun run = new BackupRun(target, ProgressBar.on(console));
+    SegmentBackup segments =
+        new SegmentBackup(target, base == null ? null : BackupStore.of(base, System.getenv()));
+    BackupRun run = new BackupRun(target, segments, ProgressBar.on(console));
     for (int attempt = 1; ; attempt++) {
       try {
-        return client.ask(console, session -> answer(run.attempt(session), run.heldMillis()));
+        return client.ask(
+            console,
+            session -> answer(run.attempt(session), run.heldMillis(), segments.reusedBytes()));
       } catch (BackupInterrupted interrupted) {
         if (attempt == ClusterLimits.BACKUP_ATTEMPTS) {
           throw new CommandFailure(
@@ -110,18 +125,20 @@ public final class BackupCommand implements Callable<Integer> {
     return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
   }
 
-  private Answer answer(BackupManifest manifest, long heldMillis) {
+  private Answer answer(BackupManifest manifest, long heldMillis, long reusedBytes) {
     String mark = Instant.ofEpochMilli(manifest.getMarkMillis()).toString();
     long bytes = BackupRun.bytes(manifest);
+    String reused = base == null ? "" : ", of which " + size(reusedBytes) + " came from " + base;
     return Answer.of(
-        "backup written to %s: %s in %d partitions; it holds every message acknowledged before %s"
-            .formatted(place, size(bytes), manifest.getPartitionsCount(), mark),
+        "backup written to %s: %s in %d partitions%s; it holds every message acknowledged before %s"
+            .formatted(place, size(bytes), manifest.getPartitionsCount(), reused, mark),
         Value.fields()
             .with("place", place)
             .with("mark", mark)
             .with("markMillis", manifest.getMarkMillis())
             .with("partitions", manifest.getPartitionsCount())
             .with("bytes", bytes)
+            .with("reusedBytes", reusedBytes)
             .with("heldMillis", heldMillis));
   }
 }

@@ -8,6 +8,7 @@ import io.tern.node.config.WallClock;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.BackupSegment;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.Node;
@@ -37,6 +38,7 @@ final class BackupRun {
   private static final long MEBIBYTE = 1024 * 1024;
 
   private final BackupStore place;
+  private final SegmentBackup segments;
   private final ProgressBar progress;
   private final WallClock clock = WallClock.system();
 
@@ -45,8 +47,9 @@ final class BackupRun {
 
   private long heldMillis;
 
-  BackupRun(BackupStore place, ProgressBar progress) {
+  BackupRun(BackupStore place, SegmentBackup segments, ProgressBar progress) {
     this.place = place;
+    this.segments = segments;
     this.progress = progress;
   }
 
@@ -76,10 +79,11 @@ final class BackupRun {
         calls.add(PartitionCall.open(leader, partition.getNumber()));
       }
       calls.sort(Comparator.comparingInt(PartitionCall::partition));
-      BackupManifest manifest = take(calls, cluster.getVersion());
-      requireAll(session, manifest);
-      copy(calls, manifest);
+      BackupManifest taken = take(calls, cluster.getVersion());
+      requireAll(session, taken);
+      BackupManifest manifest = copy(calls, taken);
       removeOthers(manifest);
+      segments.removeOthers(manifest);
       ManifestFile.write(place, manifest);
       return manifest;
     } finally {
@@ -143,6 +147,12 @@ final class BackupRun {
     each(calls, PartitionCall::release);
     heldMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - heldNanos);
     requireCut(calls, checkpoints);
+    for (int i = 0; i < calls.size(); i++) {
+      if (checkpoints.get(i).getSegmentCount() > 0) {
+        checkpoints.set(
+            i, checkpoints.get(i).toBuilder().addAllSegments(calls.get(i).listSegments()).build());
+      }
+    }
     return BackupManifest.newBuilder()
         .setMarkMillis(
             checkpoints.stream().mapToLong(BackupCheckpoint::getMarkMillis).min().orElse(0))
@@ -188,7 +198,10 @@ final class BackupRun {
     }
   }
 
-  private void copy(List<PartitionCall> calls, BackupManifest manifest) throws IOException {
+  /** Returns the manifest with the parts in which the segments are stored. */
+  private BackupManifest copy(List<PartitionCall> calls, BackupManifest manifest)
+      throws IOException {
+    BackupManifest.Builder copied = manifest.toBuilder();
     long allBytes = bytes(manifest);
     long copiedBytes = 0;
     for (int i = 0; i < calls.size(); i++) {
@@ -204,15 +217,25 @@ final class BackupRun {
         }
         copiedBytes += file.getBytes();
       }
+      BackupCheckpoint.Builder partition = copied.getPartitionsBuilder(i);
+      for (int index = 0; index < partition.getSegmentsCount(); index++) {
+        progress.show("MiB copied:", copiedBytes / MEBIBYTE, allBytes / MEBIBYTE);
+        BackupSegment segment = partition.getSegments(index);
+        partition.setSegments(index, segments.copy(calls.get(i), index, segment));
+        copiedBytes += segment.getBytes();
+      }
     }
     progress.show("MiB copied:", copiedBytes / MEBIBYTE, allBytes / MEBIBYTE);
+    return copied.build();
   }
 
   static long bytes(BackupManifest manifest) {
-    return manifest.getPartitionsList().stream()
-        .flatMap(partition -> partition.getFilesList().stream())
-        .mapToLong(BackupFile::getBytes)
-        .sum();
+    long bytes = 0;
+    for (BackupCheckpoint partition : manifest.getPartitionsList()) {
+      bytes += partition.getFilesList().stream().mapToLong(BackupFile::getBytes).sum();
+      bytes += partition.getSegmentsList().stream().mapToLong(BackupSegment::getBytes).sum();
+    }
+    return bytes;
   }
 
   /** Files of attempts that came to nothing. */

@@ -1,6 +1,7 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Exit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,6 +45,38 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
    * @throws NoSuchFileException if it is not there
    */
   InputStream open(String name) throws IOException;
+
+  /** Copies a file out, or refuses in one line if it is missing or has another length. */
+  default void copyOut(String name, long bytes, OutputStream into) throws IOException {
+    long copied;
+    try (InputStream in = open(name)) {
+      copied = in.transferTo(into);
+    } catch (NoSuchFileException missing) {
+      throw new CommandFailure(
+          Exit.FAILED, "the backup is damaged: " + show(name) + " is missing", missing);
+    }
+    if (copied != bytes) {
+      throw CommandFailure.refused(
+          "the backup is damaged: %s is %d bytes long instead of %d"
+              .formatted(show(name), copied, bytes));
+    }
+  }
+
+  /** The refusal of a file whose content is wrong. */
+  default CommandFailure altered(String name) {
+    return CommandFailure.refused(
+        "the backup is damaged: the content of " + show(name) + " does not match its checksum");
+  }
+
+  /** Whether {@link #reuse} can take files from that backup. */
+  boolean canReuse(BackupStore base);
+
+  /**
+   * Gives this backup a file of the base under the same name, which stays when the base is deleted.
+   *
+   * @return false if the base lacks it, or it cannot be copied from there
+   */
+  boolean reuse(BackupStore base, String name, long bytes) throws IOException;
 
   /** Removes a file of that length. */
   void delete(String name, long bytes) throws IOException;

@@ -34,6 +34,8 @@ final class BucketBackupStore implements BackupStore {
   private static final String PLAIN =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~/%";
   private static final int SERVER_ERROR = 500;
+  private static final int NOT_IMPLEMENTED = 501;
+  private static final String COPY_SOURCE = "X-Amz-Copy-Source";
 
   private final String url;
   private final Credentials credentials;
@@ -71,7 +73,7 @@ final class BucketBackupStore implements BackupStore {
 
   /** As buckets sign names; what is encoded already stays as it is. */
   static String encoded(String url) {
-    int path = url.indexOf('/', url.indexOf("://") + 3);
+    int path = pathIn(url);
     if (path < 0) {
       return url;
     }
@@ -131,6 +133,36 @@ final class BucketBackupStore implements BackupStore {
     }
   }
 
+  @Override
+  public boolean canReuse(BackupStore base) {
+    return base instanceof BucketBackupStore other && other.origin().equals(origin());
+  }
+
+  /** The bucket copies the objects itself. The URL of the base must have its name in the path. */
+  @Override
+  public boolean reuse(BackupStore base, String name, long bytes) throws IOException {
+    String source = base.show(name).substring(origin().length());
+    for (long piece = 0; piece <= bytes / ClusterLimits.BACKUP_PIECE_BYTES; piece++) {
+      HttpResponse<byte[]> answer =
+          exchange("PUT", name, piece, new byte[0], Map.of(COPY_SOURCE, source + "/" + piece));
+      // S3 may report a failed copy with the status 200, and others ignore the header.
+      if (!new String(answer.body(), StandardCharsets.UTF_8).contains("<CopyObjectResult")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The scheme, host and port. */
+  private String origin() {
+    int path = pathIn(url);
+    return path < 0 ? url : url.substring(0, path);
+  }
+
+  private static int pathIn(String url) {
+    return url.indexOf('/', url.indexOf("://") + 3);
+  }
+
   private byte @Nullable [] get(String name, long piece) throws IOException {
     HttpResponse<byte[]> answer = exchange("GET", name, piece, new byte[0]);
     return isMissing("GET", answer.statusCode()) ? null : answer.body();
@@ -144,18 +176,29 @@ final class BucketBackupStore implements BackupStore {
 
   private HttpResponse<byte[]> exchange(String method, String name, long piece, byte[] body)
       throws IOException {
+    return exchange(method, name, piece, body, Map.of());
+  }
+
+  private HttpResponse<byte[]> exchange(
+      String method, String name, long piece, byte[] body, Map<String, String> headers)
+      throws IOException {
     String address = show(name) + "/" + piece;
     for (int attempt = 1; ; attempt++) {
       String reason;
       try {
         HttpResponse<byte[]> answer =
-            http.send(request(method, address, body), HttpResponse.BodyHandlers.ofByteArray());
+            http.send(
+                request(method, address, body, headers), HttpResponse.BodyHandlers.ofByteArray());
         int status = answer.statusCode();
         if (status < 300 || isMissing(method, status)) {
           return answer;
         }
+        boolean isFinal = status < SERVER_ERROR && !BucketSignature.mayPass(status, answer.body());
+        if (headers.containsKey(COPY_SOURCE) && (isFinal || status == NOT_IMPLEMENTED)) {
+          return answer;
+        }
         reason = "the bucket answers " + status + " to " + method + " " + address;
-        if (status < SERVER_ERROR && !BucketSignature.mayPass(status, answer.body())) {
+        if (isFinal) {
           throw CommandFailure.refused(reason);
         }
       } catch (IOException failure) {
@@ -171,12 +214,15 @@ final class BucketBackupStore implements BackupStore {
     }
   }
 
-  private HttpRequest request(String method, String address, byte[] body) {
+  private HttpRequest request(
+      String method, String address, byte[] body, Map<String, String> headers) {
+    Map<String, String> signed = new HashMap<>(extraHeaders);
+    signed.putAll(headers);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(address))
             .timeout(ANSWERS_WITHIN)
             .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-    BucketSignature.headers(method, address, extraHeaders, body, credentials, clock.wallMillis())
+    BucketSignature.headers(method, address, signed, body, credentials, clock.wallMillis())
         .forEach((header, value) -> {
           if (!header.toLowerCase(Locale.ROOT).equals("host")) {
             request.header(header, value);

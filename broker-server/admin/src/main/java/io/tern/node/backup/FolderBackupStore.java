@@ -7,12 +7,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -33,19 +33,25 @@ final class FolderBackupStore implements BackupStore {
     return folder.resolve(name).toString();
   }
 
-  @Override
-  public OutputStream create(String name) throws IOException {
+  /** A file that is there may be a hard link, so writing over it would change another backup. */
+  private Path clear(String name) throws IOException {
     Path file = folder.resolve(name).toAbsolutePath();
     note(file.getParent());
     PrivateFolders.create(folder);
-    PrivateFolders.create(Objects.requireNonNull(file.getParent()));
+    Path path = Path.of(name);
+    for (int depth = 1; depth < path.getNameCount(); depth++) {
+      PrivateFolders.create(folder.resolve(path.subpath(0, depth)));
+    }
+    Files.deleteIfExists(file);
+    return file;
+  }
+
+  @Override
+  public OutputStream create(String name) throws IOException {
     FileChannel channel =
         FileChannel.open(
-            file,
-            Set.of(
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE),
+            clear(name),
+            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     return new FilterOutputStream(Channels.newOutputStream(channel)) {
       @Override
@@ -95,6 +101,27 @@ final class FolderBackupStore implements BackupStore {
   @Override
   public InputStream open(String name) throws IOException {
     return Files.newInputStream(folder.resolve(name));
+  }
+
+  @Override
+  public boolean canReuse(BackupStore base) {
+    return base instanceof FolderBackupStore;
+  }
+
+  @Override
+  public boolean reuse(BackupStore base, String name, long bytes) throws IOException {
+    if (!(base instanceof FolderBackupStore older)
+        || older.folder.resolve(name).toFile().length() != bytes) {
+      return false;
+    }
+    try {
+      Files.createLink(clear(name), older.folder.resolve(name));
+    } catch (UnsupportedOperationException | FileSystemException noHardLinks) {
+      try (OutputStream out = create(name)) {
+        base.copyOut(name, bytes, out);
+      }
+    }
+    return true;
   }
 
   @Override

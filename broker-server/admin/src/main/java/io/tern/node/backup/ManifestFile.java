@@ -23,7 +23,10 @@ import java.util.zip.CRC32C;
 final class ManifestFile {
   static final String NAME = "tern-backup.txt";
 
-  private static final int FORMAT = 1;
+  /** Adds segments. An older version refuses it, instead of restoring without them. */
+  private static final int FORMAT = 2;
+
+  private static final int FORMAT_WITHOUT_SEGMENTS = 1;
   private static final Pattern FIRST_LINE = Pattern.compile("tern-backup (\\d{1,9})(?: (\\w+))?");
 
   private ManifestFile() {}
@@ -43,9 +46,12 @@ final class ManifestFile {
             .formatted(
                 Instant.ofEpochMilli(manifest.getMarkMillis()),
                 TextFormat.printer().printToString(manifest));
+    boolean hasSegments =
+        manifest.getPartitionsList().stream().anyMatch(each -> each.getSegmentsCount() > 0);
+    int format = hasSegments ? FORMAT : FORMAT_WITHOUT_SEGMENTS;
     place.complete(
         NAME,
-        ("tern-backup " + FORMAT + " " + digest(text) + "\n" + text)
+        ("tern-backup " + format + " " + digest(text) + "\n" + text)
             .getBytes(StandardCharsets.UTF_8));
   }
 

@@ -4,15 +4,24 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.tern.command.rpc.Session;
+import io.tern.disk.Segment;
+import io.tern.disk.SegmentCopies;
+import io.tern.disk.UnreadableBytes;
 import io.tern.proto.cluster.BackupAnswer;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
+import io.tern.proto.cluster.BackupSegment;
 import io.tern.proto.cluster.BackupStep;
 import io.tern.proto.cluster.HoldCrossings;
+import io.tern.proto.cluster.ListSegments;
 import io.tern.proto.cluster.ReleaseCrossings;
+import io.tern.proto.cluster.SendSegment;
 import io.tern.proto.cluster.TakeCheckpoint;
+import io.tern.state.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +96,7 @@ final class PartitionCall
   }
 
   void take() throws IOException {
-    send(BackupStep.newBuilder().setTake(TakeCheckpoint.getDefaultInstance()));
+    send(BackupStep.newBuilder().setTake(TakeCheckpoint.newBuilder().setWithSegments(true)));
   }
 
   void release() throws IOException {
@@ -116,13 +125,43 @@ final class PartitionCall
       bytes += data.length;
     }
     if (bytes != file.getBytes() || (int) digest.getValue() != file.getDigest()) {
-      throw new BackupInterrupted(
-          "file "
-              + file.getName()
-              + " of partition "
-              + partition
-              + " does not match its checksum after the download");
+      throw mismatch("file " + file.getName());
     }
+  }
+
+  /** Only for a checkpoint that has some: an older node does not know the step. */
+  List<BackupSegment> listSegments() throws IOException {
+    send(BackupStep.newBuilder().setListSegments(ListSegments.getDefaultInstance()));
+    List<BackupSegment> segments = new ArrayList<>();
+    for (BackupAnswer page = answer(); !page.hasDone(); page = answer()) {
+      segments.addAll(page.getSegments().getSegmentsList());
+    }
+    return segments;
+  }
+
+  /** Copies the rest of a segment, and checks that it makes the whole of what is there already. */
+  void copySegment(int index, Segment start, Segment whole, OutputStream into) throws IOException {
+    send(
+        BackupStep.newBuilder()
+            .setSendSegment(SendSegment.newBuilder().setIndex(index).setOffset(start.length())));
+    Segment copied = start;
+    for (BackupAnswer part = answer(); !part.hasDone(); part = answer()) {
+      byte[] frames = part.getData().toByteArray();
+      try {
+        copied = SegmentCopies.extend(copied, Bytes.of(frames));
+      } catch (UnreadableBytes altered) {
+        throw mismatch("segment " + whole.path());
+      }
+      into.write(frames);
+    }
+    if (!copied.equals(whole)) {
+      throw mismatch("segment " + whole.path());
+    }
+  }
+
+  private BackupInterrupted mismatch(String what) {
+    return new BackupInterrupted(
+        what + " of partition " + partition + " does not match its checksum after the download");
   }
 
   private void send(BackupStep.Builder step) throws BackupInterrupted {

@@ -14,17 +14,15 @@ import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
-import io.tern.state.limits.Limits;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * Makes a node's data folder from a backup, partition by partition. Every byte is compared with its
@@ -67,16 +65,16 @@ final class Restore {
         PrivateFolders.create(incoming);
         Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
         for (BackupFile file : partition.getFilesList()) {
-          progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
           copy(partition.getPartition(), file, checkpoint);
-          doneBytes += file.getBytes();
+          advance(file.getBytes());
         }
         PartitionId id = new PartitionId(partition.getPartition());
+        SegmentRestore.into(
+            RestoredReplica.segmentFolder(data, id), place, partition, checkpoint, this::advance);
         Bytes found = RestoredReplica.make(data, nodeId, id, checkpoint, rocks, access::keeps);
         keyring = id.isCatalogue() ? found : keyring;
         delete(incoming);
       }
-      progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
       return new NodeFolder.Restored(keyring, access.mode().text());
     } catch (IOException | RuntimeException failure) {
       for (String made : List.of("restoring", "partitions", "raft")) {
@@ -110,30 +108,17 @@ final class Restore {
     }
     Files.createDirectories(checkpoint);
     CRC32C digest = new CRC32C();
-    long bytes = 0;
-    try (InputStream in = place.open(name);
-        OutputStream out = Files.newOutputStream(target)) {
-      byte[] buffer = new byte[Limits.CHECKPOINT_CHUNK_BYTES];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        out.write(buffer, 0, read);
-        digest.update(buffer, 0, read);
-        bytes += read;
-      }
-    } catch (NoSuchFileException missing) {
-      throw new CommandFailure(
-          Exit.FAILED, "the backup is damaged: " + place.show(name) + " is missing", missing);
-    }
-    if (bytes != file.getBytes()) {
-      throw CommandFailure.refused(
-          "the backup is damaged: %s is %d bytes long instead of %d"
-              .formatted(place.show(name), bytes, file.getBytes()));
+    try (OutputStream out = new CheckedOutputStream(Files.newOutputStream(target), digest)) {
+      place.copyOut(name, file.getBytes(), out);
     }
     if ((int) digest.getValue() != file.getDigest()) {
-      throw CommandFailure.refused(
-          "the backup is damaged: the content of "
-              + place.show(name)
-              + " does not match its checksum");
+      throw place.altered(name);
     }
+  }
+
+  private void advance(long bytes) {
+    doneBytes += bytes;
+    progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
   }
 
   private static void delete(Path folder) throws IOException {

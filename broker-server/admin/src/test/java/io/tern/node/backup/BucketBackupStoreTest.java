@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.tern.command.output.CommandFailure;
+import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -38,7 +40,12 @@ class BucketBackupStoreTest {
         exchange -> {
           try (exchange) {
             exchange.getRequestBody().readAllBytes();
-            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
+            String source = exchange.getRequestHeaders().getFirst("X-Amz-Copy-Source");
+            requests.add(
+                exchange.getRequestMethod()
+                    + " "
+                    + exchange.getRequestURI().getPath()
+                    + (source == null ? "" : " from " + source));
             Answer next = answers.isEmpty() ? new Answer(200, "") : answers.remove();
             byte[] body = next.body().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(next.status(), body.length == 0 ? -1 : body.length);
@@ -79,9 +86,38 @@ class BucketBackupStoreTest {
     assertThat(requests).hasSize(1);
   }
 
+  @Test
+  void theBucketCopiesEveryPieceOfAFileFromTheBase() throws IOException {
+    answers.add(new Answer(200, "<CopyObjectResult/>"));
+    answers.add(new Answer(200, "<CopyObjectResult/>"));
+    assertThat(at("tuesday").reuse(place(), "part", ClusterLimits.BACKUP_PIECE_BYTES)).isTrue();
+    assertThat(requests)
+        .containsExactly(
+            "PUT /b/tuesday/part/0 from /b/monday/part/0",
+            "PUT /b/tuesday/part/1 from /b/monday/part/1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, <Error/>", "200, ''", "403, <Error/>", "404, <Error/>", "501, <Error/>"})
+  void aFileThatTheBucketDidNotCopyIsNotReused(int status, String body) throws IOException {
+    answers.add(new Answer(status, body));
+    assertThat(at("tuesday").reuse(place(), "part", 1)).isFalse();
+    assertThat(requests).hasSize(1);
+  }
+
+  @Test
+  void aBaseInADirectoryIsRefused() {
+    assertThatThrownBy(() -> new SegmentBackup(place(), new FolderBackupStore(Path.of("monday"))))
+        .hasMessageContaining("must both be directories, or both be buckets on the same host");
+  }
+
   private BucketBackupStore place() {
+    return at("monday");
+  }
+
+  private BucketBackupStore at(String prefix) {
     return BucketBackupStore.of(
-        "http://127.0.0.1:" + bucket.getAddress().getPort() + "/b/monday", KEYS);
+        "http://127.0.0.1:" + bucket.getAddress().getPort() + "/b/" + prefix, KEYS);
   }
 
   @ParameterizedTest

@@ -12,9 +12,13 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.proto.cluster.BackupAnswer;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
+import io.tern.proto.cluster.BackupSegments;
 import io.tern.proto.cluster.BackupStep;
+import io.tern.proto.cluster.SendSegment;
 import io.tern.proto.cluster.StepDone;
+import io.tern.proto.cluster.TakeCheckpoint;
 import io.tern.protocols.TernException;
+import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
@@ -65,6 +69,7 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
   private long holdEndNanos;
   private @Nullable PinnedCheckpoint pinned;
   private List<CheckpointManifest.FileMark> files = List.of();
+  private @Nullable PinnedSegments segments;
 
   BackupCall(BackupCalls node, ServerCallStreamObserver<BackupAnswer> client, Runnable check) {
     this.check = check;
@@ -197,17 +202,20 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
                 + TimeUnit.MILLISECONDS.toNanos(ClusterLimits.BACKUP_HOLD_MILLIS);
         client.onNext(DONE);
       }
-      case TAKE -> client.onNext(BackupAnswer.newBuilder().setCheckpoint(taken()).build());
+      case TAKE ->
+          client.onNext(BackupAnswer.newBuilder().setCheckpoint(taken(step.getTake())).build());
       case RELEASE -> {
         release();
         client.onNext(DONE);
       }
       case SEND -> send(step.getSend());
+      case LIST_SEGMENTS -> listSegments();
+      case SEND_SEGMENT -> sendSegment(step.getSendSegment());
       case STEP_NOT_SET -> throw mistake("unknown backup step");
     }
   }
 
-  private BackupCheckpoint taken() throws IOException, InterruptedException {
+  private BackupCheckpoint taken(TakeCheckpoint request) throws IOException, InterruptedException {
     require(pinned == null);
     if (!holds) {
       throw Status.UNAVAILABLE
@@ -222,13 +230,21 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
     if (manifest.applied().index() < index) {
       throw RaftFailure.unavailable("The checkpoint is older than the request for it");
     }
+    segments = new PinnedSegments(kept);
+    if (segments().count() > 0 && !request.getWithSegments()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              "this version of the command cannot back up streams; use the version that the nodes run")
+          .asRuntimeException();
+    }
     files = manifest.filesWithManifest(kept.folder());
     BackupCheckpoint.Builder answer =
         BackupCheckpoint.newBuilder()
             .setPartition(partition.number())
             .setTerm(manifest.applied().term())
             .setIndex(manifest.applied().index())
-            .setMarkMillis(markMillis);
+            .setMarkMillis(markMillis)
+            .setSegmentCount(segments().count());
     for (CheckpointManifest.FileMark file : files) {
       answer.addFiles(
           BackupFile.newBuilder()
@@ -275,13 +291,49 @@ final class BackupCall implements StreamObserver<BackupStep>, OpenStreams.Stream
     }
     try (InputStream in = Files.newInputStream(kept.folder().resolve(name))) {
       for (byte[] data = read(in); data.length > 0; data = read(in)) {
-        awaitReady();
-        check.run();
-        client.onNext(
-            BackupAnswer.newBuilder().setData(UnsafeByteOperations.unsafeWrap(data)).build());
+        sendData(data);
       }
     }
     client.onNext(DONE);
+  }
+
+  private PinnedSegments segments() {
+    PinnedSegments taken = segments;
+    if (taken == null) {
+      throw mistake("no checkpoint has been taken yet");
+    }
+    return taken;
+  }
+
+  private void listSegments() throws IOException, InterruptedException {
+    int sent = 0;
+    while (sent < segments().count()) {
+      BackupSegments page = segments().page(sent);
+      sendWhenReady(BackupAnswer.newBuilder().setSegments(page));
+      sent += page.getSegmentsCount();
+    }
+    client.onNext(DONE);
+  }
+
+  private void sendSegment(SendSegment request) throws IOException, InterruptedException {
+    long offset = request.getOffset();
+    Bytes frames = segments().frames(request.getIndex(), offset);
+    while (frames.size() > 0) {
+      sendData(frames.array());
+      offset += frames.size();
+      frames = segments().frames(request.getIndex(), offset);
+    }
+    client.onNext(DONE);
+  }
+
+  private void sendData(byte[] data) throws IOException, InterruptedException {
+    sendWhenReady(BackupAnswer.newBuilder().setData(UnsafeByteOperations.unsafeWrap(data)));
+  }
+
+  private void sendWhenReady(BackupAnswer.Builder answer) throws IOException, InterruptedException {
+    awaitReady();
+    check.run();
+    client.onNext(answer.build());
   }
 
   private static byte[] read(InputStream in) throws IOException {

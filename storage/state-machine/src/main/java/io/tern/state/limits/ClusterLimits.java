@@ -137,6 +137,9 @@ public final class ClusterLimits {
   /** Bytes of one object of a backup in a bucket. */
   public static final int BACKUP_PIECE_BYTES = 8 * 1_048_576;
 
+  /** Each backup adds a file for a segment that has grown. With more, it is copied as one again. */
+  public static final int BACKUP_SEGMENT_PARTS = 64;
+
   /**
    * For so long a dead letter on its way holds receivers up; then it holds nobody, and keeps
    * nothing of them.
