@@ -36,7 +36,7 @@ public final class KinesisService implements Service {
 
   @Override
   public ResourceResolver resolver() {
-    return new StreamResolver(streams.directory());
+    return new StreamResolver(streams.directory(), streams.node().clock());
   }
 
   @Override
@@ -48,6 +48,13 @@ public final class KinesisService implements Service {
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(wire.table().service());
     new StreamApi(streams).addTo(handlers);
+    new DescribeApi(streams).addTo(handlers);
+    new SettingsApi(streams).addTo(handlers);
+    new CapacityApi(streams).addTo(handlers);
+    new ReshardApi(streams).addTo(handlers);
+    new ConsumerApi(streams).addTo(handlers);
+    new TagApi(streams).addTo(handlers);
+    new PolicyApi(streams).addTo(handlers);
     new PutApi(streams).addTo(handlers);
     new ReadApi(streams, new ShardIterators(clusterKey, streams.node().clock())).addTo(handlers);
     EmptyLists.addTo(handlers);

@@ -2,6 +2,7 @@ package io.tern.node.kinesis;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.config.RandomIds;
+import io.tern.node.config.WallClock;
 import io.tern.node.streams.HashKey;
 import io.tern.node.streams.KinesisError;
 import io.tern.node.streams.KinesisStream;
@@ -21,8 +22,10 @@ import java.util.UUID;
  * The records of PutRecord or PutRecords, before they are checked against their stream.
  *
  * @param isBatch whether the request is PutRecords
+ * @param after its SequenceNumberForOrdering; empty if it has none
  */
-record NewRecords(List<PutRecordsRequestEntry> entries, boolean isBatch, boolean isDryRun) {
+record NewRecords(
+    List<PutRecordsRequestEntry> entries, boolean isBatch, String after, boolean isDryRun) {
 
   /** Whether the stream's settings allow every record. */
   boolean suits(KinesisStream stream) {
@@ -39,20 +42,28 @@ record NewRecords(List<PutRecordsRequestEntry> entries, boolean isBatch, boolean
    *
    * @throws TernException if one of them is invalid, or after a successful dry run
    */
-  List<NewRecord> checked(KinesisStream stream) {
-    HashKey forAll = stream.definition().getAutoDistribution() ? randomHash() : null;
-    MessageDigest md5 = md5();
-    List<NewRecord> records = new ArrayList<>(entries.size());
+  List<NewRecord> checked(KinesisStream stream, WallClock clock) {
+    // Any earlier record of this client is committed, so this one gets a higher number anyway.
+    if (!after.isEmpty() && !SequenceNumber.canPrecede(after, stream, clock.wallMillis())) {
+      throw KinesisError.INVALID_ARGUMENT.with(
+          "ExclusiveMinimumSequenceNumber %s used in PutRecord on stream %s is invalid."
+              .formatted(after, stream.name().underAccount()));
+    }
     long bytes = 0;
     for (PutRecordsRequestEntry entry : entries) {
-      check(entry, records.size(), stream);
-      ByteString key = entry.getPartitionKeyBytes();
-      records.add(new NewRecord(key, entry.getData(), forAll != null ? forAll : hash(entry, md5)));
       bytes += bytes(entry);
     }
     if (bytes > StreamLimits.CALL_BYTES) {
       throw KinesisError.INVALID_ARGUMENT.with(
           "Records size exceeds " + (StreamLimits.CALL_BYTES >> 20) + " MB limit");
+    }
+    HashKey forAll = stream.definition().getAutoDistribution() ? randomHash() : null;
+    MessageDigest md5 = md5();
+    List<NewRecord> records = new ArrayList<>(entries.size());
+    for (PutRecordsRequestEntry entry : entries) {
+      check(entry, records.size(), stream);
+      ByteString key = entry.getPartitionKeyBytes();
+      records.add(new NewRecord(key, entry.getData(), forAll != null ? forAll : hash(entry, md5)));
     }
     if (isDryRun) {
       throw new TernException(KinesisError.DRY_RUN);
@@ -62,12 +73,14 @@ record NewRecords(List<PutRecordsRequestEntry> entries, boolean isBatch, boolean
 
   private void check(PutRecordsRequestEntry entry, int place, KinesisStream stream) {
     if (lacksKey(entry, stream)) {
-      throw invalid("null", place, "partitionKey", "not be null");
+      throw invalid("Value null", place, "partitionKey", "not be null");
     }
     if (isTooLarge(entry, stream)) {
       int size = entry.getData().size();
       throw invalid(
-          "'java.nio.HeapByteBuffer[pos=0 lim=" + size + " cap=" + size + "]'",
+          isBatch
+              ? "Value"
+              : "Value 'java.nio.HeapByteBuffer[pos=0 lim=" + size + " cap=" + size + "]'",
           place,
           "data",
           "have length less than or equal to " + maxBytes(stream));
@@ -76,7 +89,7 @@ record NewRecords(List<PutRecordsRequestEntry> entries, boolean isBatch, boolean
 
   private TernException invalid(String value, int place, String member, String constraint) {
     return KinesisError.VALIDATION.with(
-        "1 validation error detected: Value %s at '%s' failed to satisfy constraint: Member must %s"
+        "1 validation error detected: %s at '%s' failed to satisfy constraint: Member must %s"
             .formatted(
                 value,
                 isBatch ? "records." + (place + 1) + ".member." + member : member,
@@ -87,8 +100,8 @@ record NewRecords(List<PutRecordsRequestEntry> entries, boolean isBatch, boolean
     return entry.getPartitionKeyBytes().isEmpty() && !stream.definition().getAutoDistribution();
   }
 
-  private static boolean isTooLarge(PutRecordsRequestEntry entry, KinesisStream stream) {
-    return entry.getData().size() > maxBytes(stream);
+  private boolean isTooLarge(PutRecordsRequestEntry entry, KinesisStream stream) {
+    return bytes(entry) > maxBytes(stream);
   }
 
   private static int maxBytes(KinesisStream stream) {

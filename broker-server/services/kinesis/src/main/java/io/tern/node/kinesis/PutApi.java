@@ -46,17 +46,11 @@ final class PutApi {
             .setPartitionKeyBytes(request.getPartitionKeyBytes())
             .setExplicitHashKeyBytes(request.getExplicitHashKeyBytes())
             .build();
-    String after = request.getSequenceNumberForOrdering();
-    // Any earlier record of this client is committed, so this one gets a higher number anyway.
-    if (!after.isEmpty() && SequenceNumber.parse(after).isEmpty()) {
-      throw KinesisError.INVALID_ARGUMENT.with(
-          "ExclusiveMinimumSequenceNumber %s used in PutRecord on stream %s is invalid."
-              .formatted(after, name.underAccount()));
-    }
     return write(
         caller,
         name,
-        new NewRecords(List.of(entry), false, request.getDryRun()),
+        new NewRecords(
+            List.of(entry), false, request.getSequenceNumberForOrdering(), request.getDryRun()),
         (stream, outcomes) -> {
           PutRecordsResultEntry written = entry(outcomes.getFirst());
           PutRecordResult.Builder result =
@@ -71,7 +65,7 @@ final class PutApi {
     return write(
         caller,
         StreamNames.of(caller, request.getStreamName(), request.getStreamArn()),
-        new NewRecords(request.getRecordsList(), true, request.getDryRun()),
+        new NewRecords(request.getRecordsList(), true, "", request.getDryRun()),
         (stream, outcomes) -> {
           PutRecordsResult.Builder result = PutRecordsResult.newBuilder();
           int failed = 0;
@@ -92,7 +86,7 @@ final class PutApi {
     Executor home = caller.home();
     Function<KinesisStream, CompletableFuture<T>> put =
         stream -> {
-          List<NewRecord> records = request.checked(stream);
+          List<NewRecord> records = request.checked(stream, streams.node().clock());
           return streams
               .writer()
               .write(stream, records, home)

@@ -1,10 +1,12 @@
 package io.tern.node.kinesis;
 
+import io.tern.node.streams.KinesisStream;
 import io.tern.proto.streams.ShardDefinition;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A sequence number in the layout that AWS uses. It grows within a shard, and from a shard to its
@@ -22,6 +24,7 @@ record SequenceNumber(long epochSeconds, int shard, long number, long seconds) {
   private static final long INT_MASK = 0xFFFF_FFFFL;
   private static final int BILLION = 1_000_000_000;
   private static final int DIGITS = 56;
+  private static final int SHORT_BITS = 124;
 
   static SequenceNumber of(ShardDefinition shard, long number, long arrivalMillis) {
     return new SequenceNumber(
@@ -45,7 +48,9 @@ record SequenceNumber(long epochSeconds, int shard, long number, long seconds) {
    */
   static Optional<SequenceNumber> parse(String decimal) {
     String hex = new BigInteger(decimal).toString(16);
-    if (hex.length() != HEX_DIGITS || hex.charAt(0) != '2' || hex.charAt(HEX_DIGITS - 1) != '2') {
+    if (hex.length() != HEX_DIGITS
+        || hex.charAt(0) != '2'
+        || !(hex.endsWith("2") || hex.endsWith("1"))) {
       return Optional.empty();
     }
     SequenceNumber parsed =
@@ -55,6 +60,30 @@ record SequenceNumber(long epochSeconds, int shard, long number, long seconds) {
             HexFormat.fromHexDigitsToLong(hex, 11, 27),
             HexFormat.fromHexDigitsToLong(hex, 29, 38));
     return parsed.number < 0 || parsed.shard < 0 ? Optional.empty() : Optional.of(parsed);
+  }
+
+  /** The shard that AWS reads from a short number such as 5; empty for a longer one. */
+  static OptionalInt shardOfShort(String decimal) {
+    BigInteger number = new BigInteger(decimal);
+    return number.bitLength() <= SHORT_BITS
+        ? OptionalInt.of(number.intValue() & 0xFFFF)
+        : OptionalInt.empty();
+  }
+
+  /**
+   * Whether PutRecord accepts the text as SequenceNumberForOrdering. A time in the future is
+   * refused, unless the stream itself has issued it by a clock that is ahead.
+   */
+  static boolean canPrecede(String decimal, KinesisStream stream, long nowMillis) {
+    return shardOfShort(decimal).isPresent()
+        || parse(decimal)
+            .filter(parsed ->
+                parsed.seconds <= nowMillis / 1_000
+                    || stream
+                        .shard(parsed.shard)
+                        .map(shard -> shard.getEpochSeconds() == parsed.epochSeconds)
+                        .orElse(true))
+            .isPresent();
   }
 
   /** The decimal form. Every record needs one, and BigInteger would take several times as long. */

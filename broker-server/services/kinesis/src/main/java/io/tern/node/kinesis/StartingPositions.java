@@ -70,6 +70,10 @@ record StartingPositions(RecordReader reader, WallClock clock) {
             .formatted(text, id, stream.name().underAccount());
     SequenceNumber parsed =
         SequenceNumber.parse(text)
+            .or(() ->
+                SequenceNumber.shardOfShort(text).stream()
+                    .mapToObj(index -> new SequenceNumber(0, index, 0, 0))
+                    .findFirst())
             .orElseThrow(() -> KinesisError.INVALID_ARGUMENT.with(invalid + "."));
     if (parsed.shard() != shard.getIndex()) {
       throw KinesisError.INVALID_ARGUMENT.with(

@@ -1,8 +1,11 @@
 package io.tern.node.kinesis;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.streams.KinesisError;
 import io.tern.node.streams.StreamName;
+import java.util.Optional;
 
 /** Finds out which stream a request means. Operations and permission checks both ask here. */
 final class StreamNames {
@@ -22,8 +25,7 @@ final class StreamNames {
       return new StreamName(caller.region(), caller.account(), name);
     }
     StreamName named =
-        StreamName.ofArn(arn)
-            .filter(stream -> arn.endsWith(":" + StreamName.PREFIX + stream.name()))
+        parse(arn)
             .orElseThrow(
                 () -> KinesisError.INVALID_ARGUMENT.with(arn + " is not the ARN of a stream."));
     if (!name.isEmpty() && !name.equals(named.name())) {
@@ -31,5 +33,25 @@ final class StreamNames {
           "StreamName " + name + " does not match the name in StreamARN " + arn + ".");
     }
     return named;
+  }
+
+  /** The same for any request that has one or both of these members. */
+  static StreamName in(Caller caller, Message request) {
+    return of(caller, text(request, "stream_name"), text(request, "stream_arn"));
+  }
+
+  /** Empty if the text is not the ARN of a stream, as that of a consumer is not. */
+  static Optional<StreamName> parse(String arn) {
+    return StreamName.ofArn(arn).filter(_ -> arn.indexOf('/') == arn.lastIndexOf('/'));
+  }
+
+  static boolean has(Message request, String field) {
+    return request.getDescriptorForType().findFieldByName(field) != null;
+  }
+
+  /** Empty if the request has no such member. */
+  static String text(Message request, String name) {
+    FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
+    return field == null ? "" : (String) request.getField(field);
   }
 }

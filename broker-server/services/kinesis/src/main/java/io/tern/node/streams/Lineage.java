@@ -69,7 +69,12 @@ public final class Lineage {
   }
 
   /** All shards by index, once the planned ones have joined them and their parents are closed. */
-  static List<ShardDefinition> afterPlan(StreamDefinitionOrBuilder stream, long nowMillis) {
+  static List<ShardDefinition> afterPlan(StreamDefinitionOrBuilder stream, long clockMillis) {
+    // Even if a node's clock is behind, no shard may close before it was created.
+    long nowMillis =
+        stream.getShardsList().stream()
+            .mapToLong(ShardDefinition::getCreatedMillis)
+            .reduce(clockMillis, Math::max);
     Set<Integer> parents = new TreeSet<>();
     List<ShardDefinition> all = new ArrayList<>(stream.getShardsList());
     for (ShardDefinition planned : stream.getPlannedShardsList()) {

@@ -10,6 +10,42 @@ public final class StreamLimits {
   /** Open shards of one stream. */
   public static final int STREAM_SHARDS = 1_000;
 
+  /** On-demand streams of one account in one region. */
+  public static final int ON_DEMAND_STREAMS = 1_000;
+
+  /** The shortest retention period, which is also that of a new stream. */
+  public static final int LEAST_RETENTION_HOURS = 24;
+
+  /** The longest retention period. */
+  public static final int RETENTION_HOURS = 8_760;
+
+  /** Registered consumers of one stream. */
+  public static final int CONSUMERS = 20;
+
+  /** The same for an on-demand stream whose account has a billing commitment. */
+  public static final int COMMITTED_CONSUMERS = 50;
+
+  /** The highest warm throughput of a stream. */
+  public static final int WARM_THROUGHPUT_MIBPS = 10_240;
+
+  /** Tags of one stream or consumer. */
+  public static final int TAGS = 50;
+
+  /** The tag that, with the value {@code true}, gives a stream's shards AWS's throughput limits. */
+  public static final String THROUGHPUT_TAG = "tern:throughput-limits";
+
+  /** The resource policy of one stream or consumer. */
+  public static final int POLICY_CHARACTERS = 20_480;
+
+  /** Shards in one answer of ListShards. */
+  public static final int PAGE_SHARDS = 1_000;
+
+  /** Entries in one page of the other lists. */
+  public static final int PAGE_ENTRIES = 100;
+
+  /** How long a NextToken is valid. */
+  public static final long PAGE_TOKEN_MILLIS = 300_000;
+
   /** A stream's definition, with its closed shards, consumers, tags and policies. */
   public static final int DEFINITION_BYTES = 180 * 1_024;
 

@@ -47,6 +47,10 @@ public record StreamName(String region, String account, String name) {
     return name + " under account " + account;
   }
 
+  public TernException alreadyExists() {
+    return KinesisError.IN_USE.with("Stream " + underAccount() + " already exists.");
+  }
+
   public TernException notFound() {
     return KinesisError.NOT_FOUND.with("Stream " + underAccount() + " not found.");
   }

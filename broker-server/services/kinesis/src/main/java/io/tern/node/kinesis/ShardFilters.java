@@ -1,0 +1,60 @@
+package io.tern.node.kinesis;
+
+import io.tern.node.streams.KinesisError;
+import io.tern.node.streams.KinesisStream;
+import io.tern.proto.kinesis.ShardFilter;
+import io.tern.proto.streams.ShardDefinition;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Chooses the shards that ListShards and DescribeStream show. */
+final class ShardFilters {
+  static final ShardFilter UNEXPIRED =
+      ShardFilter.newBuilder().setType("FROM_TRIM_HORIZON").build();
+
+  private ShardFilters() {}
+
+  /** Refuses a filter whose members do not fit its type. */
+  static void check(ShardFilter filter) {
+    checkMember(filter, "ShardId", filter.hasShardId(), filter.getType().equals("AFTER_SHARD_ID"));
+    checkMember(filter, "Timestamp", filter.hasTimestamp(), filter.getType().endsWith("TIMESTAMP"));
+  }
+
+  private static void checkMember(
+      ShardFilter filter, String member, boolean isGiven, boolean isNeeded) {
+    if (isGiven != isNeeded) {
+      throw KinesisError.INVALID_ARGUMENT.with(
+          "%s %s be provided with ShardFilter type %s."
+              .formatted(member, isNeeded ? "must" : "cannot", filter.getType()));
+    }
+  }
+
+  /**
+   * The shards of a filter, by index. Those that were open at one time cover every hash key once.
+   *
+   * @param all by index
+   * @param after only shards with a higher index are wanted
+   * @param horizonMillis a shard that was closed before it has expired
+   */
+  static List<ShardDefinition> select(
+      List<ShardDefinition> all, ShardFilter filter, int after, long horizonMillis) {
+    long millis =
+        filter.getType().endsWith("TIMESTAMP")
+            ? Math.max(filter.getTimestamp(), horizonMillis)
+            : horizonMillis;
+    Predicate<ShardDefinition> wanted =
+        switch (filter.getType()) {
+          case "AT_LATEST" -> KinesisStream::isOpen;
+          case "AT_TIMESTAMP", "AT_TRIM_HORIZON" ->
+              shard ->
+                  (shard.getParentsCount() == 0 || shard.getCreatedMillis() < millis)
+                      && lastsUntil(shard, millis);
+          default -> shard -> lastsUntil(shard, millis);
+        };
+    return all.stream().filter(shard -> shard.getIndex() > after).filter(wanted).toList();
+  }
+
+  private static boolean lastsUntil(ShardDefinition shard, long millis) {
+    return KinesisStream.isOpen(shard) || shard.getClosedMillis() >= millis;
+  }
+}
