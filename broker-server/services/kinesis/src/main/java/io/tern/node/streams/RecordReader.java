@@ -1,6 +1,5 @@
 package io.tern.node.streams;
 
-import io.tern.disk.MessageReader;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.streams.Frames;
@@ -10,7 +9,6 @@ import io.tern.proto.streams.ReadResult;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.state.PartitionId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -91,16 +89,17 @@ public final class RecordReader {
   private CompletableFuture<ReadResult> frames(
       KinesisStream stream, ShardDefinition shard, ReadRequest request, Executor home) {
     PartitionId partition = new PartitionId(shard.getPartition());
-    Optional<MessageReader> replica =
-        node.router().term(partition).isPresent()
-            ? Optional.empty()
-            : node.replicas().apply(partition);
-    if (replica.isEmpty()) {
+    if (node.router().term(partition).isPresent()) {
       return askLeader(stream, shard, request, home);
     }
     return node.scans()
-        .read(() -> new ShardRead(request).from(replica.get()))
-        // Whatever is wrong with this replica, the leader has the records too.
+        .read(() ->
+            node.replicas()
+                .apply(partition)
+                .map(new ShardRead(request)::from)
+                .orElse(ReadResult.getDefaultInstance()))
+        // The replica may be damaged, or not open while it is repaired. The leader has the records
+        // too.
         .exceptionally(_ -> ReadResult.getDefaultInstance())
         .thenComposeAsync(
             local -> {

@@ -92,7 +92,8 @@ public final class RecordWriter {
       }
       List<PackedChunk> first = firstCommand(packed);
       return CompletableFuture.completedFuture(first)
-          .thenCompose(_ -> append(stream, partition, first, true))
+          .thenCompose(_ -> commandFor(stream, partition, first))
+          .thenCompose(command -> append(stream, partition, command, true))
           .thenAccept(reply -> note(first, reply))
           .thenCompose(_ -> write(stream, partition, packed.subList(first.size(), packed.size())))
           .exceptionally(failure -> {
@@ -102,16 +103,17 @@ public final class RecordWriter {
           });
     }
 
+    /** A partition that is behind keeps the upload, so the same command is sent again. */
     private CompletableFuture<StreamReply> append(
-        KinesisStream stream, PartitionId partition, List<PackedChunk> packed, boolean maySync) {
-      return commandFor(stream, partition, packed)
-          .thenCompose(command -> commands.send(partition, command, home))
+        KinesisStream stream, PartitionId partition, StreamCommand command, boolean maySync) {
+      return commands
+          .send(partition, command, home)
           .thenCompose(reply ->
               reply.getStatus() == StreamReply.Status.BEHIND && maySync
                   ? directory
                       .refresh(stream, home)
                       .thenCompose(newest -> commands.sync(newest, partition, home))
-                      .thenCompose(_ -> append(stream, partition, packed, false))
+                      .thenCompose(_ -> append(stream, partition, command, false))
                   : CompletableFuture.completedFuture(requireDone(stream, reply)));
     }
 

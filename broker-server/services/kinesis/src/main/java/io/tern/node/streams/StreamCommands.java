@@ -1,7 +1,8 @@
 package io.tern.node.streams;
 
 import io.tern.node.api.Replies;
-import io.tern.node.service.NodeContext;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.partition.CommandSender;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamReply;
@@ -19,10 +20,12 @@ public final class StreamCommands {
   private static final long LEVEL_PAUSE_MILLIS = 50;
   private static final Reply BELOW_LEVEL = Rejections.belowLevel(Logic.STREAMS);
 
-  private final NodeContext node;
+  private final CatalogueMirror mirror;
+  private final CommandSender router;
 
-  public StreamCommands(NodeContext node) {
-    this.node = node;
+  public StreamCommands(CatalogueMirror mirror, CommandSender router) {
+    this.mirror = mirror;
+    this.router = router;
   }
 
   /** Sends a command to a data partition. The future completes on that executor. */
@@ -54,8 +57,8 @@ public final class StreamCommands {
   private CompletableFuture<Reply> send(PartitionId partition, Command command, long waitMillis) {
     // An older leader could not even decode the command.
     CompletableFuture<Reply> reply =
-        Logic.STREAMS.in(node.mirror().cluster().logic())
-            ? node.router().send(partition, command)
+        Logic.STREAMS.in(mirror.cluster().logic())
+            ? router.send(partition, command)
             : CompletableFuture.completedFuture(BELOW_LEVEL);
     return reply.thenCompose(answer ->
         waitMillis <= 0 || !answer.equals(BELOW_LEVEL)

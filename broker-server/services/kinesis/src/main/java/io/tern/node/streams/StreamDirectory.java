@@ -1,40 +1,44 @@
 package io.tern.node.streams;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.service.NodeContext;
 import io.tern.node.shards.ShardMachine;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.ServiceDefinitions;
-import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Finds streams in this node's mirror of the catalogue. Any thread may ask. */
 public final class StreamDirectory {
   private static final String PREFIX =
       ServiceDefinitions.prefix(ShardMachine.STORAGE.number()) + StreamName.PREFIX;
 
-  private final NodeContext node;
+  private final CatalogueMirror mirror;
+  private final Supplier<CompletableFuture<Void>> barrier;
 
   /** So that each revision is parsed once. {@link #all} removes deleted streams. */
   private final Map<ResourceKey, KinesisStream> parsed = new ConcurrentHashMap<>();
 
-  public StreamDirectory(NodeContext node) {
-    this.node = node;
+  /**
+   * @param barrier completes when the mirror has everything acknowledged before, or fails in time
+   */
+  public StreamDirectory(CatalogueMirror mirror, Supplier<CompletableFuture<Void>> barrier) {
+    this.mirror = mirror;
+    this.barrier = barrier;
   }
 
   /** The stream as far as the mirror knows it, which may be a moment behind. */
   public Optional<KinesisStream> known(StreamName name) {
-    return node.mirror().resource(name.key()).map(this::parse);
+    return mirror.resource(name.key()).map(this::parse);
   }
 
   /** The stream for reading or writing records. Only a miss waits for the mirror. */
@@ -77,16 +81,12 @@ public final class StreamDirectory {
 
   /** Completes, on that executor, when the mirror has everything acknowledged before now. */
   public CompletableFuture<Void> upToDate(Executor home) {
-    return node.barrier()
-        .get()
-        .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
-        .whenCompleteAsync((_, _) -> {}, home);
+    return barrier.get().whenCompleteAsync((_, _) -> {}, home);
   }
 
   /** The streams of an account in a region, by name, after the name that is given. */
   public List<KinesisStream> list(String region, String account, String after, int most) {
-    return node
-        .mirror()
+    return mirror
         .resources(ResourceKind.SERVICE_DEFINITION, region, account, PREFIX, PREFIX + after, most)
         .stream()
         .map(this::parse)
@@ -95,8 +95,8 @@ public final class StreamDirectory {
 
   /** The streams of all accounts and regions. */
   public List<KinesisStream> all() {
-    parsed.keySet().removeIf(key -> node.mirror().resource(key).isEmpty());
-    return node.mirror()
+    parsed.keySet().removeIf(key -> mirror.resource(key).isEmpty());
+    return mirror
         .resources()
         .all(ResourceKind.SERVICE_DEFINITION)
         .filter(resource -> resource.key().name().startsWith(PREFIX))

@@ -1,8 +1,9 @@
 package io.tern.node.streams;
 
 import io.tern.node.api.Replies;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.RandomIds;
-import io.tern.node.service.NodeContext;
+import io.tern.node.config.WallClock;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamDefinition;
@@ -41,19 +42,22 @@ public final class StreamEdits {
     void apply(KinesisStream current, StreamDefinition.Builder next);
   }
 
-  private final NodeContext node;
+  private final CatalogueMirror mirror;
+  private final WallClock clock;
   private final StreamDirectory directory;
   private final StreamCommands commands;
 
-  public StreamEdits(NodeContext node, StreamDirectory directory, StreamCommands commands) {
-    this.node = node;
+  public StreamEdits(
+      CatalogueMirror mirror, WallClock clock, StreamDirectory directory, StreamCommands commands) {
+    this.mirror = mirror;
+    this.clock = clock;
     this.directory = directory;
     this.commands = commands;
   }
 
   /** Plans shards for that definition, over the partitions that the cluster has now. */
   public Lineage lineage(StreamDefinition.Builder stream) {
-    return new Lineage(stream, node.mirror().cluster().dataPartitions(), node.clock().wallMillis());
+    return new Lineage(stream, mirror.cluster().dataPartitions(), clock.wallMillis());
   }
 
   /** Creates a stream with these settings. Its partitions learn of it when it is first used. */
@@ -63,7 +67,7 @@ public final class StreamEdits {
     StreamDefinition.Builder stream =
         settings.toBuilder()
             .setId(random.getMostSignificantBits() ^ random.getLeastSignificantBits())
-            .setCreatedMillis(node.clock().wallMillis())
+            .setCreatedMillis(clock.wallMillis())
             .setVersion(1);
     lineage(stream).addFirstShards(shards);
     return put(name, 0, KinesisStream.attributes(checkSize(name, stream.build())), home)
@@ -107,7 +111,8 @@ public final class StreamEdits {
       return CompletableFuture.completedFuture(stream);
     }
     StreamDefinition next = checkSize(stream.name(), completed(stream, draft));
-    return replace(stream, KinesisStream.attributes(next), home)
+    return prepareChildren(stream, next, home)
+        .thenCompose(_ -> replace(stream, KinesisStream.attributes(next), home))
         .thenCompose(replaced -> {
           if (!replaced) {
             return attempts > 1
@@ -120,9 +125,24 @@ public final class StreamEdits {
         });
   }
 
+  /**
+   * Brings the partitions of planned shards to the current version. After a restore they may hold
+   * records of abandoned shards with the same indexes, which only that version deletes. If one of
+   * them is unavailable, the resharding also fails before it has paused any writer.
+   */
+  private CompletableFuture<Void> prepareChildren(
+      KinesisStream stream, StreamDefinition next, Executor home) {
+    return CompletableFuture.allOf(
+        next.getPlannedShardsList().stream()
+            .map(shard -> new PartitionId(shard.getPartition()))
+            .distinct()
+            .map(partition -> commands.sync(stream, partition, home))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
   /** Adds what follows from an edit, and drops the closed shards whose records have expired. */
   private StreamDefinition completed(KinesisStream stream, StreamDefinition.Builder draft) {
-    long horizonMillis = stream.horizonMillis(node.clock().wallMillis());
+    long horizonMillis = stream.horizonMillis(clock.wallMillis());
     boolean newRetention = draft.getRetentionHours() != stream.definition().getRetentionHours();
     if (newRetention) {
       draft.setExpiredBeforeMillis(horizonMillis);
@@ -210,7 +230,7 @@ public final class StreamEdits {
   private StreamDefinition active(KinesisStream stream) {
     return stream.definition().toBuilder()
         .clearShards()
-        .addAllShards(Lineage.afterPlan(stream.definition(), node.clock().wallMillis()))
+        .addAllShards(Lineage.afterPlan(stream.definition(), clock.wallMillis()))
         .clearPlannedShards()
         .setPhase(StreamDefinition.Phase.ACTIVE)
         .build();
