@@ -48,6 +48,7 @@
     <awssdk1.version>1.12.797</awssdk1.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <perf-test.version>2.22.1</perf-test.version>
+    <kafka.version>4.4.0</kafka.version>
     <commons-logging.version>1.3.5</commons-logging.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <event-ruler.version>2.1.0</event-ruler.version>

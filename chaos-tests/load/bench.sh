@@ -12,8 +12,12 @@ fail() {
 }
 
 command -v python3 >/dev/null || fail "python3 is needed"
-command -v "${CC:-cc}" >/dev/null || fail "a C compiler is needed: install one, or name it in CC"
 [ -x "${JAVA_HOME:-}/bin/java" ] || fail "set JAVA_HOME to a JDK 25, or use: make bench"
+if [ "${1:-}" = streams ]; then
+  shift
+  PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/streams.py" "$@"
+fi
+command -v "${CC:-cc}" >/dev/null || fail "a C compiler is needed: install one, or name it in CC"
 
 if [ -z "$(find "$target/sqsload" -newer "$0" 2>/dev/null)" ] ||
   [ -n "$(find "$here/sqsload" -type f -newer "$target/sqsload")" ]; then

@@ -16,6 +16,7 @@ access:
       Statement:
         - {Effect: Allow, Action: "sqs:*", Resource: "arn:aws:sqs:*:*:bench-*"}
         - {Effect: Allow, Action: "sns:*", Resource: "arn:aws:sns:*:*:bench-*"}
+        - {Effect: Allow, Action: "kinesis:*", Resource: "arn:aws:kinesis:*:*:stream/bench-*"}
   users:
     bench: {policies: [TernReadOnly, bench], keys: [{id: test, secretEnvironment: BENCH_SECRET}]}
 """

@@ -67,7 +67,7 @@ def share_cores(nodes):
             node.cores = cores[index * each : (index + 1) * each]
 
 
-def build(kinds, data_root):
+def build(kinds, data_root, makers=KINDS):
     """The servers of a run, not yet started. A kind named twice runs twice: that shows the noise."""
     LOGS.mkdir(parents=True, exist_ok=True)
     built = []
@@ -76,6 +76,6 @@ def build(kinds, data_root):
         name = f"{kind}#{copies + 1}" if copies else kind
         data = data_root / name
         data.mkdir()
-        built.append(KINDS[kind](name, FIRST_PORT + slot * PORTS_A_SERVER, data))
+        built.append(makers[kind](name, FIRST_PORT + slot * PORTS_A_SERVER, data))
         share_cores(built[-1].nodes)
     return built
