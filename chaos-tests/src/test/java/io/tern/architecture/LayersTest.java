@@ -134,10 +134,10 @@ class LayersTest {
   }
 
   @Test
-  void weReplaceOneClassOfRatisAndNoMore() {
+  void weReplaceTwoClassesOfRatisAndNoMore() {
     assertThat(shipped.stream().map(JavaClass::getName))
         .filteredOn(name -> name.startsWith("org.apache.ratis.") && !name.endsWith("package-info"))
-        .containsExactly("org.apache.ratis.util.AtomicFileOutputStream");
+        .containsExactlyInAnyOrder("org.apache.ratis.util.AtomicFileOutputStream", "org.apache.ratis.util.PureJavaCrc32C");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.function.LongConsumer;
  * SegmentDamaged}. Bytes past the segment's length are ignored.
  */
 public final class SegmentReader {
+  private static final int READ_STEP_BYTES = 64 * 1_024;
 
   /**
    * The whole frames within {@code maxBytes} from the offset, which is that of a frame. The first
@@ -85,7 +86,10 @@ public final class SegmentReader {
       }
       byte[] bytes = new byte[length];
       in.seek(offset);
-      in.readFully(bytes);
+      // The JDK reads through a native buffer of the requested size, which should fit in the cache.
+      for (int at = 0; at < length; at += READ_STEP_BYTES) {
+        in.readFully(bytes, at, Math.min(READ_STEP_BYTES, length - at));
+      }
       return bytes;
     } catch (IOException e) {
       if (DiskFault.of(e).orElse(null) == DiskFault.TOO_MANY_FILES) {

@@ -17,12 +17,12 @@ final class ApiShapes {
 
   static List<StreamRecord> records(KinesisStream stream, ShardDefinition shard, RecordPage page) {
     boolean isEncrypted = PutApi.isEncrypted(stream);
+    SequenceTexts numbers = new SequenceTexts(shard);
     List<StreamRecord> records = new ArrayList<>(page.records().size());
     for (StoredRecord stored : page.records()) {
       StreamRecord.Builder record =
           StreamRecord.newBuilder()
-              .setSequenceNumber(
-                  SequenceNumber.of(shard, stored.number(), stored.arrivalMillis()).text())
+              .setSequenceNumber(numbers.text(stored.number(), stored.arrivalMillis()))
               .setApproximateArrivalTimestamp(stored.arrivalMillis())
               .setData(stored.data());
       if (!stored.key().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.tern.node.streams;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.streams.Frames;
@@ -11,6 +12,7 @@ import io.tern.state.PartitionId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +25,10 @@ public final class RecordReader {
   private final StreamCommands commands;
   private final StreamEdits edits;
   private final Chunks chunks;
+  private final ReadTurns turns =
+      new ReadTurns(
+          Math.clamp(
+              HeapBudget.ofThisNode().heapBytes() / StreamLimits.HEAP_BYTES_PER_READ, 2, 32));
 
   /**
    * How much one read may return.
@@ -63,18 +69,39 @@ public final class RecordReader {
             .setMaxBytes(amount.bytes())
             .setWaitMillis(amount.waitMillis())
             .build();
-    return frames(stream, shard, request, home)
-        .thenCompose(result -> {
-          RecordPage page = RecordPage.of(chunks, request, result);
-          // The horizon is not kept: a clock that was ahead must not hide records for good.
-          Position next = page.next().toBuilder().setFromMillis(from.getFromMillis()).build();
-          CompletableFuture<List<ShardDefinition>> children =
-              result.getClosed() && page.caughtUp() && page.records().isEmpty()
-                  ? children(stream, shard, home)
-                  : CompletableFuture.completedFuture(List.of());
-          return children.thenApply(
-              found -> new RecordPage(page.records(), next, page.caughtUp(), found));
-        });
+    Function<ReadResult, CompletableFuture<RecordPage>> unpack =
+        result -> page(stream, shard, from, RecordPage.of(chunks, request, result), result, home);
+    return askLeader(stream, shard, request.toBuilder().setOnlyIfSmall(true).build(), home)
+        .thenCompose(first ->
+            first.getAtEnd() || first.getFramesCount() > 0
+                ? unpack.apply(first)
+                : turns.run(
+                    home,
+                    () ->
+                        backlog(
+                                stream,
+                                shard,
+                                request.toBuilder().clearWaitMillis().build(),
+                                first,
+                                home)
+                            .thenCompose(unpack)));
+  }
+
+  private CompletableFuture<RecordPage> page(
+      KinesisStream stream,
+      ShardDefinition shard,
+      Position from,
+      RecordPage page,
+      ReadResult result,
+      Executor home) {
+    // The horizon is not kept: a clock that was ahead must not hide records for good.
+    Position next = page.next().toBuilder().setFromMillis(from.getFromMillis()).build();
+    CompletableFuture<List<ShardDefinition>> children =
+        result.getClosed() && page.caughtUp() && page.records().isEmpty()
+            ? children(stream, shard, home)
+            : CompletableFuture.completedFuture(List.of());
+    return children.thenApply(
+        found -> new RecordPage(page.records(), next, page.caughtUp(), found));
   }
 
   /** A shard is closed in its partition before the catalogue lists its children. */
@@ -86,8 +113,17 @@ public final class RecordReader {
         .thenApply(newest -> newest.children(shard.getIndex()));
   }
 
-  private CompletableFuture<ReadResult> frames(
-      KinesisStream stream, ShardDefinition shard, ReadRequest request, Executor home) {
+  /**
+   * Reads many records, from this node's replica as far as it has them.
+   *
+   * @param leaders where the shard ended at its leader a moment ago
+   */
+  private CompletableFuture<ReadResult> backlog(
+      KinesisStream stream,
+      ShardDefinition shard,
+      ReadRequest request,
+      ReadResult leaders,
+      Executor home) {
     PartitionId partition = new PartitionId(shard.getPartition());
     if (node.router().term(partition).isPresent()) {
       return askLeader(stream, shard, request, home);
@@ -106,7 +142,7 @@ public final class RecordReader {
               if (local.getFramesCount() == 0) {
                 return askLeader(stream, shard, request, home);
               }
-              return local.getAtEnd()
+              return local.getAtEnd() && local.getNextNumber() < leaders.getNextNumber()
                   ? askLeader(stream, shard, rest(request, local), home)
                       .thenApply(rest -> joined(local, rest))
                   : CompletableFuture.completedFuture(local);

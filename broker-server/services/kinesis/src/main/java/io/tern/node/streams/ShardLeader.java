@@ -11,6 +11,7 @@ import io.tern.node.shards.ShardKey;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.shards.ShardReader;
 import io.tern.proto.streams.DeletedStream;
+import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ReadRequest;
 import io.tern.proto.streams.ReadResult;
 import io.tern.proto.streams.ShardState;
@@ -143,9 +144,19 @@ public final class ShardLeader implements LeaderTask {
       return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
     }
     ReadResult.Builder known = known(request);
-    return known.getBehind() || known.getAtEnd()
+    return known.getBehind() || known.getAtEnd() || (request.getOnlyIfSmall() && !isSmall(request))
         ? CompletableFuture.completedFuture(known.build())
         : scans.read(() -> readFromDisk(request));
+  }
+
+  private boolean isSmall(ReadRequest request) {
+    ShardState shard = shards.getOrDefault(key(request), ShardState.getDefaultInstance());
+    Position from = request.getPosition();
+    long unreadBytes =
+        shard.getSegment() != 0 && from.getSegment() == shard.getSegment()
+            ? shard.getSegmentBytes() - from.getOffset()
+            : shard.getStoredBytes();
+    return unreadBytes <= StreamLimits.SMALL_READ_BYTES;
   }
 
   private ReadResult readFromDisk(ReadRequest request) {

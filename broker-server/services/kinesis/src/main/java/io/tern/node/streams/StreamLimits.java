@@ -61,6 +61,15 @@ public final class StreamLimits {
   /** What one read takes from disk, unless its first block is larger. */
   public static final int READ_BYTES = 4 << 20;
 
+  /** A read up to this size needs no turn. */
+  static final int SMALL_READ_BYTES = 64 * 1_024;
+
+  /** A node runs one larger read at a time for each this much of its heap. */
+  static final long HEAP_BYTES_PER_READ = 64L << 20;
+
+  /** Larger reads that may wait for their turn on one node. */
+  static final int QUEUED_READS = 2_000;
+
   /** Reads that may wait for records at the leader of one partition. */
   static final int WAITING_READS = 20_000;
 
