@@ -137,7 +137,8 @@ class LayersTest {
   void weReplaceTwoClassesOfRatisAndNoMore() {
     assertThat(shipped.stream().map(JavaClass::getName))
         .filteredOn(name -> name.startsWith("org.apache.ratis.") && !name.endsWith("package-info"))
-        .containsExactlyInAnyOrder("org.apache.ratis.util.AtomicFileOutputStream", "org.apache.ratis.util.PureJavaCrc32C");
+        .containsExactlyInAnyOrder(
+            "org.apache.ratis.util.AtomicFileOutputStream", "org.apache.ratis.util.PureJavaCrc32C");
   }
 
   @Test

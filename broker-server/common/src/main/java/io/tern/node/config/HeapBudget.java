@@ -53,6 +53,11 @@ public record HeapBudget(long heapBytes) {
     return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 16, 16 * MEBIBYTE);
   }
 
+  /** Large answers with a stream's records that clients have not read yet; at least one fits. */
+  public long unreadAnswerBytes() {
+    return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 8, 32 * MEBIBYTE);
+  }
+
   /**
    * The indexes of all replicas: what clients make grow.
    *

@@ -38,6 +38,7 @@ public final class AwsEndpoint {
   private final TernConfig config;
   private final RequestHandler handler;
   private final EventStreams events;
+  private final LargeAnswers largeAnswers;
   private final EarlyErrors refusals;
   private final BrowserRequestFilter pages;
   private final RootPage root;
@@ -63,6 +64,7 @@ public final class AwsEndpoint {
     this.vertx = vertx;
     this.config = config;
     this.events = new EventStreams(clock);
+    this.largeAnswers = new LargeAnswers(codec, clock);
     Executor workers =
         task -> {
           var _ = vertx.executeBlocking(Executors.callable(task), false);
@@ -182,6 +184,7 @@ public final class AwsEndpoint {
               request,
               handler,
               budget,
+              largeAnswers,
               executor,
               new RequestOrigin(request, config.identity()),
               () -> leaving,

@@ -120,6 +120,7 @@ public final class ConsolePages {
             request,
             call,
             node.budget(),
+            null,
             task -> home.runOnContext(_ -> task.run()),
             new RequestOrigin(request, node.config().identity()),
             () -> false,

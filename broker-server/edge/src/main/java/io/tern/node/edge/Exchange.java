@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** One request and its answer on one event loop, with the limits on body and time. */
 final class Exchange {
@@ -57,6 +58,7 @@ final class Exchange {
 
   private final HttpServerRequest request;
   private final Handler handler;
+  private final @Nullable LargeAnswers largeAnswers;
   private final Executor home;
   private final RequestOrigin origin;
   private final BooleanSupplier leaving;
@@ -73,12 +75,14 @@ final class Exchange {
       HttpServerRequest request,
       Handler handler,
       BodyBudget budget,
+      @Nullable LargeAnswers largeAnswers,
       Executor home,
       RequestOrigin origin,
       BooleanSupplier leaving,
       Runnable ended) {
     this.request = request;
     this.handler = handler;
+    this.largeAnswers = largeAnswers;
     this.home = home;
     this.origin = origin;
     this.leaving = leaving;
@@ -198,9 +202,31 @@ final class Exchange {
   }
 
   private void answer(WireResponse wire) {
-    if (writeHead(wire)) {
+    if (!answered && largeAnswers != null && largeAnswers.takes(request, wire.content())) {
+      largeAnswers
+          .admit(request, wire.content(), home, ended)
+          .ifPresentOrElse(transfer -> send(wire, transfer), this::refuseAnswer);
+    } else if (writeHead(wire)) {
       var _ = request.response().end(buffer(wire.content())).onComplete(written -> ended.run());
     }
+  }
+
+  private void send(WireResponse wire, LargeAnswers.Transfer transfer) {
+    if (writeHead(wire)) {
+      transfer.start();
+    } else {
+      transfer.end();
+    }
+  }
+
+  private void refuseAnswer() {
+    answer(
+        handler.renderError(
+            EarlyErrors.head(request),
+            new TernException(
+                ErrorCode.SERVICE_UNAVAILABLE,
+                "The node holds too many answers that clients have not read yet. Please try again."),
+            RequestHandler.requestId()));
   }
 
   /** Small bodies are copied: Vert.x writes its own kind of buffer with less work. */

@@ -49,6 +49,12 @@ record HttpEvents(
 
   @Override
   public void abort() {
+    abort(request);
+    ended.run();
+  }
+
+  /** Ends an answer at once, and drops what the client has not read. */
+  static void abort(HttpServerRequest request) {
     if (request.version() != HttpVersion.HTTP_2
         && request.connection() instanceof HttpServerConnection connection) {
       // Closing it through Vert.x would wait until the client has read everything.
@@ -56,6 +62,5 @@ record HttpEvents(
     } else {
       var _ = request.response().reset(CANCEL);
     }
-    ended.run();
   }
 }

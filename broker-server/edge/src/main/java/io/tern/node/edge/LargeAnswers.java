@@ -1,0 +1,87 @@
+package io.tern.node.edge;
+
+import io.netty.buffer.Unpooled;
+import io.tern.node.config.HeapBudget;
+import io.tern.node.config.WallClock;
+import io.tern.protocols.StreamingProtocol;
+import io.tern.protocols.WireBody;
+import io.tern.protocols.WireCodec;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * Sends the large answers of a port that carry a stream's records. Those that clients have not read
+ * yet share a budget, and one whose client has stopped reading is aborted when another needs its
+ * room. Answers of other services are never refused here: a receive has already hidden its
+ * messages.
+ */
+final class LargeAnswers {
+  /** Small enough to stay in the processor's cache on its way to the socket. */
+  private static final int SLICE_BYTES = 128 * 1_024;
+
+  private final WireCodec codec;
+  private final BodyBudget unread;
+
+  LargeAnswers(WireCodec codec, WallClock clock) {
+    this.codec = codec;
+    this.unread = new BodyBudget(clock, HeapBudget.ofThisNode().unreadAnswerBytes());
+  }
+
+  /** Whether this class sends that answer. */
+  boolean takes(HttpServerRequest request, WireBody body) {
+    return body.length() > SLICE_BYTES
+        && codec.protocolOf(EarlyErrors.head(request)) instanceof StreamingProtocol;
+  }
+
+  /**
+   * Reserves room for an answer; empty if there is none.
+   *
+   * @param ended told when the exchange is over
+   */
+  Optional<Transfer> admit(
+      HttpServerRequest request, WireBody body, Executor home, Runnable ended) {
+    BodyBudget.Upload held = unread.begin(() -> home.execute(() -> HttpEvents.abort(request)));
+    if (held.comes(0, body.array().length, body.array().length)) {
+      return Optional.of(new Transfer(request.response(), body, held, ended));
+    }
+    held.release();
+    return Optional.empty();
+  }
+
+  /** One answer that has its room. It is used on the connection's event loop only. */
+  record Transfer(
+      HttpServerResponse response, WireBody body, BodyBudget.Upload held, Runnable ended) {
+
+    /** Sends the body; the status and the other headers have been set. */
+    void start() {
+      response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+      send(0);
+    }
+
+    void end() {
+      held.release();
+      ended.run();
+    }
+
+    private void send(int from) {
+      int bytes = Math.min(SLICE_BYTES, body.length() - from);
+      Buffer slice = BufferInternal.buffer(Unpooled.wrappedBuffer(body.array(), from, bytes));
+      boolean isLast = from + bytes == body.length();
+      var _ =
+          (isLast ? response.end(slice) : response.write(slice))
+              .onComplete(written -> {
+                if (isLast || written.failed() || response.closed()) {
+                  end();
+                } else {
+                  var _ = held.comes(bytes, 0, 0);
+                  send(from + bytes);
+                }
+              });
+    }
+  }
+}
