@@ -474,7 +474,7 @@ var SHAPES = {
   SnsListTopicsResult: { Topics: [[], "SnsTopic"] },
   SnsPublishBatchResult: { Successful: [[], "SnsPublishBatchResultEntry"], Failed: [[], "SnsBatchResultErrorEntry"] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
-  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0] },
+  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
@@ -482,7 +482,7 @@ var SHAPES = {
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
   BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0] },
-  SkippedMessage: { number: [0], why: [""] },
+  SkippedMessage: { number: [0], why: [""], tryAgain: [!1] },
   TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1] },
   SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1] },
   TopicSeries: { firstMillis: [0], stepMillis: [0], published: [[]], filteredOut: [[]], failed: [[]] },
@@ -1825,6 +1825,27 @@ function flawOfPolicy(text) {
   }
 }
 
+// src/screens/queue/batches.ts
+var BATCH = 100;
+async function redriveInBatches({ queueUrl: queueUrl2, to, perSecond, signal, onProgress }) {
+  let progress = { moved: 0, total: 0, skipped: new Map() }, skip = (why, many = 1) => progress.skipped.set(why, (progress.skipped.get(why) ?? 0) + many), batch = Math.min(perSecond || BATCH, BATCH);
+  for (let part = 0, parts = 1; part < parts; part++) {
+    let left = Number.POSITIVE_INFINITY, beyond = 0;
+    do {
+      let maxMessages = Math.min(batch, left), page = await call("BrowseMessages", { queueUrl: queueUrl2, part, beyond, maxMessages, previewBytes: 1 });
+      beyond || (progress.total += page.total), [parts, left, beyond] = [page.parts, (beyond ? left : page.total) - page.lookedAt, page.next], left > 0 && page.incomplete && skip("it lies behind a long run of deleted messages; try again later", left);
+      let numbers = page.messages.map(({ peeked }) => peeked?.number ?? 0), messageIds = page.messages.map(({ peeked }) => peeked?.message?.MessageId ?? "");
+      if (perSecond && progress.moved && await new Promise((go2) => setTimeout(go2, 1e3 * numbers.length / perSecond)), signal.aborted) return progress;
+      if (numbers.length === 0) continue;
+      let { taken, skipped } = await call("TakeOut", { queueUrl: queueUrl2, part, to, numbers, messageIds });
+      progress.moved += taken.length;
+      for (let { why } of skipped) skip(why);
+      if (onProgress({ ...progress }), skipped.some((each) => each.tryAgain)) return progress;
+    } while (left > 0 && beyond > 0);
+  }
+  return progress;
+}
+
 // src/screens/queue/facts.ts
 function useAmount(name, which) {
   let AttributeNames = (which === "all" ? ["", "NotVisible", "Delayed"] : [""]).map(
@@ -1867,64 +1888,83 @@ function useQueueRights(name) {
 
 // src/screens/queue/redrive.tsx
 var TARGETS = [
-  ["source", "Source queues"],
+  ["source", "Back to source"],
   ["other", "Another queue"]
-], TOLD_MILLIS = 36e5, sourceOf = (one) => one ? "its source queue" : "their source queues", canRedrive = (queue) => !!queue?.takesDeadLetters && !queue.onlyForSubscriptions;
+], TOLD_MILLIS = 36e5, sourceOf = (one, kind = "source queue") => one ? `its ${kind}` : `their ${kind}s`, canRedrive = (queue) => !!queue?.takesDeadLetters;
+function useBatches(name) {
+  let [progress, onProgress] = s2(), stop = A2(() => new AbortController(), []);
+  y2(() => () => stop.abort(), []);
+  async function run(to, perSecond) {
+    let batches = { queueUrl: queueUrl(name), to, perSecond, signal: stop.signal, onProgress }, { moved, total, skipped } = await redriveInBatches(batches).finally(() => onProgress(void 0)), done = `Redrove ${count(moved)} of ${plural(total, "message")}.`;
+    if (skipped.size === 0 || stop.signal.aborted) return done;
+    throw refreshAll(), new Error([done, ...[...skipped].map(([why, many]) => `Skipped ${many}: ${why}.`)].join(" "));
+  }
+  return { progress, run };
+}
 function RedriveDialog({ name, onClose }) {
-  let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), sources = namesOf(
-    useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"),
-    "DEAD_LETTERS"
-  ), target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message");
+  let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), sources = namesOf(useFeeders(name), "DEAD_LETTERS"), { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 }), queue = data?.queue, inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions, batches = useBatches(name), kind = queue?.onlyForSubscriptions ? "subscription" : inBatches ? "source" : "source queue", target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
   async function act2() {
-    return await call("StartMessageMoveTask", {
+    return inBatches ? batches.run(to === "other" ? queueUrl(target) : "source", Number(perSecond)) : (await call("StartMessageMoveTask", {
       SourceArn: queueArn(name),
       DestinationArn: to === "other" ? queueArn(target) : void 0,
       MaxNumberOfMessagesPerSecond: Number(perSecond) || void 0
-    }), `Redriving ${amount} to ${target}.`;
+    }), `Redriving ${amount} to ${target}.`);
   }
-  return a3(ActDialog, { title: `Redrive ${name}`, button: `Redrive ${amount} to ${target}`, act: act2, onClose, children: [
-    a3("div", { class: "field", children: [
-      a3("span", { class: "label", children: "Destination" }),
-      a3(Choice, { label: "Destination", options: TARGETS, value: to, onChange: setTo }),
-      to === "source" && sources && a3("p", { class: "hint", children: [
-        "This is the dead-letter queue for ",
-        sources,
-        "."
-      ] })
-    ] }),
-    to === "other" && a3(
-      QueueField,
-      {
-        label: "Destination queue",
-        required: !0,
-        fits: (each) => each !== name && isFifo(each) === isFifo(name),
-        value: other,
-        onChange: setOther
-      }
-    ),
-    a3(
-      TextField,
-      {
-        label: "Messages per second",
-        type: "number",
-        autofocus: !0,
-        min: 1,
-        max: 500,
-        placeholder: "As fast as possible",
-        hint: "1 to 500. Use a low rate to avoid overloading consumers.",
-        value: perSecond,
-        onChange: setPerSecond
-      }
-    ),
-    a3("p", { children: [
-      "Messages get a new message ID, and their receive count is reset. This moves ",
-      a3("strong", { children: amount }),
-      " to",
-      " ",
-      a3("strong", { children: target }),
-      "."
-    ] })
-  ] });
+  return a3(
+    ActDialog,
+    {
+      title: `Redrive ${name}`,
+      button: `Redrive ${amount} to ${target}`,
+      disabled: !data && !error,
+      act: act2,
+      onClose,
+      children: [
+        a3("div", { class: "field", children: [
+          a3("span", { class: "label", children: "Destination" }),
+          a3(Choice, { label: "Destination", options: TARGETS, value: to, onChange: setTo }),
+          to === "source" && sources && a3("p", { class: "hint", children: [
+            "This is the dead-letter queue for ",
+            sources,
+            "."
+          ] })
+        ] }),
+        to === "other" && a3(
+          QueueField,
+          {
+            label: "Destination queue",
+            required: !0,
+            fits: (each) => each !== name && isFifo(each) === isFifo(name),
+            value: other,
+            onChange: setOther
+          }
+        ),
+        a3(
+          TextField,
+          {
+            label: "Messages per second",
+            type: "number",
+            autofocus: !0,
+            min: 1,
+            max: 500,
+            placeholder: "As fast as possible",
+            hint: "1 to 500. Use a low rate to avoid overloading consumers.",
+            value: perSecond,
+            onChange: setPerSecond
+          }
+        ),
+        a3("p", { children: [
+          "Messages that go to a queue get a new message ID, and their receive count is reset. This moves",
+          " ",
+          a3("strong", { children: amount }),
+          " to ",
+          a3("strong", { children: target }),
+          "."
+        ] }),
+        inBatches && a3("p", { class: "muted", children: "Keep this dialog open until the redrive ends. If you close it, the remaining messages stay here." }),
+        batches.progress && a3(Progress, { label: `Redrive of ${name}`, value: batches.progress.moved, max: batches.progress.total })
+      ]
+    }
+  );
 }
 var lastTask = async (name, signal) => (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
 function RunningRedrive({ move: { queue, moved, toMove } }) {
@@ -3131,7 +3171,6 @@ function Queue({ name, tab }) {
           }
         ),
         canRedrive(figures) && may("watch") && a3(LastRedrive, { name }),
-        figures?.onlyForSubscriptions && figures.visible > 0 && (!shown || shown === "messages") && a3(NoRedrive, {}),
         !shown && a3(Loaded, { poll, children: ({ queue, series, clients }) => queue && a3(Now, { queue, series, clients, may }) }),
         shown === "messages" && a3(Messages, { name, figures }),
         shown === "settings" && a3(Settings, { name, encrypted: poll.data?.encrypted }),
@@ -3141,12 +3180,6 @@ function Queue({ name, tab }) {
       ]
     }
   );
-}
-function NoRedrive() {
-  return a3(Notice, { children: [
-    a3("strong", { children: "Redrive is not available for messages that a subscription could not deliver." }),
-    a3("p", { children: "Open a message to see its topic, its endpoint and the latest error. If the subscriber is a queue, select the messages and move them to that queue. For other endpoints, process the messages from this queue, or publish them again (every matching subscription then receives them)." })
-  ] });
 }
 function About({ name, answer }) {
   let partitions = answer?.queue?.partitions ?? [], leader = answer?.leaders[0];

@@ -338,11 +338,13 @@ function State({ row }) {
 }
 
 // src/screens/messages/take-out.tsx
-var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", sourceOf = (row) => nameOf(row.message.Attributes.DeadLetterQueueSourceArn ?? "");
+var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", sourcesOf = ({ rows, forSubscriptions }) => rows.map(
+  ({ message: { Attributes: Attributes2 } }) => nameOf(Attributes2.DeadLetterQueueSourceArn ?? "") || (forSubscriptions && Attributes2.SenderId === SNS_SENDER ? SUBSCRIPTION : "")
+).filter(Boolean);
 function TakeOutButtons({ what, ...selected }) {
   let [act, setAct] = s(), Asking = act && DIALOGS[act];
   return a($, { children: [
-    selected.rows.some(sourceOf) && a(Button, { small: !0, icon: "redrive", label: `Redrive ${what}`, onClick: () => setAct("redrive"), children: "Redrive" }),
+    sourcesOf(selected).length > 0 && a(Button, { small: !0, icon: "redrive", label: `Redrive ${what}`, onClick: () => setAct("redrive"), children: "Redrive" }),
     a(Button, { small: !0, icon: "arrow", label: `Move ${what}`, onClick: () => setAct("move"), children: "Move" }),
     a(Button, { small: !0, icon: "trash", label: `Delete ${what}`, onClick: () => setAct("delete"), children: "Delete" }),
     Asking && a(Asking, { ...selected, onClose: () => setAct(void 0) })
@@ -359,7 +361,7 @@ async function takeOut({ view, rows, onTaken }, to) {
   return onTaken(skipped), plural(taken.length, "message");
 }
 function RedriveDialog(props) {
-  let sources = [...new Set(props.rows.map(sourceOf).filter(Boolean))], to = sources.length === 1 ? sources[0] : plural(sources.length, "queue"), many = plural(props.rows.filter(sourceOf).length, "message");
+  let sources = [...new Set(sourcesOf(props))], to = sources.length === 1 ? sources[0] : sources.includes(SUBSCRIPTION) ? "their sources" : plural(sources.length, "queue"), many = plural(sourcesOf(props).length, "message"), queues = sources.filter((each) => each !== SUBSCRIPTION).join(", ");
   return a(
     ActDialog,
     {
@@ -368,12 +370,13 @@ function RedriveDialog(props) {
       onClose: props.onClose,
       act: async () => `Moved ${await takeOut(props, "source")} back to ${to}.`,
       children: [
-        a("p", { class: "muted", children: AS_NEW }),
-        a("p", { children: [
+        to !== SUBSCRIPTION && a("p", { class: "muted", children: AS_NEW }),
+        queues && a("p", { children: [
           "Each message returns to its source queue: ",
-          a("b", { children: sources.join(", ") }),
+          a("b", { children: queues }),
           "."
-        ] })
+        ] }),
+        sources.includes(SUBSCRIPTION) && a("p", { children: "A message that a subscription could not deliver goes to that subscription again, and to no other." })
       ]
     }
   );
@@ -488,7 +491,16 @@ function Detail({
   }
   let actions = a($, { children: [
     row && maySend && a(Button, { small: !0, icon: "send", onClick: () => setSending(!0), children: "Send again" }),
-    row && mayTake && (listed ?? row).state !== "GONE" && a(TakeOutButtons, { what: "this message", view, rows: [row], onTaken: taken }),
+    row && mayTake && (listed ?? row).state !== "GONE" && a(
+      TakeOutButtons,
+      {
+        what: "this message",
+        view,
+        rows: [row],
+        forSubscriptions: figures?.forSubscriptions,
+        onTaken: taken
+      }
+    ),
     row && a(
       CopyButton,
       {
@@ -629,7 +641,12 @@ var columnsOf = ({ open, name }) => [
     cell: ({ message }) => a(Preview, { body: message.Body })
   }
 ];
-function List({ mayTake, maySend, ...shown }) {
+function List({
+  mayTake,
+  maySend,
+  forSubscriptions,
+  ...shown
+}) {
   let { view, scan, page } = shown, [ids, setIds] = s([]), [skipped, setSkipped] = s([]), rows = page.rows.toSorted((one, other) => (one.number - other.number) * (view.newestFirst ? -1 : 1)), selected = rows.filter((row) => row.state !== "GONE" && ids.includes(row.message.MessageId)), selection = {
     keys: selected.map((row) => row.number),
     allows: (row) => row.state !== "GONE",
@@ -647,7 +664,16 @@ function List({ mayTake, maySend, ...shown }) {
           selected.length,
           " selected"
         ] }),
-        a("div", { class: "row end", children: a(TakeOutButtons, { what: "selected", view, rows: selected, onTaken: taken }) })
+        a("div", { class: "row end", children: a(
+          TakeOutButtons,
+          {
+            what: "selected",
+            view,
+            rows: selected,
+            forSubscriptions,
+            onTaken: taken
+          }
+        ) })
       ] }) : a(Tally, { ...shown }) }),
       a(
         Table,
@@ -774,7 +800,17 @@ function Browser({
     ask(elsewhere ? { part: view.part + 1, seek: !0 } : { message: page.rows[0]?.number }, "replace");
   }, [view.seek, page, scan.running]), a("div", { class: classes("messages", view.open > 0 && "with-detail"), children: [
     a(Toolbar, { view, scan }),
-    a("div", { class: "stack messages-list", children: a(Loaded, { poll: scan, children: (shown) => a(List, { view, scan, page: shown, mayTake, maySend }) }) }),
+    a("div", { class: "stack messages-list", children: a(Loaded, { poll: scan, children: (shown) => a(
+      List,
+      {
+        view,
+        scan,
+        page: shown,
+        mayTake,
+        maySend,
+        forSubscriptions: figures?.forSubscriptions
+      }
+    ) }) }),
     view.open > 0 && a(
       Detail,
       {

@@ -77,7 +77,13 @@ export function Detail({
         </Button>
       )}
       {row && mayTake && (listed ?? row).state !== "GONE" && (
-        <TakeOutButtons what="this message" view={view} rows={[row]} onTaken={taken} />
+        <TakeOutButtons
+          what="this message"
+          view={view}
+          rows={[row]}
+          forSubscriptions={figures?.forSubscriptions}
+          onTaken={taken}
+        />
       )}
       {row && (
         <CopyButton

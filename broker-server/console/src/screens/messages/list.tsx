@@ -81,7 +81,12 @@ interface Shown {
   page: Page;
 }
 
-export function List({ mayTake, maySend, ...shown }: Shown & { mayTake: boolean; maySend: boolean }) {
+export function List({
+  mayTake,
+  maySend,
+  forSubscriptions,
+  ...shown
+}: Shown & { mayTake: boolean; maySend: boolean; forSubscriptions?: boolean }) {
   const { view, scan, page } = shown;
   // By id: in another part, or in a queue that was made anew, the same numbers are other messages.
   const [ids, setIds] = useState<string[]>([]);
@@ -115,7 +120,13 @@ export function List({ mayTake, maySend, ...shown }: Shown & { mayTake: boolean;
               <>
                 <strong>{selected.length} selected</strong>
                 <div class="row end">
-                  <TakeOutButtons what="selected" view={view} rows={selected} onTaken={taken} />
+                  <TakeOutButtons
+                    what="selected"
+                    view={view}
+                    rows={selected}
+                    forSubscriptions={forSubscriptions}
+                    onTaken={taken}
+                  />
                 </div>
               </>
             ) : (

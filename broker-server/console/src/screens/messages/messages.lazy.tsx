@@ -82,7 +82,16 @@ function Browser({
       <Toolbar view={view} scan={scan} />
       <div class="stack messages-list">
         <Loaded poll={scan}>
-          {(shown) => <List view={view} scan={scan} page={shown} mayTake={mayTake} maySend={maySend} />}
+          {(shown) => (
+            <List
+              view={view}
+              scan={scan}
+              page={shown}
+              mayTake={mayTake}
+              maySend={maySend}
+              forSubscriptions={figures?.forSubscriptions}
+            />
+          )}
         </Loaded>
       </div>
       {view.open > 0 && (

@@ -4,12 +4,15 @@ import { call, type SkippedMessage } from "../../api";
 import { plural } from "../../format";
 import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
 import { nameOf, queueUrl } from "../../session";
+import { SNS_SENDER } from "./failed-delivery";
 import type { Row } from "./scan";
 import type { View } from "./view";
 
 interface Selected {
   view: View;
   rows: Row[];
+  /** Subscriptions send their dead letters to this queue. */
+  forSubscriptions?: boolean;
   onTaken(skipped: SkippedMessage[]): void;
 }
 type DialogProps = Selected & { onClose(): void };
@@ -17,14 +20,24 @@ type DialogProps = Selected & { onClose(): void };
 const DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog };
 const AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.";
 
-const sourceOf = (row: Row) => nameOf(row.message.Attributes.DeadLetterQueueSourceArn ?? "");
+const SUBSCRIPTION = "the subscription";
+
+/** For each row that has one: the name of its source queue, or a word for its subscription. */
+const sourcesOf = ({ rows, forSubscriptions }: Selected) =>
+  rows
+    .map(
+      ({ message: { Attributes } }) =>
+        nameOf(Attributes.DeadLetterQueueSourceArn ?? "") ||
+        (forSubscriptions && Attributes.SenderId === SNS_SENDER ? SUBSCRIPTION : ""),
+    )
+    .filter(Boolean);
 
 export function TakeOutButtons({ what, ...selected }: Selected & { what: "selected" | "this message" }) {
   const [act, setAct] = useState<keyof typeof DIALOGS>();
   const Asking = act && DIALOGS[act];
   return (
     <>
-      {selected.rows.some(sourceOf) && (
+      {sourcesOf(selected).length > 0 && (
         <Button small icon="redrive" label={`Redrive ${what}`} onClick={() => setAct("redrive")}>
           Redrive
         </Button>
@@ -54,9 +67,15 @@ async function takeOut({ view, rows, onTaken }: Selected, to: string): Promise<s
 }
 
 function RedriveDialog(props: DialogProps) {
-  const sources = [...new Set(props.rows.map(sourceOf).filter(Boolean))];
-  const to = sources.length === 1 ? sources[0] : plural(sources.length, "queue");
-  const many = plural(props.rows.filter(sourceOf).length, "message");
+  const sources = [...new Set(sourcesOf(props))];
+  const to =
+    sources.length === 1
+      ? sources[0]
+      : sources.includes(SUBSCRIPTION)
+        ? "their sources"
+        : plural(sources.length, "queue");
+  const many = plural(sourcesOf(props).length, "message");
+  const queues = sources.filter((each) => each !== SUBSCRIPTION).join(", ");
   return (
     <ActDialog
       title="Redrive messages"
@@ -64,10 +83,15 @@ function RedriveDialog(props: DialogProps) {
       onClose={props.onClose}
       act={async () => `Moved ${await takeOut(props, "source")} back to ${to}.`}
     >
-      <p class="muted">{AS_NEW}</p>
-      <p>
-        Each message returns to its source queue: <b>{sources.join(", ")}</b>.
-      </p>
+      {to !== SUBSCRIPTION && <p class="muted">{AS_NEW}</p>}
+      {queues && (
+        <p>
+          Each message returns to its source queue: <b>{queues}</b>.
+        </p>
+      )}
+      {sources.includes(SUBSCRIPTION) && (
+        <p>A message that a subscription could not deliver goes to that subscription again, and to no other.</p>
+      )}
     </ActDialog>
   );
 }

@@ -1,6 +1,6 @@
 // One queue: its head with the acts, and four tabs.
 import type { GetSeriesResult } from "../../api";
-import { Badge, Button, Card, CopyButton, Empty, Loaded, lazy, Menu, Notice, Page, Tabs } from "../../parts";
+import { Badge, Button, Card, CopyButton, Empty, Loaded, lazy, Menu, Page, Tabs } from "../../parts";
 import { usePoll } from "../../poll";
 import { queueHref, setParams, useRoute } from "../../route";
 import { queueUrl } from "../../session";
@@ -49,7 +49,6 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
         tabs={tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))}
       />
       {canRedrive(figures) && may("watch") && <LastRedrive name={name} />}
-      {figures?.onlyForSubscriptions && figures.visible > 0 && (!shown || shown === "messages") && <NoRedrive />}
       {!shown && (
         <Loaded poll={poll}>
           {({ queue, series, clients }) => queue && <Now queue={queue} series={series} clients={clients} may={may} />}
@@ -61,19 +60,6 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
       {shown === "connect" && <Connect name={name} />}
       {isAct(act) && may(act) && <QueueActDialog name={name} act={act} onClose={() => ask()} />}
     </Page>
-  );
-}
-
-function NoRedrive() {
-  return (
-    <Notice>
-      <strong>Redrive is not available for messages that a subscription could not deliver.</strong>
-      <p>
-        Open a message to see its topic, its endpoint and the latest error. If the subscriber is a queue, select the
-        messages and move them to that queue. For other endpoints, process the messages from this queue, or publish them
-        again (every matching subscription then receives them).
-      </p>
-    </Notice>
   );
 }
 

@@ -1,5 +1,5 @@
 // Moving all dead letters back: the dialog that starts it, and its progress with "Stop".
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type QueueFigures, type RunningMove } from "../../api";
 import { count, percent, plural } from "../../format";
@@ -16,37 +16,56 @@ import {
   TextField,
   Time,
 } from "../../parts";
-import { refreshAll, useLoad } from "../../poll";
+import { refreshAll, useLoad, usePoll } from "../../poll";
 import { queueHref } from "../../route";
-import { nameOf, queueArn } from "../../session";
+import { nameOf, queueArn, queueUrl } from "../../session";
 import { isFifo } from "./attributes";
+import { type BatchProgress, redriveInBatches } from "./batches";
 import { namesOf, useAmount, useFeeders } from "./facts";
 import { useQueueRights } from "./rights";
 
 const TARGETS = [
-  ["source", "Source queues"],
+  ["source", "Back to source"],
   ["other", "Another queue"],
 ] as const;
 /** How long a redrive that has ended is still told of. */
 const TOLD_MILLIS = 3_600_000;
 
-const sourceOf = (one: boolean) => (one ? "its source queue" : "their source queues");
+const sourceOf = (one: boolean, kind = "source queue") => (one ? `its ${kind}` : `their ${kind}s`);
 
-/** A redrive needs a source queue. It does not work for a queue that only subscriptions use for their dead letters. */
-export const canRedrive = (queue?: QueueFigures) => !!queue?.takesDeadLetters && !queue.onlyForSubscriptions;
+export const canRedrive = (queue?: QueueFigures) => !!queue?.takesDeadLetters;
+
+/** A redrive that runs in this page, until it ends or its dialog closes. */
+function useBatches(name: string) {
+  const [progress, onProgress] = useState<BatchProgress>();
+  const stop = useMemo(() => new AbortController(), []);
+  useEffect(() => () => stop.abort(), []);
+  async function run(to: string, perSecond: number) {
+    const batches = { queueUrl: queueUrl(name), to, perSecond, signal: stop.signal, onProgress };
+    const { moved, total, skipped } = await redriveInBatches(batches).finally(() => onProgress(undefined));
+    const done = `Redrove ${count(moved)} of ${plural(total, "message")}.`;
+    if (skipped.size === 0 || stop.signal.aborted) return done;
+    refreshAll();
+    throw new Error([done, ...[...skipped].map(([why, many]) => `Skipped ${many}: ${why}.`)].join(" "));
+  }
+  return { progress, run };
+}
 
 export function RedriveDialog({ name, onClose }: { name: string; onClose(): void }) {
   const [to, setTo] = useState<"source" | "other">("source");
   const [other, setOther] = useState("");
   const [perSecond, setPerSecond] = useState("");
   const amount = useAmount(name, "ready");
-  const sources = namesOf(
-    useFeeders(name)?.filter((each) => each.place.kind === "QUEUE"),
-    "DEAD_LETTERS",
-  );
+  const sources = namesOf(useFeeders(name), "DEAD_LETTERS");
+  const { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 });
+  const queue = data?.queue;
+  const inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions;
+  const batches = useBatches(name);
+  const kind = queue?.onlyForSubscriptions ? "subscription" : inBatches ? "source" : "source queue";
   // Each message names its own source, which need not be a queue that sends its dead letters here today.
-  const target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message");
+  const target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
   async function act() {
+    if (inBatches) return batches.run(to === "other" ? queueUrl(target) : "source", Number(perSecond));
     await call("StartMessageMoveTask", {
       SourceArn: queueArn(name),
       DestinationArn: to === "other" ? queueArn(target) : undefined,
@@ -55,7 +74,13 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
     return `Redriving ${amount} to ${target}.`;
   }
   return (
-    <ActDialog title={`Redrive ${name}`} button={`Redrive ${amount} to ${target}`} act={act} onClose={onClose}>
+    <ActDialog
+      title={`Redrive ${name}`}
+      button={`Redrive ${amount} to ${target}`}
+      disabled={!data && !error}
+      act={act}
+      onClose={onClose}
+    >
       <div class="field">
         <span class="label">Destination</span>
         <Choice label="Destination" options={TARGETS} value={to} onChange={setTo} />
@@ -82,9 +107,17 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
         onChange={setPerSecond}
       />
       <p>
-        Messages get a new message ID, and their receive count is reset. This moves <strong>{amount}</strong> to{" "}
-        <strong>{target}</strong>.
+        Messages that go to a queue get a new message ID, and their receive count is reset. This moves{" "}
+        <strong>{amount}</strong> to <strong>{target}</strong>.
       </p>
+      {inBatches && (
+        <p class="muted">
+          Keep this dialog open until the redrive ends. If you close it, the remaining messages stay here.
+        </p>
+      )}
+      {batches.progress && (
+        <Progress label={`Redrive of ${name}`} value={batches.progress.moved} max={batches.progress.total} />
+      )}
     </ActDialog>
   );
 }

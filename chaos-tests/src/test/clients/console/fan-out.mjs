@@ -28,10 +28,11 @@ export async function subscribe(topic, to, filter, dead) {
 
 /** A web server on loopback for the time of a case. It answers notifications with its `status` and `text`. */
 export async function newHook(t) {
-  const hook = { status: 200, text: "", questions: [] };
+  const hook = { status: 200, text: "", questions: [], accepted: [] };
   const server = createServer(async (request, response) => {
     const document = await json(request);
     if (document.Token) hook.questions.push(document);
+    else if (hook.status === 200) hook.accepted.push(document.Message);
     response.writeHead(document.Token ? 200 : hook.status, { Connection: "close" }).end(hook.text);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -15,7 +15,7 @@ async function rejecting(sns, hook, name, deadArn) {
   return TopicArn;
 }
 
-test("a subscription's dead letter shows its message, endpoint and error, and both lists agree", async ({
+test("a subscription's dead letter shows its message, endpoint and error, and is redriven", async ({
   t,
   page,
   open,
@@ -30,7 +30,7 @@ test("a subscription's dead letter shows its message, endpoint and error, and bo
   const row = list.getByRole("row").filter({ hasText: dead.name });
   await refreshedUntil(row.getByText(`from failed deliveries of the topic ${name}`));
   await see(list, hook.url);
-  assert.equal(await row.getByRole("button", { name: "Redrive" }).count(), 0);
+  await row.getByRole("button", { name: "Redrive" }).waitFor();
   await page.getByRole("link", { name: "Topology" }).click();
   for (const text of [dead.name, hook.url]) await see(page.locator(".topo-care"), text);
   await page.setViewportSize({ width: 360, height: 800 });
@@ -43,10 +43,22 @@ test("a subscription's dead letter shows its message, endpoint and error, and bo
   await page.getByRole("cell", { name: 'SNS {"order":17}' }).click();
   const message = page.getByRole("region", { name: "Message 1" });
   for (const text of ['"order": 17', hook.url, "the endpoint answered 410"]) await see(message, text);
-  await see(page, "Redrive is not available");
-  assert.equal(await page.getByRole("button", { name: "Redrive" }).count(), 0);
   await axe(page);
   await picture(page, "failed-delivery");
+
+  // The endpoint still fails, so the message comes back under the next number.
+  await press(message, "Redrive this message");
+  await confirm(page, "Redrive 1 message to the subscription");
+  const browse = async () => (await nodes[0].api("BrowseMessages", { queueUrl: dead.url })).messages ?? [];
+  await until(async () => (await browse())[0]?.peeked.number === 2);
+  hook.status = 200;
+  await open(`#/queues/${dead.name}?act=redrive`);
+  await picture(page, "redrive-subscription");
+  await confirm(page, "Redrive 1 message to its subscription");
+  await see(page, "Redrove 1 of 1 message.");
+  await until(() => hook.accepted.length > 0);
+  assert.deepEqual(hook.accepted, ['{"order":17}']);
+  assert.deepEqual(await browse(), []);
 });
 
 test("after a restart, a subscription's dead letters are dated by the newest", { slow: true, control: true }, async ({
