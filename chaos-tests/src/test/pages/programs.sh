@@ -17,6 +17,10 @@ block java >FirstSession.java
 java -XX:TieredStopAtLevel=1 -cp "$LIBRARIES" FirstSession.java >output
 says 'one tea, please'
 
+page docs/streams.md
+block a-first-session throughput-limits | /usr/bin/python3 - >output
+says 'visitor-17 /checkout'
+
 page docs/clients.md
 block javascript-in-a-web-page >page.mjs
 echo 'console.log(await sqs.listQueues({}))' >>page.mjs

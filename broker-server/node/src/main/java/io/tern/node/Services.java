@@ -106,7 +106,7 @@ final class Services implements AutoCloseable {
   OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
-    return handlers.guarded(authorizer::admit);
+    return handlers.guarded(authorizer::admit).audited(authorizer::auditedArn);
   }
 
   void started() {

@@ -90,6 +90,29 @@ class ServiceDefinitionsTest {
   }
 
   @Test
+  void aLateCommandDoesNotHitTheSuccessorOfAnIdentifiedDefinition() {
+    catalogue.evolve(new Change.LogicAdvanced(Logic.STREAMS.level()));
+    Command lateChange = new PutResource(A, 1, ServiceDefinitions.identified(text("late"), 1));
+    Command lateRemoval = new PutResource(A, 1, ServiceDefinitions.removal(1));
+    ask(new PutResource(A, 0, ServiceDefinitions.identified(text("first"), 1)));
+
+    assertThat(ask(new PutResource(A, 2, ServiceDefinitions.removal(1))))
+        .isEqualTo(new Reply.Outdated());
+    assertThat(ask(lateRemoval)).isEqualTo(new Reply.Done());
+    assertThat(catalogue.topics().resource(A)).isNull();
+    assertThat(ask(lateRemoval)).isEqualTo(new Reply.Outdated());
+
+    ask(new PutResource(A, 0, ServiceDefinitions.identified(text("second"), 2)));
+    for (Command late : List.of(lateChange, lateRemoval, new PutResource(A, 1, text("no id")))) {
+      assertThat(ask(late)).isEqualTo(new Reply.Outdated());
+    }
+    assertThat(catalogue.topics().resource(A))
+        .isEqualTo(new ResourceDefinition(A, 1, ServiceDefinitions.identified(text("second"), 2)));
+    assertThat(ask(new PutResource(A, 1, ServiceDefinitions.identified(text("next"), 2))))
+        .isEqualTo(new Reply.Done());
+  }
+
+  @Test
   void badDefinitionsAreRejected() {
     reachLevel();
     List<Command> bad = new ArrayList<>();

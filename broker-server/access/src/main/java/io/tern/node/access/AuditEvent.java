@@ -71,9 +71,13 @@ public interface AuditEvent {
               : arn.resource().startsWith("endpoint/")
                   ? "AWS::SNS::PlatformEndpoint"
                   : "AWS::SNS::Topic";
+      case "kinesis" ->
+          arn.resource().contains("/consumer/")
+              ? "AWS::Kinesis::StreamConsumer"
+              : "AWS::Kinesis::Stream";
       case "iam" -> "AWS::IAM::Role";
       case "tern" -> "Tern::Cluster";
-      // As arn:aws:kinesis:...:stream/orders is an AWS::Kinesis::Stream.
+      // As arn:aws:events:...:rule/orders is an AWS::Events::Rule.
       default -> {
         String[] kindAndName = arn.resource().split("[/:]", 2);
         String kind = kindAndName.length == 2 ? kindAndName[0] : "resource";

@@ -8,7 +8,17 @@ public final class BuiltInPolicies {
   private static final Map<String, String> DOCUMENTS =
       Map.of(
           "TernFullAccess", document(List.of("*")),
-          "TernSend", document(List.of("sqs:SendMessage", "sqs:GetQueueUrl", "sns:Publish")),
+          "TernSend",
+              document(
+                  List.of(
+                      "sqs:SendMessage",
+                      "sqs:GetQueueUrl",
+                      "sns:Publish",
+                      "kinesis:PutRecord",
+                      "kinesis:PutRecords",
+                      "kinesis:DescribeStream",
+                      "kinesis:DescribeStreamSummary",
+                      "kinesis:ListShards")),
           "TernReceive",
               document(
                   List.of(
@@ -16,7 +26,14 @@ public final class BuiltInPolicies {
                       "sqs:DeleteMessage",
                       "sqs:ChangeMessageVisibility",
                       "sqs:GetQueueUrl",
-                      "sqs:GetQueueAttributes")),
+                      "sqs:GetQueueAttributes",
+                      "kinesis:GetRecords",
+                      "kinesis:GetShardIterator",
+                      "kinesis:SubscribeToShard",
+                      "kinesis:RegisterStreamConsumer",
+                      "kinesis:DescribeStream*",
+                      "kinesis:ListShards",
+                      "kinesis:ListStreamConsumers")),
           "TernReadOnly",
               document(
                   List.of(
@@ -25,6 +42,9 @@ public final class BuiltInPolicies {
                       "sns:Get*",
                       "sns:List*",
                       "sns:CheckIfPhoneNumberIsOptedOut",
+                      "kinesis:Describe*",
+                      "kinesis:List*",
+                      "kinesis:GetResourcePolicy",
                       "tern:Describe*",
                       "tern:ReadMetrics")),
           "TernMetrics", document(List.of("tern:ReadMetrics")));

@@ -38,6 +38,12 @@ public final class AuditLog {
   private static final String CALL_FOR_ROLE =
       CALL + " session={} issuedKey={} sourceIdentity={} subject={}";
 
+  /** Finds what a request is about; see {@link ResourceResolver#auditedArn}. */
+  @FunctionalInterface
+  public interface Arns {
+    Optional<String> of(Caller caller, Message request);
+  }
+
   private AuditLog() {}
 
   /**
@@ -48,6 +54,7 @@ public final class AuditLog {
    * @param error null when it did what it should
    */
   public static void answered(
+      Arns arns,
       Caller caller,
       Message request,
       @Nullable Message response,
@@ -57,12 +64,13 @@ public final class AuditLog {
     if (!call.isChange() && !DATA.isInfoEnabled()) {
       return;
     }
+    String arn = arns.of(caller, request).orElse(null);
     AssumedRole role = AssumedRole.of(request, response).orElse(null);
     List<Object> values =
         new ArrayList<>(
             List.of(
                 call.operation(),
-                target(request),
+                target(request, arn),
                 inLine(caller.senderId()),
                 error == null ? "done" : error.code().shape(),
                 word(caller.identity().accessKey())));
@@ -71,15 +79,15 @@ public final class AuditLog {
       values.addAll(
           List.of(role.sessionName(), role.accessKey(), role.sourceIdentity(), word(subject)));
     }
-    values.add(new AuditRecord(call, caller, request, role, requestId, error));
+    values.add(new AuditRecord(call, caller, request, arn, role, requestId, error));
     LOG.info(role == null ? CALL : CALL_FOR_ROLE, values.toArray());
   }
 
   /** The same for the console, which asks for figures and settings every few seconds. */
   public static void answeredUnlessPolled(
-      Caller caller, Message request, @Nullable TernException error) {
+      Arns arns, Caller caller, Message request, @Nullable TernException error) {
     if (!AuditedCall.of(request).isReadOnly()) {
-      answered(caller, request, null, "", error);
+      answered(arns, caller, request, null, "", error);
     }
   }
 
@@ -159,7 +167,12 @@ public final class AuditLog {
         node,
         inLine(caller.senderId()),
         "begun",
-        new AuditRecord(AuditedCall.of(request), caller, request, null, "", null));
+        new AuditRecord(AuditedCall.of(request), caller, request, null, null, "", null));
+  }
+
+  /** The ARN that the service has found, if it has. */
+  static String target(Message request, @Nullable String arn) {
+    return arn == null ? target(request) : inLine(arn);
   }
 
   /**

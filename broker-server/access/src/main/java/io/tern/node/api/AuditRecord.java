@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call that was answered.
  *
+ * @param arn what the call is about; null unless its service says so
  * @param role null unless the call asks for one
  */
 record AuditRecord(
     AuditedCall call,
     Caller caller,
     Message request,
+    @Nullable String arn,
     @Nullable AssumedRole role,
     String requestId,
     @Nullable TernException error)
@@ -41,7 +43,7 @@ record AuditRecord(
           error.decidedBy().isEmpty() ? error.code().text() : AuditLog.inLine(error.detail()));
       members.put("decidedBy", error.decidedBy());
     }
-    members.put("requestParameters", Map.of("target", AuditLog.target(request)));
+    members.put("requestParameters", Map.of("target", AuditLog.target(request, arn)));
     if (role != null) {
       role.addTo(members);
     }
@@ -57,7 +59,7 @@ record AuditRecord(
   }
 
   private String resource(Needs.Right right) {
-    String text = right.named(request);
+    String text = arn == null ? right.named(request) : arn;
     if (!NAMED_BY_FIELD.contains(call.service())) {
       return text.isEmpty() || Arn.begins(text)
           ? text

@@ -8,6 +8,7 @@ import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -92,6 +93,7 @@ public final class OperationHandlers {
   private final String service;
   private final Map<String, Row<?>> rows = new HashMap<>();
   private Guard guard = (_, _, _) -> RequestAuthorizer.PASSED;
+  private AuditLog.Arns auditedArns = (_, _) -> Optional.empty();
 
   /**
    * A table without handlers.
@@ -170,6 +172,16 @@ public final class OperationHandlers {
   public OperationHandlers guarded(Guard asked) {
     guard = asked;
     return this;
+  }
+
+  /** Sets how the audit log finds what the requests of this table are about. */
+  public OperationHandlers audited(AuditLog.Arns arns) {
+    auditedArns = arns;
+    return this;
+  }
+
+  public AuditLog.Arns auditedArns() {
+    return auditedArns;
   }
 
   /** The keys of the operations that have a handler. */

@@ -15,6 +15,7 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
@@ -142,6 +143,14 @@ public final class RequestAuthorizer {
       }
     }
     return PASSED;
+  }
+
+  /** See {@link ResourceResolver#auditedArn}. */
+  public Optional<String> auditedArn(Caller caller, Message request) {
+    return AuditedCall.of(request)
+        .right(request)
+        .filter(right -> !right.of().isEmpty())
+        .flatMap(right -> resolvers.of(right).auditedArn(caller, request));
   }
 
   /** Checks policies of queues and topics as the cluster's access mode requires. */

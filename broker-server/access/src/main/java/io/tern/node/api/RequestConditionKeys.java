@@ -1,6 +1,10 @@
 package io.tern.node.api;
 
 import com.google.protobuf.Message;
+import io.tern.proto.kinesis.AddTagsToStreamRequest;
+import io.tern.proto.kinesis.CreateStreamRequest;
+import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
+import io.tern.proto.kinesis.RemoveTagsFromStreamRequest;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SubscribeRequest;
@@ -40,6 +44,12 @@ public final class RequestConditionKeys {
       case CreateTopicRequest create -> tags(create.getTagsList());
       case TagResourceRequest tag -> tags(tag.getTagsList());
       case UntagResourceRequest untag -> keys(untag.getTagKeysList());
+      case CreateStreamRequest create -> tags(create.getTagsMap());
+      case RegisterStreamConsumerRequest register -> tags(register.getTagsMap());
+      case AddTagsToStreamRequest tag -> tags(tag.getTagsMap());
+      case RemoveTagsFromStreamRequest untag -> keys(untag.getTagKeysList());
+      case io.tern.proto.kinesis.TagResourceRequest tag -> tags(tag.getTagsMap());
+      case io.tern.proto.kinesis.UntagResourceRequest untag -> keys(untag.getTagKeysList());
       case SubscribeRequest subscribe ->
           Map.of(
               "sns:protocol", List.of(subscribe.getProtocol()),

@@ -31,6 +31,16 @@ public interface ResourceResolver {
     return Optional.empty();
   }
 
+  /**
+   * The ARN that the audit log gives for a request, which may be invalid. A service needs this if
+   * its requests name a resource in several ways, or by a token that must not be logged.
+   *
+   * @return empty to log the field that the operation's description names
+   */
+  default Optional<String> auditedArn(Caller caller, Message request) {
+    return Optional.empty();
+  }
+
   /** An error in the request that the service reports instead of a missing permission. */
   default Optional<TernException> invalidParameter(Message request) {
     return Optional.empty();

@@ -66,7 +66,8 @@ class AuditRecordTest {
         new TernException(new StreamError("ResourceInUseException", 400, "In use."));
 
     assertThat(
-            new AuditRecord(AuditedCall.of(request), TestCaller.signed(), request, null, "", error)
+            new AuditRecord(
+                    AuditedCall.of(request), TestCaller.signed(), request, null, null, "", error)
                 .members())
         .containsEntry("eventSource", "kinesis.amazonaws.com")
         .containsEntry("eventName", "CreateStream")

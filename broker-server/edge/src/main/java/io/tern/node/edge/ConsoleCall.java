@@ -120,7 +120,8 @@ final class ConsoleCall implements Exchange.Handler {
         .handleAsync(
             (result, failure) -> {
               TernException error = failure == null ? null : Failures.told(failure);
-              AuditLog.answeredUnlessPolled(caller, asked, error);
+              AuditLog.answeredUnlessPolled(
+                  visit.services().operations().auditedArns(), caller, asked, error);
               if (error != null) {
                 throw error;
               }

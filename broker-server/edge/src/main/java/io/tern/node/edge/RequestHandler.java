@@ -148,7 +148,8 @@ final class RequestHandler implements Exchange.Handler {
                   error == null ? null : error.code(),
                   clock.monotonicNanos() - started,
                   caller.trace());
-              AuditLog.answered(caller, decoded.request(), message, requestId, error);
+              AuditLog.answered(
+                  operations.auditedArns(), caller, decoded.request(), message, requestId, error);
               if (error != null) {
                 answer.accept(refused(decoded, page, error, requestId));
               } else if (message != null) {

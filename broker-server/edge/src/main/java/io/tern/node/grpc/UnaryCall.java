@@ -94,7 +94,12 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
               TernException error = failure == null ? null : Failures.told(failure);
               home.execute(() -> {
                 AuditLog.answered(
-                    caller, asked, result instanceof Message message ? message : null, "", error);
+                    ports.authorizer()::auditedArn,
+                    caller,
+                    asked,
+                    result instanceof Message message ? message : null,
+                    "",
+                    error);
                 answer(started, result, error);
               });
             });

@@ -19,7 +19,10 @@ public final class AccessRules {
           "sqs:deletequeue",
           "sns:settopicattributes",
           "sns:removepermission",
-          "sns:deletetopic");
+          "sns:deletetopic",
+          "kinesis:putresourcepolicy",
+          "kinesis:deleteresourcepolicy",
+          "kinesis:deletestream");
 
   /** What no policy gives to another account. */
   private static final Set<String> OWNERS_ONLY =
@@ -32,7 +35,10 @@ public final class AccessRules {
           "sqs:removepermission",
           "sqs:setqueueattributes",
           "sqs:tagqueue",
-          "sqs:untagqueue");
+          "sqs:untagqueue",
+          "kinesis:putresourcepolicy",
+          "kinesis:getresourcepolicy",
+          "kinesis:deleteresourcepolicy");
 
   private AccessRules() {}
 

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.tern.proto.access.AccessProto;
 import io.tern.proto.cluster.ClusterProto;
+import io.tern.proto.kinesis.KinesisProto;
 import io.tern.proto.sns.SnsProto;
 import io.tern.proto.sqs.SqsProto;
 import io.tern.proto.sts.StsProto;
@@ -35,7 +36,7 @@ public final class Actions {
     }
   }
 
-  private static final Set<String> SERVICES = Set.of("sqs", "sns", "sts", "tern");
+  private static final Set<String> SERVICES = Set.of("sqs", "sns", "kinesis", "sts", "tern");
   private static final String BATCH = "batch";
 
   /** These are not in the descriptions: one is a page, and two need no access key or permission. */
@@ -136,7 +137,8 @@ public final class Actions {
             SnsProto.getDescriptor(),
             StsProto.getDescriptor(),
             AccessProto.getDescriptor(),
-            ClusterProto.getDescriptor())) {
+            ClusterProto.getDescriptor(),
+            KinesisProto.getDescriptor())) {
       for (ServiceDescriptor service : api.getServices()) {
         for (MethodDescriptor method : service.getMethods()) {
           for (Needs.Right right : Needs.of(method).rights()) {

@@ -23,10 +23,10 @@ public final class PolicyMistakes {
   private static final Pattern ACTION = Pattern.compile("[A-Za-z0-9*?-]+:[A-Za-z0-9*?-]+");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^{}]*}");
 
-  /** No queue, topic or application has a comma, a blank or a character beyond ASCII. */
+  /** No queue, topic, stream or application has a comma, a blank or a character beyond ASCII. */
   private static final Pattern NOT_IN_A_NAME = Pattern.compile("[^!-~]|,");
 
-  private static final Pattern OWN_ARN = Pattern.compile("arn:[^:]*:(sqs|sns|tern):");
+  private static final Pattern OWN_ARN = Pattern.compile("arn:[^:]*:(sqs|sns|kinesis|tern):");
 
   /** Common in policies written for AWS, and not needed by any call here. */
   private static final Set<String> HARMLESS = Set.of("sns:receive", "sts:tagsession");

@@ -9,6 +9,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.streams.Streams;
+import io.tern.node.streams.Throughput;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
@@ -41,7 +42,7 @@ public final class KinesisService implements Service {
 
   @Override
   public List<Tenant> tenants() {
-    return List.of(streams);
+    return List.of(streams, new Throughput(streams));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.tern.node.streams.NewRecord;
 import io.tern.node.streams.PutOutcome;
 import io.tern.node.streams.StreamName;
 import io.tern.node.streams.Streams;
+import io.tern.node.streams.Throughput;
 import io.tern.proto.kinesis.PutRecordRequest;
 import io.tern.proto.kinesis.PutRecordResult;
 import io.tern.proto.kinesis.PutRecordsRequest;
@@ -28,9 +29,11 @@ final class PutApi {
   private static final String KMS = "KMS";
 
   private final Streams streams;
+  private final Throughput throughput;
 
   PutApi(Streams streams) {
     this.streams = streams;
+    this.throughput = new Throughput(streams);
   }
 
   void addTo(OperationHandlers handlers) {
@@ -87,8 +90,7 @@ final class PutApi {
     Function<KinesisStream, CompletableFuture<T>> put =
         stream -> {
           List<NewRecord> records = request.checked(stream, streams.node().clock());
-          return streams
-              .writer()
+          return throughput
               .write(stream, records, home)
               .thenApply(outcomes -> answer.apply(stream, requireAny(outcomes, request.isBatch())));
         };

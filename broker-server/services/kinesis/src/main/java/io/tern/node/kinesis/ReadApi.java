@@ -10,12 +10,14 @@ import io.tern.node.streams.RecordReader;
 import io.tern.node.streams.StreamLimits;
 import io.tern.node.streams.StreamName;
 import io.tern.node.streams.Streams;
+import io.tern.node.streams.Throughput;
 import io.tern.proto.kinesis.GetRecordsRequest;
 import io.tern.proto.kinesis.GetRecordsResult;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.proto.kinesis.GetShardIteratorResult;
 import io.tern.proto.kinesis.StartingPosition;
 import io.tern.proto.streams.Cursor;
+import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.protocols.TernException;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +28,13 @@ final class ReadApi {
   private static final int DEFAULT_LIMIT = 10_000;
 
   private final Streams streams;
+  private final Throughput throughput;
   private final ShardIterators iterators;
   private final StartingPositions positions;
 
   ReadApi(Streams streams, ShardIterators iterators) {
     this.streams = streams;
+    this.throughput = new Throughput(streams);
     this.iterators = iterators;
     this.positions = new StartingPositions(streams.reader(), streams.node().clock());
   }
@@ -62,12 +66,20 @@ final class ReadApi {
             .thenCompose(stream ->
                 positions
                     .find(stream, shard(stream, index), start.build(), caller.home())
-                    .thenApply(position -> {
+                    .thenCompose(position -> {
                       endIfDryRun(request.getDryRun());
-                      return GetShardIteratorResult.newBuilder()
-                          .setShardIterator(iterators.write(stream, index, position))
-                          .build();
+                      return issue(stream, index, position, caller);
                     })));
+  }
+
+  private CompletableFuture<GetShardIteratorResult> issue(
+      KinesisStream stream, int index, Position position, Caller caller) {
+    return throughput
+        .allowIterator(stream, shard(stream, index), caller.home())
+        .thenApply(_ ->
+            GetShardIteratorResult.newBuilder()
+                .setShardIterator(iterators.write(stream, index, position))
+                .build());
   }
 
   /** It never waits for records: Flink reads all its shards in turn on one thread. */
@@ -91,8 +103,7 @@ final class ReadApi {
           }
           ShardDefinition shard = shard(stream, cursor.getShard());
           endIfDryRun(request.getDryRun());
-          return streams
-              .reader()
+          return throughput
               .read(stream, shard, cursor.getPosition(), amount, caller.home())
               .thenApply(page -> result(stream, shard, page));
         };

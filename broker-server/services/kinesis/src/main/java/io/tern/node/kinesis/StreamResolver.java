@@ -13,6 +13,7 @@ import io.tern.proto.kinesis.GetRecordsRequest;
 import io.tern.proto.kinesis.ListShardsRequest;
 import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
 import io.tern.protocols.Needs.Right;
+import io.tern.protocols.TernException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +54,18 @@ record StreamResolver(StreamDirectory directory, WallClock clock) implements Res
     return StreamResource.parse(arn).map(resource -> about(action, resource));
   }
 
+  /** A consumer that the request names without its ARN, and that is gone, has the time 0. */
+  @Override
+  public Optional<String> auditedArn(Caller caller, Message request) {
+    try {
+      return Optional.of(about("", resourceOf(caller, request)).resource());
+    } catch (TernException _) {
+      return Optional.of("");
+    }
+  }
+
   /** Uses the same methods as the operations, so that both mean the same resource. */
-  static StreamResource resourceOf(Caller caller, Message request) {
+  private static StreamResource resourceOf(Caller caller, Message request) {
     if (StreamNames.has(request, "resource_arn")) {
       return StreamResource.ofArn(StreamNames.text(request, "resource_arn"));
     }
