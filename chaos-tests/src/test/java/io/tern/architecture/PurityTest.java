@@ -40,6 +40,13 @@ class PurityTest {
   }
 
   @Test
+  void theRulesOfShardsAreDeterministicToo() {
+    String shards = "io.tern.node.shards..";
+    noSystem(shards).check(shipped);
+    noHashOrder(shards).check(shipped);
+  }
+
+  @Test
   void oneClassEachOfServerClientAndCommandReadsClocks() {
     clocksOnlyIn(
             ALL,
