@@ -80,7 +80,7 @@ class StreamAccessTest {
   void everyWayOfNamingAStreamIsCheckedAgainstThatStream() {
     create("mine");
     create("theirs");
-    KinesisClient ann = user("", "ann", allow("kinesis:*", arn("mine"), ""));
+    KinesisClient anna = user("", "anna", allow("kinesis:*", arn("mine"), ""));
     String consumer = register(owner, "mine", Map.of());
 
     for (String stream : List.of("mine", "theirs")) {
@@ -88,11 +88,11 @@ class StreamAccessTest {
       String token = owner.listShards(r -> r.streamName(stream).maxResults(1)).nextToken();
       for (Runnable call :
           List.<Runnable>of(
-              () -> ann.getRecords(r -> r.shardIterator(iterator)),
-              () -> ann.listShards(r -> r.nextToken(token)),
-              () -> ann.describeStream(r -> r.streamARN(arn(stream))),
-              () -> ann.listTagsForResource(r -> r.resourceARN(arn(stream))),
-              () -> ann.listStreamConsumers(r -> r.streamARN(arn(stream))))) {
+              () -> anna.getRecords(r -> r.shardIterator(iterator)),
+              () -> anna.listShards(r -> r.nextToken(token)),
+              () -> anna.describeStream(r -> r.streamARN(arn(stream))),
+              () -> anna.listTagsForResource(r -> r.resourceARN(arn(stream))),
+              () -> anna.listStreamConsumers(r -> r.streamARN(arn(stream))))) {
         if (stream.equals("mine")) {
           call.run();
         } else {
@@ -101,12 +101,12 @@ class StreamAccessTest {
       }
     }
     String theirs = iterator(owner, "theirs");
-    denied(() -> ann.getRecords(r -> r.shardIterator(theirs).streamARN(arn("mine"))));
-    invalid(() -> ann.deleteStream(r -> r.streamName("theirs").streamARN(arn("mine"))));
-    denied(() -> ann.describeStreamConsumer(r -> r.streamARN(arn("mine")).consumerName("c")))
+    denied(() -> anna.getRecords(r -> r.shardIterator(theirs).streamARN(arn("mine"))));
+    invalid(() -> anna.deleteStream(r -> r.streamName("theirs").streamARN(arn("mine"))));
+    denied(() -> anna.describeStreamConsumer(r -> r.streamARN(arn("mine")).consumerName("c")))
         .contains(consumer);
-    assertThat(check("ann", "kinesis:putrecord", "mine")).isTrue();
-    assertThat(check("ann", "kinesis:PutRecord", arn("theirs"))).isFalse();
+    assertThat(check("anna", "kinesis:putrecord", "mine")).isTrue();
+    assertThat(check("anna", "kinesis:PutRecord", arn("theirs"))).isFalse();
   }
 
   @Test

@@ -73,7 +73,7 @@ public final class StreamEdits {
     return put(name, 0, KinesisStream.attributes(checkSize(name, stream.build())), home)
         .thenAccept(created -> {
           if (!created) {
-            throw KinesisError.IN_USE.with("Stream " + name.underAccount() + " already exists.");
+            throw name.alreadyExists();
           }
         });
   }
