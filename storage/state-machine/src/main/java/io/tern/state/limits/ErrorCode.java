@@ -122,11 +122,7 @@ public enum ErrorCode implements ApiError {
 
   // Encryption with a managed key; the texts say what each one is.
   KMS_ACCESS_DENIED(
-      SQS,
-      "KmsAccessDenied",
-      "KMS.AccessDeniedException",
-      400,
-      "You are not authorized to use the KMS key."),
+      SQS, "KmsAccessDenied", "KMS.AccessDeniedException", 400, "Access to KMS was denied."),
   KMS_DISABLED(SQS, "KmsDisabled", "KMS.DisabledException", 400, "The KMS key is disabled."),
   KMS_INVALID_KEY_USAGE(
       SQS,
@@ -135,18 +131,9 @@ public enum ErrorCode implements ApiError {
       400,
       "The KMS key cannot be used for this operation."),
   KMS_INVALID_STATE(
-      SQS,
-      "KmsInvalidState",
-      "KMS.InvalidStateException",
-      400,
-      "The state of the KMS key does not allow this request."),
+      SQS, "KmsInvalidState", "KMS.InvalidStateException", 400, "The KMS key is not usable."),
   KMS_NOT_FOUND(SQS, "KmsNotFound", "KMS.NotFoundException", 400, "The KMS key was not found."),
-  KMS_OPT_IN_REQUIRED(
-      SQS,
-      "KmsOptInRequired",
-      "KMS.OptInRequired",
-      400,
-      "The access key needs a subscription for the KMS service."),
+  KMS_OPT_IN_REQUIRED(SQS, "KmsOptInRequired", "KMS.OptInRequired", 400, "KMS requires an opt-in."),
   KMS_THROTTLED(
       SQS, "KmsThrottled", "KMS.ThrottlingException", 400, "The request was throttled by KMS."),
 
@@ -171,8 +158,7 @@ public enum ErrorCode implements ApiError {
   ENDPOINT_NOT_FOUND(SNS, "NotFound", 404, "Endpoint does not exist"),
   /** What is to be tagged, or a number of the SMS sandbox. */
   SNS_RESOURCE_NOT_FOUND(SNS, "ResourceNotFound", 404, "Resource does not exist"),
-  AUTHORIZATION_ERROR(
-      SNS, "AuthorizationError", 403, "You are not authorized to perform this action."),
+  AUTHORIZATION_ERROR(SNS, "AuthorizationError", 403, "You are not authorized."),
   SNS_INTERNAL_ERROR(SNS, "InternalError", 500, "The request failed because of an internal error."),
   /** Too many SMS requests; every other one is refused with THROTTLING. */
   THROTTLED(SNS, "Throttled", 429, "Rate exceeded"),
@@ -208,13 +194,11 @@ public enum ErrorCode implements ApiError {
   CONCURRENT_ACCESS(SNS, "ConcurrentAccess", 400, "The resource is being changed; try again."),
   /** DeleteTopic while the topic has an archive policy. */
   INVALID_STATE(SNS, "InvalidState", 400, "The topic's state forbids the request."),
-  SNS_KMS_ACCESS_DENIED(SNS, "KMSAccessDenied", 400, "You are not authorized to use the KMS key."),
+  SNS_KMS_ACCESS_DENIED(SNS, "KMSAccessDenied", 400, "Access to KMS was denied."),
   SNS_KMS_DISABLED(SNS, "KMSDisabled", 400, "The KMS key is disabled."),
-  SNS_KMS_INVALID_STATE(
-      SNS, "KMSInvalidState", 400, "The state of the KMS key does not allow this request."),
+  SNS_KMS_INVALID_STATE(SNS, "KMSInvalidState", 400, "The KMS key is not usable."),
   SNS_KMS_NOT_FOUND(SNS, "KMSNotFound", 400, "The KMS key was not found."),
-  SNS_KMS_OPT_IN_REQUIRED(
-      SNS, "KMSOptInRequired", 403, "The access key needs a subscription for the KMS service."),
+  SNS_KMS_OPT_IN_REQUIRED(SNS, "KMSOptInRequired", 403, "KMS requires an opt-in."),
   SNS_KMS_THROTTLING(SNS, "KMSThrottling", 400, "The request was throttled by KMS."),
   OPTED_OUT(SNS, "OptedOut", 400, "The phone number has opted out of messages."),
   USER_ERROR(SNS, "UserError", 400, "A parameter of the request is invalid."),
