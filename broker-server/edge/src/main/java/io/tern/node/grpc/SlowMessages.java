@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -15,7 +16,6 @@ import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,8 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
 
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-    return new Incoming(loops.current());
+    String service = MethodDescriptor.extractFullServiceName(method);
+    return new Incoming(loops.current(), messageBytes.getOrDefault(service, Limits.REQUEST_BYTES));
   }
 
   @Override
@@ -61,26 +62,15 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
     ServerCall.Listener<Q> listener = next.startCall(endable, headers);
     incoming.started(
         call.getMethodDescriptor().getType().clientSendsOneMessage(),
-        messageBytes.getOrDefault(
-            call.getMethodDescriptor().getServiceName(), Limits.REQUEST_BYTES),
-        status -> {
-          endable.close(status, new Metadata());
+        () -> {
+          endable.end();
           listener.onCancel();
         });
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
-      public void onMessage(Q message) {
-        if (!incoming.isTooLarge) {
-          super.onMessage(message);
-        }
-      }
-
-      @Override
       public void onHalfClose() {
         incoming.forget();
-        if (!incoming.isTooLarge) {
-          super.onHalfClose();
-        }
+        super.onHalfClose();
       }
     };
   }
@@ -90,16 +80,16 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
    */
   private final class Incoming extends ServerStreamTracer {
     private final Executor home;
-    private @Nullable Consumer<Status> end;
-    private int mostBytes = Integer.MAX_VALUE;
-    private boolean isTooLarge;
+    private final int mostBytes;
+    private @Nullable Runnable end;
     private BodyBudget.@Nullable Upload upload;
     private boolean isOnly;
     private int bytes;
     private int messages;
 
-    Incoming(Executor home) {
+    Incoming(Executor home, int mostBytes) {
       this.home = home;
+      this.mostBytes = mostBytes;
     }
 
     @Override
@@ -107,8 +97,7 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
       return context.withValue(INCOMING, this);
     }
 
-    void started(boolean hasOneMessage, int mostMessageBytes, Consumer<Status> ending) {
-      mostBytes = mostMessageBytes;
+    void started(boolean hasOneMessage, Runnable ending) {
       isOnly = hasOneMessage;
       end = ending;
       if (hasOneMessage) {
@@ -126,9 +115,11 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
       BodyBudget.Upload current = upload == null ? begin() : upload;
       upload = current;
       bytes += (int) more;
-      if (bytes > mostBytes && !isTooLarge) {
-        isTooLarge = true;
-        home.execute(this::tooLarge);
+      if (bytes > mostBytes) {
+        // As gRPC does at its own limit: this also resets the stream, which closing would not.
+        throw Status.RESOURCE_EXHAUSTED
+            .withDescription("gRPC message exceeds maximum size " + mostBytes)
+            .asRuntimeException();
       }
       if (!current.comes((int) more, (int) more, bytes)) {
         int message = messages;
@@ -161,17 +152,7 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
     private void tooSlow(int message) {
       if (message == messages && end != null) {
         forget();
-        end.accept(Status.UNAVAILABLE.withDescription("The message did not arrive in time."));
-      }
-    }
-
-    /** In the words that gRPC has for its own limit. */
-    private void tooLarge() {
-      if (end != null) {
-        forget();
-        end.accept(
-            Status.RESOURCE_EXHAUSTED.withDescription(
-                "gRPC message exceeds maximum size " + mostBytes));
+        end.run();
       }
     }
   }
@@ -182,6 +163,14 @@ final class SlowMessages extends ServerStreamTracer.Factory implements ServerInt
 
     Endable(ServerCall<Q, A> call) {
       super(call);
+    }
+
+    void end() {
+      if (!ended) {
+        close(
+            Status.UNAVAILABLE.withDescription("The message did not arrive in time."),
+            new Metadata());
+      }
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.streams.Streams;
+import io.tern.node.streams.SubscriptionClaims;
 import io.tern.node.streams.Throughput;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
@@ -20,9 +21,11 @@ import java.util.Optional;
 public final class KinesisService implements Service {
   private final ServiceWire wire = ServiceWire.kinesis();
   private final Streams streams;
+  private final FanOutApi fanOut;
 
   public KinesisService(NodeContext node) {
     this.streams = Streams.of(node);
+    this.fanOut = new FanOutApi(streams);
   }
 
   @Override
@@ -42,7 +45,8 @@ public final class KinesisService implements Service {
 
   @Override
   public List<Tenant> tenants() {
-    return List.of(streams, new Throughput(streams));
+    return List.of(
+        streams, new Throughput(streams), SubscriptionClaims.tenant(streams.node().clock()));
   }
 
   @Override
@@ -58,7 +62,13 @@ public final class KinesisService implements Service {
     new PolicyApi(streams).addTo(handlers);
     new PutApi(streams).addTo(handlers);
     new ReadApi(streams, new ShardIterators(clusterKey, streams.node().clock())).addTo(handlers);
+    fanOut.addTo(handlers, authorizer);
     EmptyLists.addTo(handlers);
     return handlers.validated(new RequestConstraints(wire.table()));
+  }
+
+  @Override
+  public void stopping() {
+    fanOut.stop();
   }
 }

@@ -36,6 +36,20 @@ record SequenceNumber(long epochSeconds, int shard, long number, long seconds) {
     return of(shard, 0, shard.getEpochSeconds() * 1_000);
   }
 
+  /**
+   * Lower than that of the record with this number, and higher than those of all before it. No
+   * record has it, so reading at it and reading after it are the same.
+   */
+  static SequenceNumber before(ShardDefinition shard, long number) {
+    return new SequenceNumber(
+        shard.getEpochSeconds(), shard.getIndex(), Math.max(0, number - 1), SECONDS_MASK);
+  }
+
+  /** Whether it was made by {@link #before}. */
+  boolean isBetweenRecords() {
+    return seconds == SECONDS_MASK;
+  }
+
   /** Higher than those of all records of a closed shard. */
   static SequenceNumber ending(ShardDefinition shard) {
     return of(shard, Long.MAX_VALUE, shard.getClosedMillis());

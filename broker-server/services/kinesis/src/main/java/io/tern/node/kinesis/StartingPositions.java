@@ -36,8 +36,10 @@ record StartingPositions(RecordReader reader, WallClock clock) {
     Position.Builder position = Position.newBuilder();
     if (needsNumber) {
       // The shard's ending sequence number has the highest number, and nothing comes after it.
-      long number = Math.min(Long.MAX_VALUE - 1, number(stream, shard, start.getSequenceNumber()));
-      position.setNumber(type.equals(AFTER_NUMBER) ? number + 1 : number);
+      SequenceNumber given = parse(stream, shard, start.getSequenceNumber());
+      long number = Math.min(Long.MAX_VALUE - 1, given.number());
+      position.setNumber(
+          type.equals(AFTER_NUMBER) || given.isBetweenRecords() ? number + 1 : number);
     } else if (type.equals("LATEST") || (type.equals(AT_TIMESTAMP) && isJustAhead(start))) {
       return reader.end(stream, shard, home);
     } else if (type.equals(AT_TIMESTAMP)) {
@@ -63,7 +65,7 @@ record StartingPositions(RecordReader reader, WallClock clock) {
     return start.getTimestamp() > nowMillis;
   }
 
-  private static long number(KinesisStream stream, ShardDefinition shard, String text) {
+  private static SequenceNumber parse(KinesisStream stream, ShardDefinition shard, String text) {
     String id = ShardIds.of(shard.getIndex());
     String invalid =
         "StartingSequenceNumber %s used in GetShardIterator on shard %s in stream %s is invalid"
@@ -84,6 +86,6 @@ record StartingPositions(RecordReader reader, WallClock clock) {
       throw KinesisError.INVALID_ARGUMENT.with(
           invalid + " because it did not come from this stream.");
     }
-    return parsed.number();
+    return parsed;
   }
 }

@@ -1,0 +1,94 @@
+package io.tern.node.streams;
+
+import io.tern.node.config.WallClock;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderTask;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.raft.RaftFailure;
+import io.tern.proto.fanout.Claim;
+import io.tern.proto.fanout.ClaimResult;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Which subscription each consumer has to each shard of a partition. Only the leader knows it, in
+ * memory: after an election the subscriptions renew their claims, and of two the later one wins.
+ */
+public final class SubscriptionClaims implements LeaderTask {
+  public static final LeaderCall<Claim, ClaimResult> CALL =
+      LeaderCall.of(
+          "kinesis.claim",
+          Codec.of(Claim.parser()),
+          Codec.of(ClaimResult.parser()),
+          (term, claim, _) -> {
+            boolean isGranted = term.leaderTask(SubscriptionClaims.class).decide(claim);
+            return CompletableFuture.completedFuture(
+                ClaimResult.newBuilder().setGranted(isGranted).build());
+          });
+
+  private record Place(long stream, int shard, String consumer) {}
+
+  private record Holder(long id, long beganMillis, long renewedMillis) {}
+
+  private final WallClock clock;
+
+  /** The one that was renewed longest ago comes first. */
+  private final SequencedMap<Place, Holder> holders = new LinkedHashMap<>();
+
+  SubscriptionClaims(WallClock clock) {
+    this.clock = clock;
+  }
+
+  /** Gives each term of a data partition a table of its own. */
+  public static Tenant tenant(WallClock clock) {
+    return new Tenant() {
+      @Override
+      public void join(LeaderTerm term) {
+        if (!term.partition().isCatalogue()) {
+          term.add(new SubscriptionClaims(clock));
+        }
+      }
+
+      @Override
+      public List<LeaderCall<?, ?>> calls() {
+        return List.of(CALL);
+      }
+    };
+  }
+
+  /** Whether the subscription may begin, or go on. */
+  synchronized boolean decide(Claim claim) {
+    long now = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+    while (!holders.isEmpty()
+        && now - holders.firstEntry().getValue().renewedMillis() > FanOutLimits.CLAIM_MILLIS) {
+      holders.pollFirstEntry();
+    }
+    Place place = new Place(claim.getStream(), claim.getShard(), claim.getConsumer());
+    Holder holder = holders.get(place);
+    long beganMillis = now - claim.getAgeMillis();
+    if (holder != null && holder.id() != claim.getId()) {
+      boolean takesOver =
+          switch (claim.getStep()) {
+            case BEGIN -> now - holder.beganMillis() >= FanOutLimits.TAKEOVER_MILLIS;
+            case RENEW -> beganMillis > holder.beganMillis();
+            case END, UNRECOGNIZED -> false;
+          };
+      if (!takesOver) {
+        return false;
+      }
+    }
+    if (claim.getStep() == Claim.Step.END) {
+      holders.remove(place);
+    } else if (holder == null && holders.size() >= FanOutLimits.CLAIMS) {
+      throw RaftFailure.unavailable("The shards of this partition have too many subscriptions");
+    } else {
+      holders.putLast(place, new Holder(claim.getId(), beganMillis, now));
+    }
+    return true;
+  }
+}
