@@ -13,13 +13,20 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /** The files in one node's data folder, to be damaged or searched. */
 public final class DataFiles {
   private static final int EVERY_BYTES = 4_096;
   private static final Pattern GROUP = Pattern.compile("-([0-9a-f]{12})/current/");
+
+  private static final Pattern STREAM_SEGMENT =
+      Pattern.compile("partitions/[0-9]+/segments/[0-9]+/.*");
 
   private final Path data;
 
@@ -82,9 +89,32 @@ public final class DataFiles {
     }
   }
 
-  /** The segments of all Raft logs that contain one of these ASCII texts. */
+  /** The files that hold the records of streams, in the order of their paths. */
+  public List<Path> streamSegments() {
+    return matching(data.resolve("partitions"), "[0-9]+").stream()
+        .filter(file -> STREAM_SEGMENT.matcher(data.relativize(file).toString()).matches())
+        .sorted()
+        .toList();
+  }
+
+  /** The size and checksum of each of them, by its path in the data folder. */
+  public Map<String, String> streamSegmentChecksums() {
+    Map<String, String> checksums = new TreeMap<>();
+    for (Path file : streamSegments()) {
+      byte[] bytes = content(file).getBytes(StandardCharsets.ISO_8859_1);
+      CRC32 crc = new CRC32();
+      crc.update(bytes);
+      checksums.put(
+          data.relativize(file).toString(),
+          "%d bytes, CRC %08x".formatted(bytes.length, crc.getValue()));
+    }
+    return checksums;
+  }
+
+  /** The segments of Raft logs and of streams that contain one of these ASCII texts. */
   public List<Path> logsContaining(List<String> texts) {
-    return matching(data.resolve("raft"), "log_.*").stream()
+    return Stream.concat(
+            matching(data.resolve("raft"), "log_.*").stream(), streamSegments().stream())
         .filter(segment -> texts.stream().anyMatch(content(segment)::contains))
         .toList();
   }

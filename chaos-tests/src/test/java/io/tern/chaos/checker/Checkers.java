@@ -20,6 +20,11 @@ public final class Checkers {
         new PurgeChecker(),
         new AdministrationChecker(),
         new SequenceChecker(),
+        new StreamLossChecker(),
+        new StreamOrderChecker(),
+        new StreamRecordsChecker(),
+        new StreamLineageChecker(),
+        new StreamNotFoundChecker(),
         new GapsChecker());
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.chaos.checker;
 
+import io.tern.chaos.history.Call;
 import io.tern.chaos.history.Call.ChangeVisibility;
 import io.tern.chaos.history.Call.CreateQueue;
 import io.tern.chaos.history.Call.CreateTopic;
@@ -68,7 +69,9 @@ public final class GapsChecker implements Checker {
   }
 
   private static boolean isSend(Operation operation) {
-    return operation.call() instanceof Send || operation.call() instanceof Publish;
+    return operation.call() instanceof Send
+        || operation.call() instanceof Publish
+        || operation.call() instanceof Call.PutRecord;
   }
 
   private static boolean isDefinition(Operation operation) {
@@ -81,7 +84,11 @@ public final class GapsChecker implements Checker {
           ChangeVisibility _,
           Purge _,
           StartMove _,
-          GetAttribute _ ->
+          GetAttribute _,
+          Call.PutRecord _,
+          Call.GetRecords _,
+          Call.ListShards _,
+          Call.Reshard _ ->
           false;
     };
   }

@@ -22,6 +22,19 @@ public final class Judgement {
     return judged;
   }
 
+  /** Every violation, and everything that is undecided, with the name of its checker. */
+  public static List<String> complaints(History history) {
+    List<String> complaints = new ArrayList<>();
+    for (Checker checker : Checkers.all()) {
+      Verdict verdict = checker.check(history);
+      verdict.violations().forEach(each -> complaints.add(checker.name() + ": " + each));
+      if (verdict.undecided() > 0) {
+        complaints.add("undecided by " + checker.name() + ": " + verdict.undecided());
+      }
+    }
+    return complaints;
+  }
+
   private static WorkloadVerdicts of(String workload, History history) {
     long ok = count(history.operations(), Outcome.OK);
     long fail = count(history.operations(), Outcome.FAIL);

@@ -1,6 +1,7 @@
 package io.tern.chaos.history;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What the cluster answered to a {@link Call} that ended OK. */
@@ -20,4 +21,23 @@ public sealed interface Answer {
   record Received(List<Delivery> deliveries) implements Answer {}
 
   record Value(@Nullable String value) implements Answer {}
+
+  record Written(String shard, String sequenceNumber) implements Answer {}
+
+  /**
+   * One page of a shard.
+   *
+   * @param caughtUp whether the shard had no further record
+   * @param children the id of each child with those of its parents; empty unless the shard has
+   *     ended
+   */
+  record Records(List<StreamRecord> records, boolean caughtUp, Map<String, List<String>> children)
+      implements Answer {
+
+    public boolean endsShard() {
+      return !children.isEmpty();
+    }
+  }
+
+  record Shards(List<ListedShard> shards) implements Answer {}
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What was asked of the cluster. Queues and topics are named, not addressed. */
 public sealed interface Call {
-  /** The queue or topic that it concerns. */
+  /** The queue, topic or stream that it concerns. */
   String target();
 
   /**
@@ -64,4 +64,22 @@ public sealed interface Call {
   record CreateTopic(String target) implements Call {}
 
   record DeleteTopic(String target) implements Call {}
+
+  /**
+   * One record for a stream; an entry of a batch is a call of its own. Only one client writes a
+   * key.
+   *
+   * @param data its {@link StreamRecord#summary}, which no other record has
+   */
+  record PutRecord(String target, String key, String data) implements Call {}
+
+  /**
+   * @param after the sequence number of the last record that this reader has; null at the start
+   */
+  record GetRecords(String target, String shard, @Nullable String after) implements Call {}
+
+  record ListShards(String target) implements Call {}
+
+  /** A split, a merge or a new shard count, described for the reader of a history. */
+  record Reshard(String target, String change) implements Call {}
 }

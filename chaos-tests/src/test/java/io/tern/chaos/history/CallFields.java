@@ -40,7 +40,20 @@ final class CallFields {
         json.writeStringField("value", set.value());
       }
       case Call.GetAttribute get -> json.writeStringField("name", get.name());
-      case Call.Purge _, Call.DeleteQueue _, Call.CreateTopic _, Call.DeleteTopic _ -> {}
+      case Call.PutRecord put -> {
+        json.writeStringField("key", put.key());
+        json.writeStringField("data", put.data());
+      }
+      case Call.GetRecords get -> {
+        json.writeStringField("shard", get.shard());
+        json.writeStringField("after", get.after());
+      }
+      case Call.Reshard reshard -> json.writeStringField("change", reshard.change());
+      case Call.Purge _,
+          Call.DeleteQueue _,
+          Call.CreateTopic _,
+          Call.DeleteTopic _,
+          Call.ListShards _ -> {}
     }
   }
 
@@ -87,6 +100,11 @@ final class CallFields {
       case "GetAttribute" -> new Call.GetAttribute(target, call.text("name"));
       case "CreateTopic" -> new Call.CreateTopic(target);
       case "DeleteTopic" -> new Call.DeleteTopic(target);
+      case "PutRecord" -> new Call.PutRecord(target, call.text("key"), call.text("data"));
+      case "GetRecords" ->
+          new Call.GetRecords(target, call.text("shard"), call.textOrNull("after"));
+      case "ListShards" -> new Call.ListShards(target);
+      case "Reshard" -> new Call.Reshard(target, call.text("change"));
       default -> throw new IOException("no such call: " + call.text("is"));
     };
   }

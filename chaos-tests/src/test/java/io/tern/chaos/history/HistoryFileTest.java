@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,12 @@ class HistoryFileTest {
           new Call.SetAttribute("q", "a", "b"),
           new Call.GetAttribute("q", "a"),
           new Call.CreateTopic("t"),
-          new Call.DeleteTopic("t"));
+          new Call.DeleteTopic("t"),
+          new Call.PutRecord("s", "k", "d"),
+          new Call.GetRecords("s", "s0", null),
+          new Call.GetRecords("s", "s0", "7"),
+          new Call.ListShards("s"),
+          new Call.Reshard("s", "split s0"));
 
   private static final List<Answer> ANSWERS =
       List.of(
@@ -44,7 +50,15 @@ class HistoryFileTest {
                   new Delivery("id", "body", "md5", "r", 1, null, null, Map.of()),
                   new Delivery("id2", "", "md5", "r", 2, "g", "7", Map.of("k", "v")))),
           new Answer.Value(null),
-          new Answer.Value("v"));
+          new Answer.Value("v"),
+          new Answer.Written("s0", "7"),
+          new Answer.Records(
+              List.of(new StreamRecord("7", "k", "d")), true, Map.of("s2", List.of("s0", "s1"))),
+          new Answer.Shards(
+              List.of(
+                  new ListedShard("s0", BigInteger.ZERO, BigInteger.TEN, List.of(), "9"),
+                  new ListedShard(
+                      "s2", BigInteger.ZERO, BigInteger.TEN, List.of("s0", "s1"), null))));
 
   @TempDir private Path folder;
 

@@ -65,6 +65,13 @@ final class OperationLines {
         json.writeStringField("is", "value");
         json.writeStringField("value", value.value());
       }
+      case Answer.Written written -> {
+        json.writeStringField("is", "written");
+        json.writeStringField("shard", written.shard());
+        json.writeStringField("sequenceNumber", written.sequenceNumber());
+      }
+      case Answer.Records page -> StreamFields.write(json, page);
+      case Answer.Shards listing -> StreamFields.write(json, listing);
     }
   }
 
@@ -84,6 +91,9 @@ final class OperationLines {
         yield new Answer.Received(deliveries);
       }
       case "value" -> new Answer.Value(answer.textOrNull("value"));
+      case "written" -> new Answer.Written(answer.text("shard"), answer.text("sequenceNumber"));
+      case "records" -> StreamFields.records(answer);
+      case "shards" -> StreamFields.shards(answer);
       default -> throw new IOException("no such answer: " + answer.text("is"));
     };
   }

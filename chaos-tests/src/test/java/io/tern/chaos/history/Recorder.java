@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the operations of all clients of a run, from any thread. Workloads and nemeses fill it. */
@@ -21,10 +22,21 @@ public final class Recorder {
       new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<FaultEvent> faults = new ConcurrentLinkedQueue<>();
 
+  private final LongSupplier nanos;
+
+  public Recorder() {
+    this(System::nanoTime);
+  }
+
+  /** With the clock of a simulation. */
+  public Recorder(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
   /** A call that has begun and not ended. */
   public final class Begun {
     private final long id = ids.incrementAndGet();
-    private final long invokedNanos = System.nanoTime();
+    private final long invokedNanos = nanos.getAsLong();
     private final String workload;
     private final String client;
     private final String node;
@@ -51,7 +63,7 @@ public final class Recorder {
               client,
               node,
               invokedNanos,
-              System.nanoTime(),
+              nanos.getAsLong(),
               outcome,
               error,
               call,

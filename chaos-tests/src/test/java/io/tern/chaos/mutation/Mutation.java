@@ -12,7 +12,7 @@ public enum Mutation {
       List.of(
           new Edit(
               "broker-server/runtime/src/main/java/io/tern/node/raft/RaftMaintenance.java",
-              "checkpointIsDue(settings.snapshotLogBytes(), intervalOver)",
+              "checkpointIsDue(threshold(partition), intervalOver)",
               "checkpointIsDue(32_768, intervalOver)"),
           new Edit(
               "storage/disk/src/main/java/io/tern/disk/QueueImageReader.java",
@@ -37,6 +37,14 @@ public enum Mutation {
               "storage/state-machine/src/main/java/io/tern/state/crossing/Inbox.java",
               "if (entry.number() == last + 1) {",
               "if (entry.number() >= 0) {"))),
+
+  /** A closed shard reports its end at once, without the records that the reader still lacks. */
+  CLOSED_SHARDS_END_EARLY(
+      List.of(
+          new Edit(
+              "broker-server/services/kinesis/src/main/java/io/tern/node/shards/ShardReader.java",
+              "|| end.getStoredBytes() == 0",
+              "|| end.getStoredBytes() == 0 || !Shards.isOpen(stream, request.getShard())"))),
 
   /** No bug but the version after this one: it knows one more gate. */
   NEXT_VERSION(

@@ -1,7 +1,5 @@
 package io.tern.chaos.nemesis;
 
-import static org.awaitility.Awaitility.await;
-
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
 import java.io.IOException;
@@ -9,21 +7,22 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.sqs.SqsClient;
 
-/** One bit of one node's files is not what was written; the node finds out when it starts. */
+/**
+ * One bit of one node's files is not what was written; the node finds out when it starts or reads
+ * it.
+ */
 final class FlippedBit implements Nemesis {
   /** In which files. */
   enum Where {
     LOG("flip-log"),
     SNAPSHOT("flip-snapshot"),
-    TABLE("flip-table");
+    TABLE("flip-table"),
+    SEGMENT("flip-segment");
 
     private final String title;
 
@@ -34,10 +33,6 @@ final class FlippedBit implements Nemesis {
 
   /** Fewer would be no middle of a log. */
   private static final int LEAST_ENTRIES = 4;
-
-  private static final int FILLER_BYTES = 600_000;
-  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration CHECKPOINT_WITHIN = Duration.ofMinutes(3);
 
   private record Place(Path file, long offset) {}
 
@@ -60,14 +55,20 @@ final class FlippedBit implements Nemesis {
   @Override
   public Fault inject(ContainerCluster cluster, Random chance) {
     ContainerNode node = Chance.node(cluster, chance);
-    if (where != Where.LOG) {
-      awaitCheckpoint(cluster, node);
+    if (where == Where.SNAPSHOT || where == Where.TABLE) {
+      CheckpointFiller.sendUntil(cluster, node, () -> !checkpointFiles(node.data()).isEmpty());
+    }
+    if (where == Where.SEGMENT) {
+      CheckpointedSegment.awaitAny(cluster, node);
     }
     node.kill();
     Optional<Place> place =
         switch (where) {
           case LOG -> inLog(node.data(), chance);
           case SNAPSHOT, TABLE -> inCheckpoint(node.data(), chance);
+          case SEGMENT ->
+              CheckpointedSegment.choose(node, chance)
+                  .map(segment -> new Place(segment.file(), chance.nextLong(segment.length())));
         };
     place.ifPresent(found -> flip(found, chance));
     String detail =
@@ -87,26 +88,6 @@ final class FlippedBit implements Nemesis {
     // Before the last entry: behind it a damaged one could not be told from a torn one.
     long to = segment.start(segment.entries() - 2);
     return Optional.of(new Place(segment.file(), from + chance.nextLong(to - from)));
-  }
-
-  /** A young cluster has no checkpoint to damage; it is sent messages until the node takes one. */
-  private void awaitCheckpoint(ContainerCluster cluster, ContainerNode node) {
-    try (SqsClient sqs = cluster.secrets().clients().sqs(node.endpoint(), SEND_TIMEOUT)) {
-      await("a checkpoint of " + node.nodeId())
-          .atMost(CHECKPOINT_WITHIN)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(300))
-          .ignoreExceptionsMatching(
-              e -> e instanceof SdkException || e instanceof UncheckedIOException)
-          .until(() -> {
-            if (!checkpointFiles(node.data()).isEmpty()) {
-              return true;
-            }
-            String queue = sqs.createQueue(r -> r.queueName("checkpoint-filler")).queueUrl();
-            sqs.sendMessage(r -> r.queueUrl(queue).messageBody("x".repeat(FILLER_BYTES)));
-            return false;
-          });
-    }
   }
 
   private Optional<Place> inCheckpoint(Path data, Random chance) {

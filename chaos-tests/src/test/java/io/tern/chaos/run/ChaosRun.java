@@ -97,6 +97,7 @@ final class ChaosRun {
       Concurrently.forEach(workloads, Workload::drain);
       doing = "compare replicas";
       clusterVerdicts.add(ClusterChecks.replicas(cluster));
+      clusterVerdicts.add(ClusterChecks.segments(cluster));
     } catch (RuntimeException | AssertionError failed) {
       String why = "while doing \"%s\": %s".formatted(doing, failed.getMessage());
       clusterVerdicts.add(new Verdict("course", 1, 1, List.of(why), Map.of()));

@@ -1,15 +1,19 @@
 package io.tern.chaos.run;
 
+import io.tern.chaos.DataFiles;
 import io.tern.chaos.ReplicaState;
 import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -51,6 +55,41 @@ final class ClusterChecks {
       }
     });
     return new Verdict("replicas", last.size(), violations.size(), violations, Map.of());
+  }
+
+  /** Waits until all nodes have the same segment files, byte for byte; a repair takes a moment. */
+  static Verdict segments(ContainerCluster cluster) {
+    List<Path> folders = cluster.nodes().stream().map(ContainerNode::data).toList();
+    try {
+      Awaitility.await("equal segment files")
+          .atMost(EQUAL_WITHIN)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofSeconds(2))
+          .until(() -> segments(folders).isGreen());
+    } catch (ConditionTimeoutException different) {
+      // The verdict names the files.
+    }
+    return segments(folders);
+  }
+
+  static Verdict segments(List<Path> dataFolders) {
+    List<Map<String, String>> nodes =
+        dataFolders.stream().map(data -> new DataFiles(data).streamSegmentChecksums()).toList();
+    Set<String> files = new TreeSet<>();
+    nodes.forEach(node -> files.addAll(node.keySet()));
+    List<String> violations = new ArrayList<>();
+    for (String file : files) {
+      List<String> copies = nodes.stream().map(node -> node.getOrDefault(file, "missing")).toList();
+      if (Set.copyOf(copies).size() > 1) {
+        violations.add(file + " differs between the nodes: " + copies);
+      }
+    }
+    return new Verdict(
+        "segments",
+        files.size(),
+        violations.size(),
+        violations.stream().limit(MAX_LINES).toList(),
+        Map.of());
   }
 
   /** Waits until each partition has a replica in each zone, and leaders are within one of even. */

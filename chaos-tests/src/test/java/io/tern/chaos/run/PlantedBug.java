@@ -7,6 +7,7 @@ import io.tern.chaos.nemesis.Nemesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A bug, the faults that bring it to light, and the checkers of which one must find it.
@@ -26,6 +27,10 @@ record PlantedBug(
   }
 
   static List<PlantedBug> all() {
+    return Stream.concat(ofQueuesAndTopics().stream(), ofStreams().stream()).toList();
+  }
+
+  private static List<PlantedBug> ofQueuesAndTopics() {
     return List.of(
         new PlantedBug(
             "fsync-off",
@@ -59,6 +64,22 @@ record PlantedBug(
                 new Step(List.of(nemesis("clock-jump")), 5_000, 2_000),
                 new Step(List.of(nemesis("clock-jump")), 5_000, 2_000)),
             Set.of("lease", "delay")));
+  }
+
+  private static List<PlantedBug> ofStreams() {
+    return List.of(
+        new PlantedBug(
+            "fsync-off-for-streams",
+            Optional.empty(),
+            List.of("kinesis"),
+            List.of(new Step(List.of(new LyingDisks()), 500, 2_000)),
+            Set.of("stream-loss")),
+        new PlantedBug(
+            "closed-shards-end-early",
+            Optional.of(Mutation.CLOSED_SHARDS_END_EARLY),
+            List.of("kinesis"),
+            List.of(new Step(List.of(), 10_000, 0)),
+            Set.of("stream-lineage")));
   }
 
   private static Nemesis nemesis(String name) {

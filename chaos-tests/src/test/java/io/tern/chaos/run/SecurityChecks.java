@@ -8,7 +8,9 @@ import io.tern.chaos.history.Operation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a run checks in addition when its cluster has authentication or encryption. */
 final class SecurityChecks {
@@ -42,15 +44,14 @@ final class SecurityChecks {
         Map.of());
   }
 
-  /** No Raft log in these data folders holds a message in plain text. */
+  /**
+   * No Raft log or stream segment in these data folders holds a message or record in plain text.
+   */
   static Verdict encryption(History history, List<Path> dataFolders) {
     List<String> searched =
-        history.operations().reversed().stream()
-            .filter(Operation::isOk)
-            .map(operation -> operation.call() instanceof Call.Send send ? send.body() : "")
-            .filter(body -> body.length() >= SEARCHED_CHARACTERS)
-            .map(body -> body.substring(0, SEARCHED_CHARACTERS))
-            .limit(SEARCHED_BODIES)
+        Stream.concat(
+                newest(history, call -> call instanceof Call.Send send ? send.body() : ""),
+                newest(history, call -> call instanceof Call.PutRecord put ? put.data() : ""))
             .toList();
     List<String> found =
         dataFolders.stream()
@@ -58,5 +59,14 @@ final class SecurityChecks {
             .map(log -> "a message is in plain text in " + log)
             .toList();
     return new Verdict("encryption", searched.size(), found.size(), found, Map.of());
+  }
+
+  private static Stream<String> newest(History history, Function<Call, String> content) {
+    return history.operations().reversed().stream()
+        .filter(Operation::isOk)
+        .map(operation -> content.apply(operation.call()))
+        .filter(text -> text.length() >= SEARCHED_CHARACTERS)
+        .map(text -> text.substring(0, SEARCHED_CHARACTERS))
+        .limit(SEARCHED_BODIES);
   }
 }

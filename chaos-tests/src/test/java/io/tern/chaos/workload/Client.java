@@ -15,6 +15,7 @@ final class Client {
   private final Random random;
   private final RecordingSqs sqs;
   private final RecordingSns sns;
+  private final RecordingKinesis kinesis;
   private final RecordingAdministration administration;
   private final ClientCalls calls;
   private final BooleanSupplier stopped;
@@ -25,6 +26,7 @@ final class Client {
     this.random = random;
     this.sqs = new RecordingSqs(calls);
     this.sns = new RecordingSns(calls);
+    this.kinesis = new RecordingKinesis(calls);
     this.administration = new RecordingAdministration(calls);
     this.calls = calls;
     this.stopped = stopped;
@@ -40,6 +42,10 @@ final class Client {
 
   RecordingSns sns() {
     return sns;
+  }
+
+  RecordingKinesis kinesis() {
+    return kinesis;
   }
 
   RecordingAdministration administration() {

@@ -67,6 +67,10 @@ final class Load {
     return setup.createTopic(name(suffix) + ".fifo", true);
   }
 
+  void stream(String name, int shards) {
+    setup.createStream(name, shards);
+  }
+
   LoadQueue subscribe(LoadTopic topic, LoadQueue queue, Subscribing how) {
     setup.subscribe(topic, queue, how);
     return queue;
@@ -100,6 +104,13 @@ final class Load {
     return newClient(suffix, Pace.unlimited());
   }
 
+  /** The same, with one client for each node, which stays there whatever the node answers. */
+  List<Client> lastClientAtEachNode(String suffix) {
+    return nodes.stream()
+        .map(node -> newClient(suffix + "-" + node.name(), Pace.unlimited(), List.of(node)))
+        .toList();
+  }
+
   /** When the last call was made. */
   void close() {
     nodes.forEach(NodeClients::close);
@@ -111,10 +122,14 @@ final class Load {
   }
 
   private Client newClient(String suffix, Pace itsPace) {
+    return newClient(suffix, itsPace, nodes);
+  }
+
+  private Client newClient(String suffix, Pace itsPace, List<NodeClients> itsNodes) {
     String client = workload + "-" + suffix;
     Random random = random(context.seed(), client);
     ClientCalls calls =
-        new ClientCalls(context.recorder(), workload, client, nodes, itsPace, random);
+        new ClientCalls(context.recorder(), workload, client, itsNodes, itsPace, random);
     return new Client(client, random, calls, workers::stopped);
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.kinesis.model.ResourceInUseException;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /**
@@ -92,6 +93,19 @@ final class Setup {
             .stream()
             .mapToLong(Long::parseLong)
             .sum();
+  }
+
+  void createStream(String name, int shards) {
+    try {
+      done(node ->
+          node.kinesis()
+              .createStream(r ->
+                  r.streamName(name)
+                      .shardCount(shards)
+                      .maxRecordSizeInKiB(PutRecords.MAX_RECORD_KIB)));
+    } catch (ResourceInUseException _) {
+      // An earlier attempt has created it, and its answer was lost.
+    }
   }
 
   private Map<QueueAttributeName, String> attributes(QueueFact fact) {

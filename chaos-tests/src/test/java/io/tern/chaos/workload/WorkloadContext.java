@@ -22,6 +22,10 @@ public record WorkloadContext(
     Recorder recorder,
     long seed,
     int operationsPerSecond) {
+  WorkloadContext withRate(int perSecond) {
+    return new WorkloadContext(endpoints, grpcTargets, clients, recorder, seed, perSecond);
+  }
+
   public List<URI> addresses() {
     return List.copyOf(endpoints.values());
   }

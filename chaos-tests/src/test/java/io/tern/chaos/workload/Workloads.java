@@ -37,6 +37,7 @@ public final class Workloads {
     all.put("mixed", MixedWorkload::new);
     all.put("java-client", JavaClientWorkload::new);
     all.put("consume-streams", ConsumeStreamsWorkload::new);
+    all.put("kinesis", KinesisWorkload::new);
     return all;
   }
 }

@@ -67,6 +67,7 @@ class WorkloadsTest {
               with(
                   with(MESSAGES, PUBLISHES),
                   Set.of("ChangeVisibility", "Purge", "StartMove", "CreateTopic"))),
+          Map.entry("kinesis", Set.of("PutRecord", "GetRecords", "ListShards", "Reshard")),
           Map.entry("java-client", with(MESSAGES, Set.of("ChangeVisibility"))),
           Map.entry("consume-streams", with(MESSAGES, Set.of("ChangeVisibility"))));
 
