@@ -40,7 +40,7 @@ manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
 	@$(MVN) test -pl deploy/helm -Dtest='InstallManifestTest' -Dmanifests.rewrite=true
 
 simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FIRST=1, or SEED=17, or TRACE=17
-	@$(MVN) verify -pl chaos-tests -am -Dtest='ClusterSimulatorTest#promisesHold,$(if $(SEED)$(TRACE),,HealingSimulatorTest#promisesHold)' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE))
+	@$(MVN) verify -pl chaos-tests -am -Dtest='ClusterSimulatorTest#promisesHold,StreamSimulatorTest#promisesHold,$(if $(SEED)$(TRACE),,HealingSimulatorTest#promisesHold)' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE))
 
 kills: ## Kills nodes under load: make kills KILLS=20
 	@chaos-tests/src/test/clients/install.sh && $(MVN) verify -pl chaos-tests -am -Dtest='KillTest,FanOutTest' -Dgroups='!never' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10)
@@ -51,7 +51,7 @@ chaos: build ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10
 membership: build ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
 
-mutations: build ## Proves on containers that checkers can fail: four planted bugs, each found.
+mutations: build ## Proves on containers that checkers can fail: six planted bugs, each found.
 	@$(JDK) chaos-tests/chaos.sh MutationMain $(ARGS)
 
 fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 INPUTS=2000000 PARSERS="json imports"

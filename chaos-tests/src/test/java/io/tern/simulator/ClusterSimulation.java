@@ -97,7 +97,7 @@ final class ClusterSimulation {
     Trace trace = new Trace(agenda::nowMillis, lines);
     world = SimulatedWorld.of(agenda, random, trace, NODES, pace, memoryBytes(seed));
     cluster = new SimulatedCluster(world, history, bug);
-    nemesis = new Nemesis(world, cluster);
+    nemesis = new Nemesis(world, cluster.groups());
   }
 
   private static long memoryBytes(long seed) {
@@ -118,6 +118,7 @@ final class ClusterSimulation {
     }
     nemesis.start();
     agenda.runUntil(TROUBLE_MILLIS * pace);
+    cluster.heal();
     nemesis.heal();
     agenda.runUntil((TROUBLE_MILLIS + HEALING_MILLIS) * pace);
     checkAllFollow();

@@ -14,6 +14,7 @@ final class Links {
   private final List<SimulatedNode> nodes;
   private final boolean[][] cut;
   private boolean troubled = true;
+  private boolean repeats = true;
 
   Links(Agenda agenda, Random random, List<SimulatedNode> nodes) {
     this.agenda = agenda;
@@ -52,6 +53,11 @@ final class Links {
     troubled = false;
   }
 
+  /** From now on no call arrives twice; for commands that nobody may repeat. */
+  void neverRepeat() {
+    repeats = false;
+  }
+
   boolean isTroubled() {
     return troubled;
   }
@@ -66,7 +72,7 @@ final class Links {
     if (fate >= (client ? 5 : 2)) {
       deliver(from, to, delayMillis(client), call);
     }
-    if (fate >= 98) {
+    if (fate >= 98 && repeats) {
       deliver(from, to, delayMillis(client), call);
     }
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Does harm to nodes, clocks and the network of {@link ClusterSimulation} until it is over. */
+/** Does harm to nodes, clocks and the network of a simulated cluster until it is over. */
 final class Nemesis {
 
   /** What can go wrong. */
@@ -33,13 +33,13 @@ final class Nemesis {
   private static final int CHECKPOINTS_IN_TEN = 4;
 
   private final SimulatedWorld world;
-  private final SimulatedCluster cluster;
+  private final List<RaftGroup> groups;
   private final Random random;
   private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
 
-  Nemesis(SimulatedWorld world, SimulatedCluster cluster) {
+  Nemesis(SimulatedWorld world, List<RaftGroup> groups) {
     this.world = world;
-    this.cluster = cluster;
+    this.groups = groups;
     this.random = world.random();
   }
 
@@ -52,7 +52,7 @@ final class Nemesis {
   }
 
   private void strike() {
-    if (!cluster.isTroubled()) {
+    if (!world.links().isTroubled()) {
       return;
     }
     Fault[] all = Fault.values();
@@ -83,7 +83,7 @@ final class Nemesis {
         nodes.forEach(other -> crash(other, true, millis));
       }
       case PAUSE -> pause(node);
-      case LEADER_CHANGE -> cluster.groups().get(random.nextInt(cluster.groups().size())).elect();
+      case LEADER_CHANGE -> groups.get(random.nextInt(groups.size())).elect();
       case ISOLATED_NODE -> isolate(node.number());
       case ISOLATED_LEADER -> isolate(someLeader(node.number()));
       case ONE_WAY -> {
@@ -120,7 +120,7 @@ final class Nemesis {
       return;
     }
     node.crash();
-    cluster.groups().forEach(group -> group.members().get(node.number()).crash(power));
+    groups.forEach(group -> group.members().get(node.number()).crash(power));
     world.agenda().after(downMillis, () -> restart(node));
   }
 
@@ -128,7 +128,7 @@ final class Nemesis {
     if (!node.isUp()) {
       world.trace().note("restart", node.number());
       node.restart();
-      cluster.groups().forEach(group -> group.members().get(node.number()).restart());
+      groups.forEach(group -> group.members().get(node.number()).restart());
     }
   }
 
@@ -141,7 +141,7 @@ final class Nemesis {
   }
 
   private int someLeader(int otherwise) {
-    return cluster.groups().get(random.nextInt(cluster.groups().size())).members().stream()
+    return groups.get(random.nextInt(groups.size())).members().stream()
         .filter(member -> member.leadership() != null)
         .mapToInt(RaftMember::number)
         .findFirst()
@@ -166,11 +166,7 @@ final class Nemesis {
   }
 
   private RaftMember member(SimulatedNode node) {
-    return cluster
-        .groups()
-        .get(random.nextInt(cluster.groups().size()))
-        .members()
-        .get(node.number());
+    return groups.get(random.nextInt(groups.size())).members().get(node.number());
   }
 
   private void checkpoint(SimulatedNode node) {
@@ -178,7 +174,7 @@ final class Nemesis {
       return;
     }
     if (random.nextBoolean()) {
-      cluster.groups().forEach(group -> group.members().get(node.number()).takeCheckpoint());
+      groups.forEach(group -> group.members().get(node.number()).takeCheckpoint());
     } else {
       member(node).takeCheckpoint();
     }
@@ -186,14 +182,14 @@ final class Nemesis {
 
   /** All nodes are back, nothing is cut, nobody is slow. */
   void heal() {
-    cluster.heal();
+    world.links().heal();
     for (SimulatedNode node : world.nodes()) {
       if (node.isUp()) {
         node.resume();
       } else {
         restart(node);
       }
-      cluster.groups().forEach(group -> group.members().get(node.number()).lag(4));
+      groups.forEach(group -> group.members().get(node.number()).lag(4));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tern.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tern.node.shards.ShardMachine;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Change;
 import io.tern.state.Command;
@@ -14,6 +15,7 @@ import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.service.HostedService;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -154,10 +156,15 @@ final class SimulatedReplica {
     };
   }
 
+  private List<HostedService> services() {
+    return List.of(ShardMachine.STORAGE.hostedIn(partition));
+  }
+
   private ReplicatedMachine load(@Nullable MachineImage image) {
     return switch (image) {
-      case null -> partition.isCatalogue() ? CatalogueMachine.empty() : PartitionMachine.empty();
-      case PartitionImage data -> PartitionMachine.of(data);
+      case null ->
+          partition.isCatalogue() ? CatalogueMachine.empty() : PartitionMachine.empty(services());
+      case PartitionImage data -> PartitionMachine.of(data, services());
       case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
     };
   }

@@ -1,5 +1,6 @@
 package io.tern.simulator;
 
+import io.tern.node.shards.ShardChange;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.PartitionId;
@@ -40,12 +41,15 @@ final class SimulatedRows {
   private final TreeMap<Key, Notification> notifications = new TreeMap<>();
   private final TreeMap<TopicId, TreeMap<Long, Bytes>> bodies = new TreeMap<>();
 
+  private final SimulatedShards shards = new SimulatedShards();
+
   SimulatedRows copy() {
     SimulatedRows copy = new SimulatedRows();
     copy.messages.putAll(messages);
     copy.notifications.putAll(notifications);
     bodies.forEach((topic, kept) -> copy.bodies.put(topic, new TreeMap<>(kept)));
     outboxes.forEach((destination, rows) -> copy.outboxes.put(destination, new TreeMap<>(rows)));
+    shards.copyTo(copy.shards);
     return copy;
   }
 
@@ -84,6 +88,7 @@ final class SimulatedRows {
         }
       }
       case Change.OutboxSettled c -> outbox(c.destination()).headMap(c.upTo(), true).clear();
+      case Change.ServiceChange c -> shards.write((ShardChange) c.change());
       default -> {}
     }
   }
@@ -114,6 +119,10 @@ final class SimulatedRows {
   /** Where the rows of messages are. */
   Set<Key> keys() {
     return messages.keySet();
+  }
+
+  SimulatedShards shards() {
+    return shards;
   }
 
   int messages() {
