@@ -39,8 +39,12 @@ final class ClientCluster implements AutoCloseable {
    * through a node that lives.
    */
   static ClientCluster start() {
-    TernCluster cluster =
-        TernCluster.start(new ClusterSpec("clients", 3, List.of("--partitions", "1")));
+    return start(new ClusterSpec("clients", 3, List.of("--partitions", "1")));
+  }
+
+  /** Another kind of cluster. Its leader is that of the first data partition. */
+  static ClientCluster start(ClusterSpec spec) {
+    TernCluster cluster = TernCluster.start(spec);
     List<NodeProcess> leaderLast = new ArrayList<>(cluster.nodes());
     NodeProcess leader = leader(cluster);
     leaderLast.remove(leader);
@@ -56,6 +60,14 @@ final class ClientCluster implements AutoCloseable {
   /** kill -9 for the node that leads the queues. */
   void killLeader() {
     leader(cluster).kill();
+  }
+
+  /** The same, and returns when the node is ready again. */
+  void killAndRestartLeader() {
+    NodeProcess leader = leader(cluster);
+    leader.kill();
+    leader.start();
+    leader.awaitReady();
   }
 
   @Override

@@ -1,15 +1,9 @@
 package io.tern.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.net.URI;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -34,49 +28,28 @@ class RealClientsTest {
           "sqs-consumer on Node", ScriptJob::sqsConsumer,
           "Celery", ScriptJob::celery);
 
-  private final Map<String, Future<String>> done = new HashMap<>();
+  private final ClientJobs jobs = new ClientJobs();
 
   static Set<String> names() {
-    return CLIENTS.keySet();
+    return all().keySet();
+  }
+
+  private static Map<String, Function<URI, ClientJob>> all() {
+    Map<String, Function<URI, ClientJob>> all = new TreeMap<>(CLIENTS);
+    all.putAll(StreamJob.ALL);
+    return all;
   }
 
   @BeforeAll
   void killTheLeaderHalfway() {
-    Map<String, Future<ClientJob>> begun = new HashMap<>();
     try (ClientCluster cluster = ClientCluster.start()) {
-      // Closing the threads waits for all that they do.
-      try (ExecutorService firstHalves = Executors.newCachedThreadPool()) {
-        CLIENTS.forEach((name, client) ->
-            begun.put(name, firstHalves.submit(() -> begin(client.apply(cluster.endpoint())))));
-      }
-      cluster.killLeader();
-      try (ExecutorService secondHalves = Executors.newCachedThreadPool()) {
-        begun.forEach(
-            (name, job) -> done.put(name, secondHalves.submit(() -> end(name, job.get()))));
-      }
-    }
-  }
-
-  private static ClientJob begin(ClientJob job) throws Exception {
-    try {
-      job.firstHalf();
-      return job;
-    } catch (Exception | AssertionError failed) {
-      job.close();
-      throw failed;
-    }
-  }
-
-  private static String end(String name, ClientJob begun) throws Exception {
-    try (begun) {
-      begun.secondHalf();
-      return name;
+      jobs.run(all(), cluster.endpoint(), cluster::killLeader);
     }
   }
 
   @ParameterizedTest
   @MethodSource("names")
   void doesTheRestWithoutTheLeader(String name) {
-    assertThat(done.get(name)).succeedsWithin(Duration.ZERO).isEqualTo(name);
+    jobs.assertDone(name);
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.clients;
 
+import io.tern.chaos.ClusterClients;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -10,6 +11,9 @@ import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
+import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
@@ -57,6 +61,23 @@ final class SdkSettings {
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
         .credentialsProvider(credentials(secret))
+        .build();
+  }
+
+  /** Without retries, so that a record which is stored twice is the server's fault. */
+  static KinesisClient kinesis(URI endpoint) {
+    return ClusterClients.PLAIN
+        .aws(KinesisClient.builder(), endpoint, Duration.ofSeconds(30))
+        .build();
+  }
+
+  /** Also without retries. */
+  static KinesisAsyncClient kinesisAsync(URI endpoint) {
+    return KinesisAsyncClient.builder()
+        .endpointOverride(endpoint)
+        .region(Region.US_EAST_1)
+        .credentialsProvider(credentials("test"))
+        .overrideConfiguration(config -> config.retryStrategy(DefaultRetryStrategy.doNotRetry()))
         .build();
   }
 
