@@ -13,7 +13,6 @@ import io.tern.state.Bytes;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Command;
 import io.tern.state.Entry;
-import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
 import io.tern.state.Logic;
 import io.tern.state.MembershipCommand.RegisterNode;
@@ -137,12 +136,7 @@ class StreamWritingTest {
 
   private Reply applyToCatalogue(Command command) {
     AppliedEntry applied =
-        new EntryRunner(
-                catalogue,
-                (_, failure) -> {
-                  throw new AssertionError(failure);
-                })
-            .run(new Entry(new EntryTime(1, 1), List.of(command)));
+        TestPartition.run(catalogue, new Entry(new EntryTime(1, 1), List.of(command)));
     mirror.entryApplied(applied);
     return applied.replies().getFirst();
   }

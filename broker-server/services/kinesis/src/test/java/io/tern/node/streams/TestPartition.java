@@ -29,6 +29,7 @@ import io.tern.state.EntryTime;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
+import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.service.HostedService;
@@ -68,15 +69,19 @@ final class TestPartition implements AutoCloseable {
 
   Reply apply(Command command) {
     Entry entry = new Entry(new EntryTime(queueMillis, wallMillis), List.of(command));
-    AppliedEntry applied =
-        new EntryRunner(
-                machine,
-                (_, failure) -> {
-                  throw new AssertionError(failure);
-                })
-            .run(CommandCodec.decodeEntry(CommandCodec.encode(entry)));
+    AppliedEntry applied = run(machine, CommandCodec.decodeEntry(CommandCodec.encode(entry)));
     store.write(new AppliedIndex(1, Math.max(0, store.applied().index()) + 1), applied.changes());
     return applied.replies().getFirst();
+  }
+
+  /** Applies an entry to any machine. A rule that throws fails the test. */
+  static AppliedEntry run(ReplicatedMachine machine, Entry entry) {
+    return new EntryRunner(
+            machine,
+            (_, failure) -> {
+              throw new AssertionError(failure);
+            })
+        .run(entry);
   }
 
   StreamReply submit(StreamCommand.Builder command) {
