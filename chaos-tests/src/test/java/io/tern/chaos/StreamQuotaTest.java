@@ -21,6 +21,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.kinesis.model.KinesisException;
+import software.amazon.awssdk.services.kinesis.model.PutRecordsRequestEntry;
 import software.amazon.awssdk.services.kinesis.model.ShardIteratorType;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -38,9 +39,11 @@ class StreamQuotaTest {
         SqsClient sqs = SdkClient.patient(cluster.endpoints().getFirst())) {
       fill(kinesis);
 
-      assertThatThrownBy(() -> kinesis.putRecord(r -> r.streamName(STREAM).partitionKey("k").data(DATA)))
+      assertThatThrownBy(
+              () -> kinesis.putRecord(r -> r.streamName(STREAM).partitionKey("k").data(DATA)))
           .isInstanceOfSatisfying(
-              KinesisException.class, refusal -> assertThat(refusal.isThrottlingException()).isTrue())
+              KinesisException.class,
+              refusal -> assertThat(refusal.isThrottlingException()).isTrue())
           .hasMessageContaining("--stream-quota");
       String iterator =
           kinesis
@@ -49,7 +52,8 @@ class StreamQuotaTest {
                       .shardId("shardId-000000000000")
                       .shardIteratorType(ShardIteratorType.TRIM_HORIZON))
               .shardIterator();
-      assertThat(kinesis.getRecords(r -> r.shardIterator(iterator)).records()).hasSizeGreaterThan(1);
+      assertThat(kinesis.getRecords(r -> r.shardIterator(iterator)).records())
+          .hasSizeGreaterThan(1);
       String url = sqs.createQueue(r -> r.queueName("orders")).queueUrl();
       sqs.sendMessage(r -> r.queueUrl(url).messageBody("one"));
       assertThat(sqs.receiveMessage(r -> r.queueUrl(url)).messages()).hasSize(1);
@@ -103,7 +107,9 @@ class StreamQuotaTest {
   /** The record's error code. */
   private static String put(KinesisClient kinesis) {
     return kinesis
-        .putRecords(r -> r.streamName(STREAM).records(record -> record.partitionKey("k").data(DATA)))
+        .putRecords(r ->
+            r.streamName(STREAM)
+                .records(PutRecordsRequestEntry.builder().partitionKey("k").data(DATA).build()))
         .records()
         .getFirst()
         .errorCode();

@@ -284,9 +284,18 @@ public final class SegmentStore {
     } catch (NoSuchFileException gone) {
       // Mostly a deleted segment or its folder, of which no report is made.
       String path = folder.root().relativize(entry).toString().replace('\\', '/');
-      report(new SegmentDamaged(path, 0, "The file is missing."));
+      reportMissing(path);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private void reportMissing(String path) {
+    try {
+      report(new SegmentDamaged(path, 0, "The file is missing."));
+    } catch (StoreClosed removed) {
+      // The replica is being removed with its files, which is no failure of the disk.
+      return;
     }
   }
 

@@ -144,6 +144,17 @@ class SegmentStoreTest {
   }
 
   @Test
+  void aSyncThatMeetsTheRemovalOfItsReplicaIsNoFailure() throws IOException {
+    appendTwoFrames();
+    replica.store.close();
+    Folders.delete(folder.resolve("segments"));
+
+    replica.segments().syncIfMoreThan(0);
+
+    assertThat(replica.segments().damaged()).isEmpty();
+  }
+
+  @Test
   void validFramesOfAnotherSegmentFailTheDigest() throws IOException {
     replica.apply(rows -> rows.append(NAME, 0, A));
     Files.write(replica.file(NAME), bytesOf(frame(9, 100)));
