@@ -21,7 +21,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.kinesis.model.KinesisException;
-import software.amazon.awssdk.services.kinesis.model.PutRecordsRequestEntry;
+import software.amazon.awssdk.services.kinesis.model.ProvisionedThroughputExceededException;
 import software.amazon.awssdk.services.kinesis.model.ShardIteratorType;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -39,12 +39,10 @@ class StreamQuotaTest {
         SqsClient sqs = SdkClient.patient(cluster.endpoints().getFirst())) {
       fill(kinesis);
 
-      assertThatThrownBy(
-              () -> kinesis.putRecord(r -> r.streamName(STREAM).partitionKey("k").data(DATA)))
+      assertThatThrownBy(() -> put(kinesis))
           .isInstanceOfSatisfying(
-              KinesisException.class,
-              refusal -> assertThat(refusal.isThrottlingException()).isTrue())
-          .hasMessageContaining("--stream-quota");
+              ProvisionedThroughputExceededException.class,
+              refusal -> assertThat(refusal.isThrottlingException()).isTrue());
       String iterator =
           kinesis
               .getShardIterator(r ->
@@ -76,7 +74,7 @@ class StreamQuotaTest {
         await().atMost(WITHIN).ignoreExceptions().until(() -> !hasSegments(cluster.dataOf(node)));
       }
       create(kinesis);
-      await().atMost(WITHIN).ignoreExceptions().until(() -> put(kinesis) == null);
+      await().atMost(WITHIN).ignoreExceptions().untilAsserted(() -> put(kinesis));
     }
   }
 
@@ -100,19 +98,12 @@ class StreamQuotaTest {
     create(kinesis);
     await()
         .atMost(WITHIN)
-        .ignoreExceptionsInstanceOf(KinesisException.class)
-        .until(() -> "ProvisionedThroughputExceededException".equals(put(kinesis)));
+        .untilAsserted(
+            () -> assertThatThrownBy(() -> put(kinesis)).hasMessageContaining("--stream-quota"));
   }
 
-  /** The record's error code. */
-  private static String put(KinesisClient kinesis) {
-    return kinesis
-        .putRecords(r ->
-            r.streamName(STREAM)
-                .records(PutRecordsRequestEntry.builder().partitionKey("k").data(DATA).build()))
-        .records()
-        .getFirst()
-        .errorCode();
+  private static void put(KinesisClient kinesis) {
+    kinesis.putRecord(r -> r.streamName(STREAM).partitionKey("k").data(DATA));
   }
 
   private static boolean hasSegments(Path data) throws IOException {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +21,6 @@ final class SegmentDamage {
 
   private final Path root;
   private final Set<String> paths = new ConcurrentSkipListSet<>();
-  private final AtomicLong found = new AtomicLong();
 
   SegmentDamage(Path root) {
     this.root = root;
@@ -41,7 +39,6 @@ final class SegmentDamage {
     if (!paths.add(damage.path())) {
       return;
     }
-    found.incrementAndGet();
     LOG.error("A segment in {} needs a repair: {}", root, damage.getMessage());
     try {
       Files.createDirectories(root.resolve(FOLDER));
@@ -68,9 +65,5 @@ final class SegmentDamage {
 
   List<String> paths() {
     return List.copyOf(paths);
-  }
-
-  long found() {
-    return found.get();
   }
 }

@@ -198,11 +198,6 @@ public final class SegmentStore {
     return damage.paths();
   }
 
-  /** How often a segment was found damaged since the store was opened. */
-  public long damageFound() {
-    return damage.found();
-  }
-
   /** The number of segments. */
   public long count() {
     return count.get();

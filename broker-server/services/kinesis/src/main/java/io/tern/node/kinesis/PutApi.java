@@ -114,7 +114,10 @@ final class PutApi {
     if (outcomes.getFirst() instanceof PutOutcome.Failed(TernException error)
         && !(isBatch && error.code() == KinesisError.THROUGHPUT_EXCEEDED)
         && outcomes.stream().allMatch(PutOutcome.Failed.class::isInstance)) {
-      throw error;
+      // Producers expect this error when a node has no room, not that of the control plane.
+      throw error.code() == ErrorCode.REQUEST_THROTTLED
+          ? KinesisError.THROUGHPUT_EXCEEDED.with(error.detail())
+          : error;
     }
     return outcomes;
   }
