@@ -7,14 +7,19 @@ import static io.tern.node.raft.SegmentService.flipByteOfFrame;
 import static io.tern.node.raft.SegmentService.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.tern.disk.SegmentDamaged;
 import io.tern.node.raft.PartitionMarks.Mark;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +110,33 @@ class SegmentReplicasTest {
       members.addAll(TestCluster.peers("new", 1));
       cluster.startNewcomer(members.getLast()).raft().changes().make(TestNode.PARTITION, 0);
       cluster.setMembers(members, List.of());
+      assertAllEqual(cluster);
+    }
+  }
+
+  /** Ratis gives a new member up after three election timeouts without a sign of life. */
+  @Test
+  @Tag("nightly")
+  void aNewMemberIsWaitedForHoweverLongItsSegmentsTake() throws Exception {
+    try (TestCluster cluster = SegmentService.start(folder, 3)) {
+      append(cluster, "open", 1);
+      TestNode leader = cluster.leader();
+      List<Peer> members = new ArrayList<>(cluster.peers());
+      members.addAll(TestCluster.peers("new", 1));
+      cluster.startNewcomer(members.getLast()).raft().changes().make(TestNode.PARTITION, 0);
+      CompletableFuture<Void> slowLink = new CompletableFuture<>();
+      cluster.onTheWay = frames -> slowLink.thenApply(_ -> frames).join();
+
+      CompletableFuture<Void> added =
+          leader.raft().changes().setMembers(TestNode.PARTITION, members, List.of());
+      await()
+          .during(Duration.ofSeconds(15))
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> !added.isDone());
+      append(cluster, "open", 1);
+      slowLink.complete(null);
+
+      added.get(1, TimeUnit.MINUTES);
       assertAllEqual(cluster);
     }
   }
