@@ -41,7 +41,7 @@ class LargeStreamTest {
   private static final int SHARDS = 4;
   private static final int DOWN_SECONDS = Integer.getInteger("tern.stream.downSeconds", 60);
   private static final int MEGABYTES_PER_SECOND =
-      Integer.getInteger("tern.stream.megabytesPerSecond", Math.max(5, RETAINED_MEGABYTES / 800));
+      Integer.getInteger("tern.stream.megabytesPerSecond", Math.max(2, RETAINED_MEGABYTES / 800));
 
   /** The default at 20 GB, and in proportion below it. */
   private static final long CHECKPOINT_LOG_BYTES =

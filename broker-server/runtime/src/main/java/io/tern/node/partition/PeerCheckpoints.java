@@ -27,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class PeerCheckpoints implements CheckpointFetcher {
 
   private final PeerClient peers;
   private final long silenceMillis;
+  private final Semaphore pieces = new Semaphore(CatchUpLimits.SEGMENT_PIECES, true);
 
   public PeerCheckpoints(PeerClient peers) {
     this(peers, SILENCE_MILLIS);
@@ -76,6 +78,8 @@ public final class PeerCheckpoints implements CheckpointFetcher {
     if (channel == null) {
       return CompletableFuture.failedFuture(new IOException("unknown node " + node));
     }
+    // Every call has a deadline, so this waits for a bounded time.
+    pieces.acquireUninterruptibly();
     OneAnswer<SegmentPiece> answer = new OneAnswer<>();
     PeerGrpc.newStub(channel)
         .withDeadlineAfter(CatchUpLimits.SEGMENT_PIECE_SECONDS, TimeUnit.SECONDS)
@@ -87,7 +91,10 @@ public final class PeerCheckpoints implements CheckpointFetcher {
                 .setEnd(segment.length())
                 .build(),
             answer);
-    return answer.future().thenApply(piece -> Bytes.of(piece.getFrames().toByteArray()));
+    return answer
+        .future()
+        .thenApply(piece -> Bytes.of(piece.getFrames().toByteArray()))
+        .whenComplete((_, _) -> pieces.release());
   }
 
   @Override

@@ -20,7 +20,10 @@ public interface CheckpointFetcher {
    */
   CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into);
 
-  /** The next frames of a segment, not yet verified. Empty if the node has none that is sound. */
+  /**
+   * The next frames of a segment, not yet verified. Empty if the node has none that is sound. May
+   * block while many are being fetched.
+   */
   CompletableFuture<Bytes> frames(PartitionId partition, String node, Segment segment, long offset);
 
   /**

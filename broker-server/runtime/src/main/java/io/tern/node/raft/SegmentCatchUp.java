@@ -12,17 +12,24 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +59,10 @@ final class SegmentCatchUp {
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /** How much of each file was verified and synced since the last installation. */
-  private final Map<String, Segment> verified = new HashMap<>();
+  private final Map<String, Segment> verified = new ConcurrentHashMap<>();
 
-  private final Set<Path> unsyncedFolders = new HashSet<>();
-  private long readBytes;
+  private final Set<Path> unsyncedFolders = ConcurrentHashMap.newKeySet();
+  private final AtomicLong readBytes = new AtomicLong();
 
   /**
    * @param root the replica's folder of segments
@@ -85,18 +92,8 @@ final class SegmentCatchUp {
     SegmentSources sources =
         new SegmentSources(
             partition, nodes, ports, CatchUpLimits.SEGMENT_BYTES_PER_SECOND << round, stopped);
-    readBytes = 0;
-    int incomplete = 0;
-    for (Segment segment : wanted) {
-      if (!complete(segment, trusted(segment, listed), sources)) {
-        // Only a leader that answers can tell that a segment is deleted or damaged.
-        Optional<RuntimeException> failure = sources.failureOf(leader);
-        if (failure.isPresent()) {
-          throw failure.get();
-        }
-        incomplete++;
-      }
-    }
+    readBytes.set(0);
+    int incomplete = completeAll(wanted, listed, sources, leader);
     syncFolders();
     LOG.info(
         "segments received partition={} bytes={} segments={} incomplete={}",
@@ -104,7 +101,44 @@ final class SegmentCatchUp {
         sources.receivedBytes(),
         wanted.size(),
         incomplete);
-    return new Round(readBytes + sources.receivedBytes(), incomplete);
+    return new Round(readBytes.get() + sources.receivedBytes(), incomplete);
+  }
+
+  /** Works on several segments at once. Returns how many stay incomplete. */
+  private int completeAll(
+      List<Segment> wanted, Map<String, Segment> listed, SegmentSources sources, String leader)
+      throws IOException {
+    Queue<Segment> waiting = new ConcurrentLinkedQueue<>(wanted);
+    AtomicInteger incomplete = new AtomicInteger();
+    AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    Runnable work =
+        () -> {
+          try {
+            for (Segment next = waiting.poll(); next != null; next = waiting.poll()) {
+              if (!complete(next, trusted(next, listed), sources)) {
+                // Only a leader that answers can tell that a segment is deleted or damaged.
+                sources.requireAnswersOf(leader);
+                incomplete.incrementAndGet();
+              }
+            }
+          } catch (Throwable e) {
+            failure.compareAndSet(null, e);
+            waiting.clear();
+          }
+        };
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("catch-up").factory())) {
+      for (int i = 0; i < CatchUpLimits.SEGMENT_PIECES; i++) {
+        threads.execute(work);
+      }
+    }
+    return switch (failure.get()) {
+      case null -> incomplete.get();
+      case IOException disk -> throw disk;
+      case RuntimeException other -> throw other;
+      case Throwable error -> throw new CompletionException(error);
+    };
   }
 
   /** Nothing if the replica's checkpoint is unreadable, or is newer than the fetched one. */
@@ -190,7 +224,7 @@ final class SegmentCatchUp {
       if (frames.size() == 0) {
         break;
       }
-      readBytes += frames.size();
+      readBytes.addAndGet(frames.size());
       have = SegmentCopies.extend(have, frames);
     }
     return have;

@@ -6,18 +6,18 @@ import io.tern.disk.UnreadableBytes;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Fetches pieces of segments from the first node that has them, at a limited rate. A node that
- * fails is not asked again. Used by one thread, for one round of a catch-up or of repairs.
+ * fails is not asked again. Serves one round of a catch-up or of repairs, from any thread.
  */
 final class SegmentSources {
   private final PartitionId partition;
@@ -25,9 +25,9 @@ final class SegmentSources {
   private final RaftPorts ports;
   private final long bytesPerSecond;
   private final CountDownLatch stopped;
-  private final Map<String, RuntimeException> failures = new HashMap<>();
-  private long dueNanos;
-  private long receivedBytes;
+  private final Map<String, RuntimeException> failures = new ConcurrentHashMap<>();
+  private final AtomicLong dueNanos;
+  private final AtomicLong receivedBytes = new AtomicLong();
 
   /**
    * @param nodes in the order in which they are asked
@@ -44,7 +44,7 @@ final class SegmentSources {
     this.ports = ports;
     this.bytesPerSecond = bytesPerSecond;
     this.stopped = stopped;
-    this.dueNanos = ports.clock().monotonicNanos();
+    this.dueNanos = new AtomicLong(ports.clock().monotonicNanos());
   }
 
   /** The frames from that offset on, with their checksums verified. Empty if no node has them. */
@@ -53,8 +53,8 @@ final class SegmentSources {
       awaitTurn();
       Bytes frames = failures.containsKey(node) ? Bytes.EMPTY : ask(node, segment, offset);
       if (frames.size() > 0) {
-        receivedBytes += frames.size();
-        dueNanos += TimeUnit.SECONDS.toNanos(frames.size()) / bytesPerSecond;
+        receivedBytes.addAndGet(frames.size());
+        dueNanos.addAndGet(TimeUnit.SECONDS.toNanos(frames.size()) / bytesPerSecond);
         return frames;
       }
     }
@@ -77,8 +77,7 @@ final class SegmentSources {
 
   private void awaitTurn() {
     long nowNanos = ports.clock().monotonicNanos();
-    long waitNanos = Math.max(0, dueNanos - nowNanos);
-    dueNanos = nowNanos + waitNanos;
+    long waitNanos = dueNanos.updateAndGet(due -> due - nowNanos < 0 ? nowNanos : due) - nowNanos;
     try {
       if (stopped.await(waitNanos, TimeUnit.NANOSECONDS)) {
         throw new CancellationException("the replica is closing");
@@ -89,12 +88,15 @@ final class SegmentSources {
     }
   }
 
-  /** Why that node is no longer asked, if so. */
-  Optional<RuntimeException> failureOf(String node) {
-    return Optional.ofNullable(failures.get(node));
+  /** Throws the failure of that node, if it has failed. */
+  void requireAnswersOf(String node) {
+    RuntimeException failure = failures.get(node);
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   long receivedBytes() {
-    return receivedBytes;
+    return receivedBytes.get();
   }
 }

@@ -33,11 +33,11 @@ class SegmentReplicasTest {
       TestNode away = stopAFollowerWithSegments(cluster);
       append(cluster, "open", 1);
       append(cluster, "recent", 3);
-      append(cluster, "rest", 1);
+      append(cluster, "rest", 2);
       cluster.purgeBeyond(cluster.leader().applied());
       cluster.onTheWay =
           frames -> {
-            if (cluster.segmentBytes.get() == 4 * FRAME_BYTES) {
+            if (frames.size() == 2 * FRAME_BYTES) {
               throw new IllegalStateException("the link broke");
             }
             return frames;
@@ -57,7 +57,7 @@ class SegmentReplicasTest {
 
       assertAllEqual(cluster);
       // A start cuts the open segment back to the replica's own checkpoint.
-      assertThat(cluster.segmentBytes.get()).isEqualTo(2L * FRAME_BYTES);
+      assertThat(cluster.segmentBytes.get()).isEqualTo(3L * FRAME_BYTES);
     }
   }
 

@@ -31,7 +31,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,17 +43,16 @@ import org.junit.jupiter.api.io.TempDir;
 class SegmentTransferTest {
   private static final int PIECE_FRAMES = CatchUpLimits.SEGMENT_PIECE_BYTES / FRAME_BYTES;
 
-  /** Runs before a piece is sent; pieces count from 1 in each fetch. */
+  /** Runs before a piece is sent. */
   private interface Hook {
-    void before(int piece) throws Exception;
+    void before(String path, long offset) throws Exception;
   }
 
   @TempDir private Path folder = Path.of("");
 
   private final PeerClient peers = new PeerClient(WallClock.system());
   private final AtomicLong sentBytes = new AtomicLong();
-  private final AtomicInteger pieces = new AtomicInteger();
-  private volatile Hook hook = _ -> {};
+  private volatile Hook hook = (_, _) -> {};
   private volatile boolean altersPieces;
   private TestCluster source;
   private Server server;
@@ -102,19 +100,21 @@ class SegmentTransferTest {
   @Test
   void aBrokenTransferResumesWithinASegmentAfterARestart() throws Exception {
     hook =
-        piece -> {
-          if (piece == 2) {
+        (path, offset) -> {
+          if (offset > 0) {
             throw new IllegalStateException("the link broke");
           }
         };
     assertThatThrownBy(() -> fetch(receiver())).hasMessageContaining("the link broke");
     assertThat(receiver().hasCheckpoints()).isFalse();
+    double sentBefore = sentFrames();
+    assertThat(received("s/a")).hasSize(CatchUpLimits.SEGMENT_PIECE_BYTES);
     Files.write(received("s/a"), new byte[100], StandardOpenOption.APPEND);
-    hook = _ -> {};
+    hook = (_, _) -> {};
 
     fetch(receiver());
 
-    assertThat(sentFrames()).isEqualTo(PIECE_FRAMES + 2);
+    assertThat(sentBefore + sentFrames()).isEqualTo(2 * PIECE_FRAMES + 2);
     assertCopied();
   }
 
@@ -144,8 +144,8 @@ class SegmentTransferTest {
     append(source, "s/c", bulk);
     source.checkpointAll();
     hook =
-        piece -> {
-          if (piece == 1) {
+        (path, offset) -> {
+          if (path.equals("1/s/c") && offset == 0) {
             append(source, "s/b", 1);
             source.checkpointAll();
           }
@@ -160,8 +160,8 @@ class SegmentTransferTest {
   @Test
   void aSegmentThatIsDeletedMeanwhileIsNotWaitedFor() throws Exception {
     hook =
-        piece -> {
-          if (piece == 1) {
+        (path, offset) -> {
+          if (path.equals("1/s/b")) {
             SegmentService.delete(source, "s/b");
             source.checkpointAll();
             SegmentService.store(source.leader()).deleteUnused(Long.MAX_VALUE);
@@ -188,7 +188,7 @@ class SegmentTransferTest {
   @Test
   void nothingIsWrittenAfterTheReplicaClosed() {
     ReplicaFolders shelf = receiver();
-    hook = _ -> shelf.stopFetching();
+    hook = (_, _) -> shelf.stopFetching();
 
     assertThatThrownBy(() -> fetch(shelf)).rootCause().hasMessage("the replica is closing");
 
@@ -232,7 +232,6 @@ class SegmentTransferTest {
 
   private AppliedIndex fetch(ReplicaFolders shelf) throws Exception {
     sentBytes.set(0);
-    pieces.set(0);
     return shelf.fetch("source", 0).get(30, TimeUnit.SECONDS);
   }
 
@@ -257,7 +256,7 @@ class SegmentTransferTest {
     @Override
     public void readSegment(SegmentRequest request, StreamObserver<SegmentPiece> answer) {
       try {
-        hook.before(pieces.incrementAndGet());
+        hook.before(request.getPath(), request.getOffset());
       } catch (Exception broken) {
         answer.onError(Status.UNAVAILABLE.withDescription(broken.toString()).asRuntimeException());
         return;

@@ -42,6 +42,9 @@ public final class CatchUpLimits {
   /** Segments are copied in pieces of this size, unless a single frame is larger. */
   public static final int SEGMENT_PIECE_BYTES = 2 << 20;
 
+  /** Pieces that a node waits for at a time; one alone would leave the network idle. */
+  public static final int SEGMENT_PIECES = 4;
+
   /** The time in which another node must deliver a piece. */
   public static final long SEGMENT_PIECE_SECONDS = 60;
 
