@@ -3,7 +3,11 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import protobuf from "protobufjs";
 
 const PROTOS = "../../proto/src/main/proto/api";
-const SERVICES = ["console.Console", "cluster.Cluster", "access.Access", "sqs.Sqs", "sns.Sns"];
+const SERVICES = ["console.Console", "cluster.Cluster", "access.Access", "sqs.Sqs", "sns.Sns", "kinesis.Kinesis"];
+/** The types of these packages begin with its name. */
+const PREFIXED = ["sqs", "sns", "kinesis"];
+/** The operations of these are always called by their key, as kinesis.PutRecord. */
+const QUALIFIED = ["kinesis"];
 const ZEROS = { string: "", bytes: "", bool: false };
 
 const isMessage = (type) => type instanceof protobuf.Type;
@@ -15,7 +19,7 @@ const zeroOf = (field) => (field.resolvedType ? Object.keys(field.resolvedType.v
 /** tern.console.Place.Kind is PlaceKind; other packages lend their name, as in SqsMessage. */
 function nameOf(type) {
   const [, , home, ...names] = type.fullName.split(".");
-  return (home === "sqs" || home === "sns" ? `S${home.slice(1)}` : "") + names.join("");
+  return (PREFIXED.includes(home) ? home[0].toUpperCase() + home.slice(1) : "") + names.join("");
 }
 
 function declaration(type) {
@@ -54,10 +58,12 @@ export function writeTypes() {
   const methods = SERVICES.flatMap((name) => root.lookupService(`tern.${name}`).methodsArray)
     .filter((method) => !method.requestStream && !method.responseStream)
     .map((method) => method.resolve());
+  const plain = methods.filter(({ parent }) => !QUALIFIED.includes(parent.parent.name));
   const operations = methods.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
-    if (resolvedResponseType.name !== `${name}Result`) throw new Error(`${name} must answer with ${name}Result`);
-    const shared = methods.filter((other) => other.name === name).length > 1;
-    const key = shared ? `"${parent.parent.name}.${name}"` : name;
+    if (resolvedResponseType.name !== `${name}Result` && resolvedResponseType.fieldsArray.length)
+      throw new Error(`${name} must answer with ${name}Result, or with nothing`);
+    const shared = plain.filter((other) => other.name === name).length > 1;
+    const key = shared || QUALIFIED.includes(parent.parent.name) ? `"${parent.parent.name}.${name}"` : name;
     return `  ${key}: [${nameOf(resolvedRequestType)}, ${nameOf(resolvedResponseType)}];`;
   });
   const results = reachedFrom(methods.map((method) => method.resolvedResponseType));

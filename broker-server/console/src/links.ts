@@ -26,4 +26,10 @@ export function parseRoute(hash: string): Route {
 export const queueHref = (name: string, tab?: "messages" | "settings" | "access" | "connect", params?: Params) =>
   href(tab ? ["queues", name, tab] : ["queues", name], params);
 export const topicHref = (name: string, params?: Params) => href(["topics", name], params);
+export const streamHref = (name: string, tab?: "records", params?: Params) =>
+  href(tab ? ["streams", name, tab] : ["streams", name], params);
+
 export const topologyHref = (aroundArn?: string) => href(["topology"], { around: aroundArn });
+
+/** The number of a page, as a parameter gives it. */
+export const pageOf = (text?: string) => (/^\d{1,6}$/.test(text ?? "") ? Number(text) : 0);

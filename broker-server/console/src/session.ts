@@ -24,6 +24,8 @@ export const clusterName = () => session.clusterName || location.host;
 export const queueUrl = (name: string) => `${session.awsUrl}/${session.account}/${name}`;
 export const queueArn = (name: string) => `arn:aws:sqs:${session.region}:${session.account}:${name}`;
 export const topicArn = (name: string) => `arn:aws:sns:${session.region}:${session.account}:${name}`;
+export const streamArn = (name: string) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`;
+
 /** The name at the end of an ARN or of a queue's URL. */
 export const nameOf = (arnOrUrl: string) => arnOrUrl.replace(/.*[:/]/, "");
 

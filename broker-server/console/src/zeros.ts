@@ -19,5 +19,7 @@ function fill(message: Members, name: string) {
 }
 
 export function fillZeros(operation: string, answer: Members) {
-  for (const service of ["", "Sqs", "Sns"]) fill(answer, `${service}${operation}Result`);
+  // kinesis.GetRecords answers with KinesisGetRecordsResult.
+  const name = operation.replace(/^(.)(\w*)\./, (_, first, rest) => first.toUpperCase() + rest);
+  for (const service of ["", "Sqs", "Sns"]) fill(answer, `${service}${name}Result`);
 }

@@ -63,6 +63,18 @@
   labels: {severity: warning}
   annotations:
     summary: A file with records of a stream is damaged on {{ or $labels.pod $labels.instance }} and has not been repaired.
+- alert: TernStreamReaderBehind
+  expr: max by (region, account, stream) (kinesis_iterator_age_ratio{NODES}) > 0.8
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: A consumer of stream {{ $labels.stream }} is reading records that will soon expire.
+- alert: TernStreamStuck
+  expr: max by (region, account, stream) (kinesis_stream_updating{NODES}) > 0
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: A change of stream {{ $labels.stream }} is not finishing. Writes to shards that it replaces may fail.
 - alert: TernMemoryFillsUp
   expr: tern_index_bytes{NODES} / tern_index_limit_bytes{NODES} > 0.8
   for: 5m

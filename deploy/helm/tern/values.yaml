@@ -148,16 +148,19 @@ prometheusRule:
   enabled: false
   labels: {}
 
-# Queues and topics that a Job creates, and updates when you change them here. Attributes have the same names as in the
-# SQS and SNS APIs. The Job never deletes anything.
+# Queues, topics and streams that a Job creates, and updates when you change them here. Attributes have the same names as
+# in the SQS and SNS APIs. The Job never deletes anything.
 #   queues:
 #     orders: {attributes: {VisibilityTimeout: 60}, deadLetters: {queue: failed, maxReceives: 5}, tags: {team: tea}}
 #     failed: {}
 #   topics:
 #     new-orders: {subscriptions: [{queue: orders, attributes: {RawMessageDelivery: true}}]}
+#   streams:
+#     clicks: {shards: 2, retentionHours: 168, consumers: [analytics]}
 definitions:
   queues: {}
   topics: {}
+  streams: {}
 
 nodeSelector: {}
 tolerations: []

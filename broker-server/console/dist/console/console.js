@@ -437,6 +437,8 @@ var SHAPES = {
   ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"], series: [null, "TopicSeries"] },
   TestPublishResult: { verdicts: [[], "FilterVerdict"], subscriptions: [0], matching: [0] },
   GetTopologyResult: { places: [[], "Place"], links: [[], "Link"], cut: [!1] },
+  ListStreamStatsResult: { streams: [[], "StreamStats"], matching: [0] },
+  GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"], readMillis: [0] },
   DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"] },
   DescribeEncryptionResult: { generation: [0], masterKey: [""], waitsFor: [""], nodes: [[], "NodeEncryption"] },
   RotateDataKeyResult: { generation: [0] },
@@ -473,6 +475,24 @@ var SHAPES = {
   SnsListTagsForResourceResult: { Tags: [[], "SnsTag"] },
   SnsListTopicsResult: { Topics: [[], "SnsTopic"] },
   SnsPublishBatchResult: { Successful: [[], "SnsPublishBatchResultEntry"], Failed: [[], "SnsBatchResultErrorEntry"] },
+  KinesisDescribeAccountSettingsResult: { MinimumThroughputBillingCommitment: [null, "KinesisBillingCommitment"] },
+  KinesisDescribeStreamResult: { StreamDescription: [null, "KinesisStreamDescription"] },
+  KinesisDescribeStreamConsumerResult: { ConsumerDescription: [null, "KinesisConsumerDescription"] },
+  KinesisDescribeStreamSummaryResult: { StreamDescriptionSummary: [null, "KinesisStreamDescriptionSummary"] },
+  KinesisDisableEnhancedMonitoringResult: { CurrentShardLevelMetrics: [[]], DesiredShardLevelMetrics: [[]] },
+  KinesisEnableEnhancedMonitoringResult: { CurrentShardLevelMetrics: [[]], DesiredShardLevelMetrics: [[]] },
+  KinesisGetRecordsResult: { Records: [[], "KinesisStreamRecord"], ChildShards: [[], "KinesisChildShard"] },
+  KinesisListChannelsResult: { ChannelSummaries: [[], "KinesisNoResult"] },
+  KinesisListQueuesResult: { QueueSummaries: [[], "KinesisNoResult"] },
+  KinesisListShardsResult: { Shards: [[], "KinesisShard"] },
+  KinesisListStreamConsumersResult: { Consumers: [[], "KinesisStreamConsumer"] },
+  KinesisListStreamsResult: { StreamNames: [[]], StreamSummaries: [[], "KinesisStreamSummary"] },
+  KinesisListTagsForResourceResult: { Tags: [[], "KinesisTag"] },
+  KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
+  KinesisPutRecordsResult: { Records: [[], "KinesisPutRecordsResultEntry"] },
+  KinesisRegisterStreamConsumerResult: { Consumer: [null, "KinesisStreamConsumer"] },
+  KinesisUpdateAccountSettingsResult: { MinimumThroughputBillingCommitment: [null, "KinesisBillingCommitment"] },
+  KinesisUpdateStreamWarmThroughputResult: { WarmThroughput: [null, "KinesisWarmThroughput"] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1] },
@@ -489,6 +509,8 @@ var SHAPES = {
   FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""] },
   Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""] },
   Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1] },
+  StreamStats: { name: [""], arn: [""], status: [""], onDemand: [!1], createdMillis: [0], denied: [!1], openShards: [0], retentionHours: [0], maxRecordKib: [0], consumers: [0] },
+  ShardStats: { id: [""], parents: [[]], firstHashKey: [""], lastHashKey: [""], closedMillis: [0], partition: [0], lastRecordMillis: [0] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
   ClusterSettings: { replicas: [0], leaderZone: [""] },
@@ -503,6 +525,11 @@ var SHAPES = {
   SnsPhoneNumberInformation: { NumberCapabilities: [[]] },
   SnsPlatformApplication: { Attributes: [{}] },
   SnsBatchResultErrorEntry: { SenderFault: [!1] },
+  KinesisStreamDescription: { StreamModeDetails: [null, "KinesisStreamModeDetails"], Shards: [[], "KinesisShard"], EnhancedMonitoring: [[], "KinesisEnhancedMetrics"] },
+  KinesisStreamDescriptionSummary: { StreamModeDetails: [null, "KinesisStreamModeDetails"], EnhancedMonitoring: [[], "KinesisEnhancedMetrics"], WarmThroughput: [null, "KinesisWarmThroughput"] },
+  KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
+  KinesisShard: { HashKeyRange: [null, "KinesisHashKeyRange"], SequenceNumberRange: [null, "KinesisSequenceNumberRange"] },
+  KinesisStreamSummary: { StreamModeDetails: [null, "KinesisStreamModeDetails"] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   Replica: { nodeId: [""], healing: [!1] },
@@ -514,7 +541,8 @@ var SHAPES = {
   Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], revokedBefore: [0], id: [""] },
   IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""], ca: [""], keysFromKubernetes: [!1] },
   AccessObject: { kind: ["ACCESS_KIND_UNSPECIFIED"], account: [""], name: [""] },
-  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
+  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] },
+  KinesisEnhancedMetrics: { ShardLevelMetrics: [[]] }
 };
 
 // src/zeros.ts
@@ -529,7 +557,8 @@ function fill(message, name) {
   }
 }
 function fillZeros(operation, answer) {
-  for (let service of ["", "Sqs", "Sns"]) fill(answer, `${service}${operation}Result`);
+  let name = operation.replace(/^(.)(\w*)\./, (_3, first, rest) => first.toUpperCase() + rest);
+  for (let service of ["", "Sqs", "Sns"]) fill(answer, `${service}${name}Result`);
 }
 
 // src/api.ts
@@ -650,6 +679,7 @@ var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
   overview: "M1.5 8.5h3L6.5 3l3 10 2-4.5h3",
   queue: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",
   topic: "M8 7.5v1M5.5 5.5a3.5 3.5 0 0 0 0 5M10.5 5.5a3.5 3.5 0 0 1 0 5M3.4 3.4a6.5 6.5 0 0 0 0 9.2M12.6 3.4a6.5 6.5 0 0 1 0 9.2",
+  stream: "M2 4h8M12.5 4H14M2 8h3M7.5 8H14M2 12h6M10.5 12H14",
   topology: "M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5",
   cluster: "M2 2.5h12v4.5H2zM2 9h12v4.5H2zM4.5 4.75h.5M4.5 11.25h.5",
   message: "M2 3.5h12v9H2zM2 4.5l6 4.5 6-4.5",
@@ -784,7 +814,7 @@ var NO_SESSION = {
   awsUrl: "",
   ready: !1,
   reason: ""
-}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
+}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`, nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
 function useMay(resource, actions) {
   let everything = !session.closed && session.mode === "change", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
   return Object.assign((...asked) => everything || asked.every((action) => data?.allowed?.includes(action)), { known: everything || data !== void 0 });
@@ -1287,7 +1317,7 @@ function parseRoute(hash) {
     return { path: [path], params };
   }
 }
-var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), topologyHref = (aroundArn) => href(["topology"], { around: aroundArn });
+var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), streamHref = (name, tab, params) => href(tab ? ["streams", name, tab] : ["streams", name], params), topologyHref = (aroundArn) => href(["topology"], { around: aroundArn }), pageOf = (text) => /^\d{1,6}$/.test(text ?? "") ? Number(text) : 0;
 
 // src/route.ts
 var route = cell(parseRoute(location.hash));
@@ -1346,6 +1376,7 @@ var PLACES = [
   { path: "", label: "Overview", icon: "overview", key: "o", needs: [] },
   { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
   { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
+  { path: "streams", label: "Streams", icon: "stream", key: "s", needs: ["kinesis:ListStreams"] },
   {
     path: "topology",
     label: "Topology",
@@ -1457,19 +1488,28 @@ var OF_EACH_KIND = 6, act = (icon, label, run) => ({ icon, label, note: "", run 
   run: () => go(to)
 });
 function useEntries(contains, places) {
-  let may = useMay("", ["sqs:ListQueues", "sns:ListTopics", "sqs:CreateQueue", "sns:CreateTopic"]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : void 0, once), best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
+  let may = useMay("", [
+    "sqs:ListQueues",
+    "sns:ListTopics",
+    "kinesis:ListStreams",
+    "sqs:CreateQueue",
+    "sns:CreateTopic",
+    "kinesis:CreateStream"
+  ]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : void 0, once), streams = usePoll("ListStreamStats", contains && may("kinesis:ListStreams") ? { contains } : void 0, once), best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
     ...best(queues.data?.queues).map(
       ({ name, unknown, visible: visible2 }) => link("queue", name, `Queue, ${unknown ? "?" : count(visible2)} ready`, queueHref(name))
     ),
     ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
+    ...best(streams.data?.streams).map(({ name }) => link("stream", name, "Stream", streamHref(name))),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
     ...may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: !0 }))] : [],
     ...may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : [],
+    ...may("kinesis:CreateStream") ? [link("plus", "Create stream", "", href(["streams"], { act: "new" }))] : [],
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get()))
   ].filter((entry) => entry.label.toLowerCase().includes(contains.toLowerCase()));
-  return contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || topics.loading };
+  return contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || topics.loading || streams.loading };
 }
 function Palette({ places, onClose }) {
   let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
@@ -1502,7 +1542,7 @@ function Palette({ places, onClose }) {
             "aria-controls": "found",
             "aria-expanded": at >= 0,
             "aria-activedescendant": at < 0 ? void 0 : `found-${at}`,
-            placeholder: "Search queues, topics and actions",
+            placeholder: "Search queues, topics, streams and actions",
             maxLength: 80,
             spellcheck: !1,
             value: text,
@@ -3414,7 +3454,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
 }
 
 // src/frame/screen.tsx
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3426,6 +3466,8 @@ function Screen({ path: [place, name, tab], overview }) {
       return name ? a3(Queue, { name, tab }) : a3(Queues, {});
     case "topics":
       return name ? a3(Topic, { name, tab }) : a3(Topics, {});
+    case "streams":
+      return name ? a3(Stream, { name, tab }) : a3(Streams, {});
     case "topology":
       return a3(Topology, { overview: overview.data });
     case "cluster":
@@ -3574,6 +3616,7 @@ export {
   queueUrl,
   queueArn,
   topicArn,
+  streamArn,
   nameOf,
   useMay,
   TextField,
@@ -3614,7 +3657,9 @@ export {
   href,
   queueHref,
   topicHref,
+  streamHref,
   topologyHref,
+  pageOf,
   useRoute,
   go,
   hrefWith,

@@ -50,6 +50,7 @@ import {
   lazy,
   messageBytes,
   newId,
+  pageOf,
   plural,
   queueArn,
   queueHref,
@@ -571,7 +572,7 @@ function Unsubscribe({ row, to, onClose }) {
 }
 
 // src/screens/topics/topics.tsx
-var pageOf = (text) => /^\d{1,6}$/.test(text ?? "") ? Number(text) : 0, known = (topic, value) => topic.unknown ? void 0 : value;
+var known = (topic, value) => topic.unknown ? void 0 : value;
 function Trouble({ topic }) {
   return topic.denied ? a("span", { class: "muted", children: "No permission to view metrics" }) : topic.unknown ? a("span", { class: "muted", children: "Partition not responding" }) : topic.lost ? a(Status, { severity: "BAD", children: [
     count(topic.lost),

@@ -1,10 +1,10 @@
-// One field that finds queues, topics, screens and acts.
+// One field that finds queues, topics, streams, screens and acts.
 import { useEffect, useState } from "preact/hooks";
 import { count } from "../format";
 import { Icon, type IconName, useModal } from "../parts";
 import { paused, usePoll } from "../poll";
 import { switchTheme, utc } from "../preferences";
-import { go, href, queueHref, topicHref } from "../route";
+import { go, href, queueHref, streamHref, topicHref } from "../route";
 import { useMay } from "../session";
 import type { Place } from "./places";
 
@@ -21,10 +21,18 @@ const link = (icon: IconName, label: string, note: string, to: string): Entry =>
 });
 
 function useEntries(contains: string, places: Place[]) {
-  const may = useMay("", ["sqs:ListQueues", "sns:ListTopics", "sqs:CreateQueue", "sns:CreateTopic"]);
+  const may = useMay("", [
+    "sqs:ListQueues",
+    "sns:ListTopics",
+    "kinesis:ListStreams",
+    "sqs:CreateQueue",
+    "sns:CreateTopic",
+    "kinesis:CreateStream",
+  ]);
   const once = { everyMillis: 0, keep: true };
   const queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : undefined, once);
   const topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : undefined, once);
+  const streams = usePoll("ListStreamStats", contains && may("kinesis:ListStreams") ? { contains } : undefined, once);
   const best = <T extends { name: string }>(found: T[] = []) =>
     found.toSorted((a, b) => a.name.length - b.name.length).slice(0, contains ? OF_EACH_KIND : 0);
   const entries = [
@@ -32,9 +40,11 @@ function useEntries(contains: string, places: Place[]) {
       link("queue", name, `Queue, ${unknown ? "?" : count(visible)} ready`, queueHref(name)),
     ),
     ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
+    ...best(streams.data?.streams).map(({ name }) => link("stream", name, "Stream", streamHref(name))),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
     ...(may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: true }))] : []),
     ...(may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : []),
+    ...(may("kinesis:CreateStream") ? [link("plus", "Create stream", "", href(["streams"], { act: "new" }))] : []),
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get())),
@@ -42,7 +52,7 @@ function useEntries(contains: string, places: Place[]) {
   // A key that may not list queues still gets to those that it knows by name.
   if (contains && may.known && !may("sqs:ListQueues"))
     entries.push(link("queue", contains, "Queue", queueHref(contains)));
-  return { entries, loading: !may.known || queues.loading || topics.loading };
+  return { entries, loading: !may.known || queues.loading || topics.loading || streams.loading };
 }
 
 export function Palette({ places, onClose }: { places: Place[]; onClose(): void }) {
@@ -83,7 +93,7 @@ export function Palette({ places, onClose }: { places: Place[]; onClose(): void 
         aria-controls="found"
         aria-expanded={at >= 0}
         aria-activedescendant={at < 0 ? undefined : `found-${at}`}
-        placeholder="Search queues, topics and actions"
+        placeholder="Search queues, topics, streams and actions"
         maxLength={80}
         spellcheck={false}
         value={text}

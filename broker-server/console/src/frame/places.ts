@@ -3,6 +3,7 @@ export const PLACES = [
   { path: "", label: "Overview", icon: "overview", key: "o", needs: [] },
   { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
   { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
+  { path: "streams", label: "Streams", icon: "stream", key: "s", needs: ["kinesis:ListStreams"] },
   {
     path: "topology",
     label: "Topology",

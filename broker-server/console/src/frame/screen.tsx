@@ -9,6 +9,8 @@ import { Queues } from "../screens/queues/queues";
 
 const Topics = lazy(async () => (await import("../screens/topics/topics.lazy")).Topics);
 const Topic = lazy(async () => (await import("../screens/topics/topics.lazy")).Topic);
+const Streams = lazy(async () => (await import("../screens/streams/streams.lazy")).Streams);
+const Stream = lazy(async () => (await import("../screens/streams/streams.lazy")).Stream);
 const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
 const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
@@ -28,6 +30,8 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return name ? <Queue name={name} tab={tab} /> : <Queues />;
     case "topics":
       return name ? <Topic name={name} tab={tab} /> : <Topics />;
+    case "streams":
+      return name ? <Stream name={name} tab={tab} /> : <Streams />;
     case "topology":
       return <Topology overview={overview.data} />;
     case "cluster":

@@ -31,6 +31,11 @@ says '"kind" is "tea", not "coffee"'
 run tern-topology
 says billing
 run tern-subscription-delete tern-topic-delete
+run tern-stream-create tern-stream-put tern-stream-update tern-stream-reshard
+says '2 -> 4 -> 8 shards'
+run tern-stream-list tern-stream-describe tern-stream-tail
+says 'page=cart'
+run tern-stream-delete
 run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check
 says allowed
 run tern-key-disable tern-key-enable tern-key-delete tern-user-delete

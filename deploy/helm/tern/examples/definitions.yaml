@@ -1,4 +1,4 @@
-# Creates queues and topics together with the cluster, delivers email, and signs notifications with your own key.
+# Creates queues, topics and streams together with the cluster, delivers email, and signs notifications with your own key.
 definitions:
   queues:
     orders:
@@ -14,6 +14,13 @@ definitions:
       subscriptions:
         - queue: orders
           attributes: {RawMessageDelivery: true}
+  streams:
+    clicks:
+      shards: 2
+      retentionHours: 168
+      tags: {team: web}
+      consumers: [analytics]
+    sensors: {mode: on-demand, maxRecordSizeKiB: 2048}
 options:
   base-url: https://queues.example.org
   smtp-host: mail.example.org

@@ -1,11 +1,12 @@
-{{- if or .Values.definitions.queues .Values.definitions.topics -}}
+{{- if or .Values.definitions.queues .Values.definitions.topics .Values.definitions.streams -}}
 {{- include "tern.object" (list . "definitionsFile" "tern.definitionsFile") }}
 {{ include "tern.object" (list . "definitionsJob" "tern.definitionsJob") -}}
 {{- end -}}
 
 {{- define "tern.definitions" -}}
 format: tern
-{{ toYaml .Values.definitions }}
+{{- /* An image without streams refuses the key, even when it is empty. */}}
+{{ toYaml (ternary (omit .Values.definitions "streams") .Values.definitions (empty .Values.definitions.streams)) }}
 {{- end -}}
 
 {{- define "tern.definitionsFile" -}}

@@ -25,13 +25,13 @@ import {
   TypeNameDialog,
 } from "../../parts";
 import { usePoll } from "../../poll";
-import { go, href, setParams, topologyHref, useRoute } from "../../route";
+import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
 import { type Chart, Charts, RATES } from "../charts/charts";
 import { PublishDialog } from "./publish";
 import { SubscribeDialog } from "./subscribe";
 import { ACTIONS, Subscriptions } from "./subscriptions";
-import { known, pageOf } from "./topics";
+import { known } from "./topics";
 
 const Settings = lazy(async () => (await import("../queue/setup.lazy")).TopicSettings);
 const Access = lazy(async () => (await import("../queue/setup.lazy")).TopicAccess);

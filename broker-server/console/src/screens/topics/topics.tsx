@@ -21,10 +21,9 @@ import {
   TextField,
 } from "../../parts";
 import { usePoll } from "../../poll";
-import { go, setParams, topicHref, useRoute } from "../../route";
+import { go, pageOf, setParams, topicHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
 
-export const pageOf = (text?: string) => (/^\d{1,6}$/.test(text ?? "") ? Number(text) : 0);
 export const known = (topic: TopicFigures, value: number) => (topic.unknown ? undefined : value);
 
 function Trouble({ topic }: { topic: TopicFigures }) {

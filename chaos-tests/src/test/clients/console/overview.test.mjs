@@ -1,3 +1,4 @@
-// One browser for both, in this order: the first case needs nodes without a queue.
+// One browser for all, in this order: the first case needs nodes without a queue.
 import "./first-screen.mjs";
 import "./queues.mjs";
+import "./streams.mjs";

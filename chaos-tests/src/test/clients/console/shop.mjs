@@ -24,7 +24,7 @@ const FEEDS = {
 const WITH_DEAD_LETTERS = ["billing", "warehouse", "mails"];
 
 /** Makes them, with 12 dead letters of billing. Gives a function that does one round of business. */
-export async function openShop({ sqs, sns }) {
+export async function openShop({ sqs, sns, api, aws }) {
   const urls = {};
   const topics = {};
   async function queue(QueueName) {
@@ -48,7 +48,28 @@ export async function openShop({ sqs, sns }) {
   }
   await send(urls.billing, 12, (number) => order(number, "CHF"), sqs);
   await failAll(urls.billing, sqs);
+  await pageViews(api, aws);
   return { urls, trade: (round) => trade({ sqs, sns }, urls, topics, round) };
+}
+
+/** A stream with records, a consumer and a resharding behind it. */
+async function pageViews(api, aws) {
+  const StreamName = "page-views";
+  const view = (at) => JSON.stringify({ page: `/teas/${TEAS[at % TEAS.length]}`, millis: 40 + 7 * at });
+  await api("CreateStream", { StreamName, ShardCount: 2, Tags: { team: "web" } });
+  for (let at = 0; at < 24; at++) {
+    if (at === 16) await api("UpdateShardCount", { StreamName, TargetShardCount: 3, ScalingType: "UNIFORM_SCALING" });
+    await api("PutRecord", { StreamName, PartitionKey: `visitor-${at % 7}`, Data: btoa(view(at)) });
+  }
+  const { stream } = await api("GetStreamStats", { streamName: StreamName });
+  await fetch(aws, {
+    method: "POST",
+    headers: {
+      "content-type": "application/x-amz-json-1.1",
+      "x-amz-target": "Kinesis_20131202.RegisterStreamConsumer",
+    },
+    body: JSON.stringify({ StreamARN: stream.arn, ConsumerName: "analytics" }),
+  });
 }
 
 /** Nobody makes thumbnails. */

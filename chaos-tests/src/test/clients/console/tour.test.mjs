@@ -47,7 +47,14 @@ test("the tour by keyboard only", async ({ page, open }) => {
   const enter = (locator) => tabTo(locator).then(() => keyboard.press("Enter"));
   await open();
   await title(page, "Overview").waitFor();
-  for (const [key, name] of Object.entries({ t: "Topics", p: "Topology", c: "Cluster", o: "Overview", q: "Queues" })) {
+  for (const [key, name] of Object.entries({
+    t: "Topics",
+    s: "Streams",
+    p: "Topology",
+    c: "Cluster",
+    o: "Overview",
+    q: "Queues",
+  })) {
     await keyboard.type(`g${key}`);
     await title(page, name).waitFor();
   }

@@ -11,6 +11,9 @@ export const SCREENS = [
   ["topic", "#/topics/new-orders", "table >> text=fraud-review"],
   ["topic-settings", "#/topics/new-orders/settings", "text=Signature version"],
   ["topic-access", "#/topics/new-orders/access", "text=No tags"],
+  ["streams", "#/streams?find=page-views", "table >> text=page-views"],
+  ["stream", "#/streams/page-views", "text=analytics"],
+  ["records", "#/streams/page-views/records", "text=Continue in shard"],
   ["topology", "#/topology", "[class^=topo-] a"],
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
   ["users", "#/access", "text=No users yet"],
@@ -30,6 +33,11 @@ export const DIALOGS = [
   ["delete", "#/queues/billing-dead", "dialog .notice", "More", "Delete queue"],
   ["redrive", "#/queues/billing-dead", "dialog >> text=12 messages", "Redrive"],
   ["publish", "#/topics/new-orders", "dialog >> text=fraud-review", "Publish"],
+  ["new-stream", "#/streams", "dialog", "Create stream"],
+  ["put-record", "#/streams/page-views", "dialog", "Put record"],
+  ["reshard", "#/streams/page-views", "dialog", "Reshard"],
+  ["retention", "#/streams/page-views", "dialog", "More", "Change retention"],
+  ["delete-stream", "#/streams/page-views", "dialog", "More", "Delete stream"],
   ["nowhere", "#/nowhere", "text=page does not exist"],
 ];
 

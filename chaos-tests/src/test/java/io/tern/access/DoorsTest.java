@@ -8,6 +8,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
@@ -70,7 +71,7 @@ class DoorsTest {
   /** What another account has of its own, and so may ask for. */
   private static final Pattern OF_HIS_OWN =
       Pattern.compile(
-          "s[qn]s (?!.*(Url|Arn|Handle)=).*|console (?!GetClusterMap|ListDeniedRequests)\\w+ ");
+          "s[qn]s (?!.*(Url|Arn|Handle)=).*|console (?!GetClusterMap|ListDeniedRequests)\\w+ |console GetStreamStats .*");
 
   private final ClosedNode node;
   private final Visitor idle;
@@ -131,6 +132,8 @@ class DoorsTest {
         node.nobody.grpc(ServerReflectionGrpc.getServerReflectionInfoMethod(), "list_services: ''");
     Set<String> known =
         new TreeSet<>(Set.of(HealthGrpc.SERVICE_NAME, ServerReflectionGrpc.SERVICE_NAME));
+    // StreamAccessTest checks the permissions of its operations.
+    known.add(KinesisGrpc.SERVICE_NAME);
     SERVICES.values().forEach(service -> known.add(service.getName()));
     assertThat(
             Pattern.compile("name: \"(.*)\"")

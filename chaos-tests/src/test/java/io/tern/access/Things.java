@@ -1,5 +1,6 @@
 package io.tern.access;
 
+import io.tern.proto.kinesis.KinesisGrpc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,10 @@ final class Things {
       case "pod-role" -> node.role(name, "{'Federated':'pods'}");
       case "web-token" -> node.issuer.token(Issuer.USUAL, node.issuer.claims());
       case "user" -> node.user(ClosedNode.A, name, "*", List.of()).key();
+      case "stream" -> {
+        owner.grpc(KinesisGrpc.getCreateStreamMethod(), fill("stream_name: '{name}'")).done();
+        yield name;
+      }
       default -> ofTopics(kind);
     };
   }

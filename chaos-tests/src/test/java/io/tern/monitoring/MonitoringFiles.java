@@ -19,7 +19,7 @@ final class MonitoringFiles {
 
   private MonitoringFiles() {}
 
-  /** Every query of every dashboard, for the queue and the topic of that name. */
+  /** Every query of every dashboard, for the queue, the topic and the stream of that name. */
   static List<String> queries(String name) throws IOException {
     List<String> queries = new ArrayList<>();
     try (DirectoryStream<Path> files =
@@ -33,6 +33,7 @@ final class MonitoringFiles {
                   .replace("$job", "tern")
                   .replace("$queue", name)
                   .replace("$topic", name)
+                  .replace("$stream", name)
                   .replace("$__rate_interval", "20s"));
         }
       }

@@ -32,6 +32,8 @@ class MonitoringTest {
           "TernMemoryFillsUp",
           "TernStreamQuotaFillsUp",
           "TernSegmentDamaged",
+          "TernStreamReaderBehind",
+          "TernStreamStuck",
           "TernDiskSlow",
           "TernLeadersChange",
           "TernReplicasDiffer");

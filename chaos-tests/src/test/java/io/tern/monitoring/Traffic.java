@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
+import io.tern.commandline.Tern;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
  * A client that does a little of everything, through one node, until it is closed: a queue, a topic
- * with a web server behind it, and a subscription whose queue is gone.
+ * with a web server behind it, a subscription whose queue is gone, and a stream.
  */
 final class Traffic implements AutoCloseable {
   private static final Pattern TOKEN = Pattern.compile("\"Token\" ?: ?\"([^\"]+)\"");
@@ -36,9 +37,9 @@ final class Traffic implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Makes queue and topic and begins.
+   * Makes queue, topic and stream and begins.
    *
-   * @param name of both
+   * @param name of all three
    */
   Traffic(NodeProcess node, String name) throws IOException {
     this.name = name;
@@ -47,6 +48,7 @@ final class Traffic implements AutoCloseable {
     this.sns = SnsSdkClient.of(endpoint);
     this.queue = sqs.createQueue(r -> r.queueName(name)).queueUrl();
     this.topic = sns.createTopic(r -> r.name(name)).topicArn();
+    new Tern(Map.of("TERN_ENDPOINT", node.address().grpc())).run("stream", "create", name).done();
     this.web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     web.createContext("/", this::answer);
     web.start();

@@ -177,3 +177,28 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: Node n1 cannot use its master key, and would fail to restart.
+  - interval: 1m
+    input_series:
+      - series: kinesis_iterator_age_ratio{job="tern",instance="n1",region="r",account="0",stream="late"}
+        values: 0.9x20
+      - series: kinesis_iterator_age_ratio{job="tern",instance="n1",region="r",account="0",stream="browsed"}
+        values: 0.9x2 0x18
+      - series: kinesis_stream_updating{job="tern",instance="n1",region="r",account="0",stream="stuck"}
+        values: 1x5 0x15
+      - series: kinesis_stream_updating{job="tern",instance="n2",region="r",account="0",stream="stuck"}
+        values: 0x5 1x15
+    alert_rule_test:
+      - alertname: TernStreamReaderBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, region: r, account: "0", stream: late}
+            exp_annotations:
+              summary: A consumer of stream late is reading records that will soon expire.
+      - alertname: TernStreamStuck
+        eval_time: 9m
+      - alertname: TernStreamStuck
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, region: r, account: "0", stream: stuck}
+            exp_annotations:
+              summary: A change of stream stuck is not finishing. Writes to shards that it replaces may fail.

@@ -8,7 +8,7 @@ import picocli.CommandLine;
     name = "tern",
     mixinStandardHelpOptions = true,
     description = {
-      "A durable, replicated message broker that implements the Amazon SQS and SNS APIs.",
+      "A durable, replicated message broker that implements the Amazon SQS, SNS and Kinesis APIs.",
       "Use tern serve to run a node. Most other commands connect to a running node."
     },
     footerHeading = "%nExamples:%n",

@@ -40,6 +40,14 @@ import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
 import io.tern.command.queue.SpreadQueue;
 import io.tern.command.queue.TakeOutMessages;
+import io.tern.command.stream.CreateStream;
+import io.tern.command.stream.DeleteStream;
+import io.tern.command.stream.DescribeStream;
+import io.tern.command.stream.ListStreams;
+import io.tern.command.stream.PutRecords;
+import io.tern.command.stream.ReshardStream;
+import io.tern.command.stream.TailStream;
+import io.tern.command.stream.UpdateStream;
 import io.tern.command.subscription.CreateSubscription;
 import io.tern.command.subscription.DeleteSubscription;
 import io.tern.command.subscription.DescribeSubscription;
@@ -87,6 +95,7 @@ public final class TernCommands {
     all.add(topic());
     all.add(subscription());
     all.add(Branch.Leaf.of("topology", () -> new ShowTopology(console)));
+    all.add(stream());
     all.add(access());
     all.add(user());
     all.add(key());
@@ -172,6 +181,21 @@ public final class TernCommands {
             Branch.Leaf.of("list", () -> new ListSubscriptions(console)),
             Branch.Leaf.of("describe", () -> new DescribeSubscription(console)),
             Branch.Leaf.of("delete", () -> new DeleteSubscription(console))));
+  }
+
+  private Branch stream() {
+    return new Branch.Group(
+        "stream",
+        "Manages Kinesis streams, and writes and reads records.",
+        List.of(
+            Branch.Leaf.of("create", () -> new CreateStream(console)),
+            Branch.Leaf.of("list", () -> new ListStreams(console)),
+            Branch.Leaf.of("describe", () -> new DescribeStream(console)),
+            Branch.Leaf.of("put", () -> new PutRecords(console)),
+            Branch.Leaf.of("tail", () -> new TailStream(console)),
+            Branch.Leaf.of("update", () -> new UpdateStream(console)),
+            Branch.Leaf.of("reshard", () -> new ReshardStream(console)),
+            Branch.Leaf.of("delete", () -> new DeleteStream(console))));
   }
 
   private Branch access() {

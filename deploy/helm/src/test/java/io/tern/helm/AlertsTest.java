@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every alert asks for metrics that exist, and the guide says what to do about it. */
 class AlertsTest {
-  private static final Pattern METRIC = Pattern.compile("\\b(?:tern|sns)_[a-z0-9_]+");
+  private static final Pattern METRIC = Pattern.compile("\\b(?:tern|sns|kinesis)_[a-z0-9_]+");
 
   @Test
   void alertsAreOfMetricsThatThePagesExplain() throws IOException {

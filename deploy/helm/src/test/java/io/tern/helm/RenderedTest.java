@@ -50,6 +50,24 @@ class RenderedTest {
         Chart.write(Map.of("replicas", replicas), scratch.resolve("size-" + replicas + ".yaml")));
   }
 
+  /** An older image refuses the key. */
+  @Test
+  void theDefinitionsNameStreamsOnlyIfThereAreAny() {
+    for (String kind : List.of("queues", "streams")) {
+      Map<String, Object> values = Map.of("definitions", Map.of(kind, Map.of("a", Map.of())));
+      Path file = Chart.write(values, scratch.resolve(kind + ".yaml"));
+      String text =
+          Rendered.of(file).objects().stream()
+              .filter(object -> "ConfigMap".equals(object.get("kind")))
+              .map(object -> String.valueOf(Chart.map(object.get("data")).get("definitions.yaml")))
+              .filter(content -> content.startsWith("format: tern\n"))
+              .findFirst()
+              .orElseThrow();
+      assertThat(text).contains(kind + ":\n  a: {}");
+      assertThat(text.contains("streams")).isEqualTo(kind.equals("streams"));
+    }
+  }
+
   /** Kubernetes refuses to change one. */
   @Test
   void aChangedJobHasAnotherName() {

@@ -62,8 +62,9 @@ final class AccessFile {
 
   /** What is indented too little must not count as removed. */
   private static void checkTopKey(String name) {
-    // Queues and topics are for tern import, which reads the same file.
-    if (Set.of("format", "access", "queues", "topics").contains(name) || name.startsWith("x-")) {
+    // Queues, topics and streams are for tern import, which reads the same file.
+    if (Set.of("format", "access", "queues", "topics", "streams").contains(name)
+        || name.startsWith("x-")) {
       return;
     }
     throw new IllegalArgumentException(

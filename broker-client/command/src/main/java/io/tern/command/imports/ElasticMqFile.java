@@ -81,7 +81,7 @@ final class ElasticMqFile {
       }
       planned.add(queue(key, settings.toConfig(), fifoNames(queues), notes));
     }
-    return new Plan(FORMAT, planned, List.of(), List.of(), notes);
+    return new Plan(FORMAT, planned, List.of(), List.of(), List.of(), notes);
   }
 
   private static String text(Config config, String path) {

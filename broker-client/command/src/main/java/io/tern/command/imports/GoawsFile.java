@@ -57,7 +57,8 @@ final class GoawsFile {
     Plan.identity(text(chosen, "AccountID"), text(chosen, "Region")).ifPresent(file.notes::add);
     list(chosen, "Queues").forEach(file::queue);
     list(chosen, "Topics").forEach(file::topic);
-    return Optional.of(new Plan(FORMAT, file.queues, file.topics, file.subscriptions, file.notes));
+    return Optional.of(
+        new Plan(FORMAT, file.queues, file.topics, file.subscriptions, List.of(), file.notes));
   }
 
   private static boolean looksLikeOne(Map<?, ?> environments) {

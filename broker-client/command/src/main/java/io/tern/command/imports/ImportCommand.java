@@ -11,7 +11,7 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "import",
     description = {
-      "Creates queues, topics and subscriptions from a configuration file.",
+      "Creates queues, topics, subscriptions and streams from a configuration file.",
       "The file can come from ElasticMQ (HOCON) or goaws (YAML), and the format is detected"
           + " from its content. Existing resources are left unchanged.",
       "A file in Tern's own format (YAML or JSON) begins with 'format: tern'. With such a"

@@ -9,6 +9,8 @@ import io.tern.command.rpc.Failures;
 import io.tern.command.rpc.QueueNames;
 import io.tern.command.rpc.Session;
 import io.tern.command.rpc.TopicNames;
+import io.tern.command.stream.StreamSettings;
+import io.tern.command.stream.StreamSetup;
 import io.tern.command.values.CommandLimits;
 import io.tern.command.values.RedrivePolicy;
 import io.tern.proto.sns.CreateTopicRequest;
@@ -70,6 +72,7 @@ final class Importing {
     queues.forEach(this::queue);
     plan.topics().forEach(this::topic);
     plan.subscriptions().forEach(this::subscription);
+    plan.streams().forEach(this::stream);
     return answer();
   }
 
@@ -159,6 +162,19 @@ final class Importing {
         there -> adjusting.subscription(there, subscription.attributes()));
   }
 
+  private void stream(StreamSettings stream) {
+    StreamSetup setup = new StreamSetup(session, stream);
+    Optional<String> arn = setup.find();
+    if (arn.isEmpty() && !dryRun) {
+      make("stream \"" + stream.name() + "\"", setup::create);
+    }
+    step(
+        "stream",
+        stream.name(),
+        arn,
+        _ -> !(dryRun ? setup.differences() : setup.update()).isEmpty());
+  }
+
   /** A refusal in the middle names the thing, and says that others are there already. */
   private void make(String what, Runnable making) {
     try {
@@ -231,7 +247,7 @@ final class Importing {
     Answer answer =
         Answer.of(
             new Table(List.of("KIND", "NAME", "RESULT"), rows),
-            "the file defines no queues, topics or subscriptions",
+            "the file defines no queues, topics, subscriptions or streams",
             Value.fields()
                 .with("format", plan.format())
                 .with("dryRun", dryRun)

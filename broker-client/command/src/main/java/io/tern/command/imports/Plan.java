@@ -1,5 +1,6 @@
 package io.tern.command.imports;
 
+import io.tern.command.stream.StreamSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,11 +20,13 @@ record Plan(
     List<Queue> queues,
     List<Topic> topics,
     List<Subscription> subscriptions,
+    List<StreamSettings> streams,
     List<String> notes) {
   Plan {
     queues = List.copyOf(queues);
     topics = List.copyOf(topics);
     subscriptions = List.copyOf(subscriptions);
+    streams = List.copyOf(streams);
     notes = List.copyOf(notes);
   }
 

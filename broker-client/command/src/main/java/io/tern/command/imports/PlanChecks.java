@@ -40,10 +40,14 @@ final class PlanChecks {
    * @throws IllegalArgumentException naming what the cluster would refuse
    */
   static void check(Plan plan) {
-    int things = plan.queues().size() + plan.topics().size() + plan.subscriptions().size();
+    int things =
+        plan.queues().size()
+            + plan.topics().size()
+            + plan.subscriptions().size()
+            + plan.streams().size();
     if (things > CommandLimits.LISTED) {
       throw new IllegalArgumentException(
-          "it defines %d queues, topics and subscriptions; one import can create at most %d"
+          "it defines %d queues, topics, subscriptions and streams; one import can create at most %d"
               .formatted(things, CommandLimits.LISTED));
     }
     PlanChecks checks = new PlanChecks();
@@ -56,6 +60,7 @@ final class PlanChecks {
     });
     plan.queues().forEach(checks::queue);
     plan.topics().forEach(topic -> checks.name("topic", topic.name(), TOPIC, 256));
+    plan.streams().forEach(stream -> checks.mistakes.addAll(stream.mistakes()));
     if (!checks.mistakes.isEmpty()) {
       int more = checks.mistakes.size() - SHOWN;
       throw new IllegalArgumentException(

@@ -1,5 +1,8 @@
 package io.tern.command.imports;
 
+import io.tern.command.output.Documents;
+import io.tern.command.stream.StreamMode;
+import io.tern.command.stream.StreamSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads our own list of queues and topics, in YAML or JSON; the Helm chart writes one. Attributes
- * have their names of the API. What it says of access is for {@code tern access apply}. For
- * ConfigurationFile.
+ * Reads our own list of queues, topics and streams, in YAML or JSON; the Helm chart writes one.
+ * Attributes have their names of the API. What it says of access is for {@code tern access apply}.
+ * For ConfigurationFile.
  */
 final class TernFile {
   static final String FORMAT = "tern";
@@ -37,10 +40,14 @@ final class TernFile {
     }
     TernFile file = new TernFile();
     Map<String, Object> parts =
-        fields(all, "the file", Set.of("format", "queues", "topics", "access"));
+        fields(all, "the file", Set.of("format", "queues", "topics", "streams", "access"));
     named(parts.get("queues"), "queues").forEach(file::queue);
     named(parts.get("topics"), "topics").forEach(file::topic);
-    return Optional.of(new Plan(FORMAT, file.queues, file.topics, file.subscriptions, List.of()));
+    List<StreamSettings> streams = new ArrayList<>();
+    named(parts.get("streams"), "streams")
+        .forEach((name, given) -> streams.add(stream(name, given)));
+    return Optional.of(
+        new Plan(FORMAT, file.queues, file.topics, file.subscriptions, streams, List.of()));
   }
 
   private void queue(String name, @Nullable Object given) {
@@ -88,6 +95,55 @@ final class TernFile {
     } else if (settings.containsKey("subscriptions")) {
       throw new IllegalArgumentException("subscriptions of " + where + " must be a list");
     }
+  }
+
+  private static StreamSettings stream(String name, @Nullable Object given) {
+    String where = "stream \"" + name + "\"";
+    Map<String, Object> settings =
+        fields(
+            given,
+            where,
+            Set.of(
+                "shards",
+                "mode",
+                "retentionHours",
+                "maxRecordSizeKiB",
+                "tags",
+                "policy",
+                "consumers"));
+    Object mode = settings.get("mode");
+    Object policy = settings.get("policy");
+    return new StreamSettings(
+        name,
+        number(settings, "shards", where),
+        mode == null ? null : StreamMode.parse(String.valueOf(mode)),
+        number(settings, "retentionHours", where),
+        number(settings, "maxRecordSizeKiB", where),
+        texts(settings.get("tags"), where),
+        policy == null ? null : Documents.json(policy),
+        consumers(settings.get("consumers"), where));
+  }
+
+  private static @Nullable Integer number(Map<String, Object> settings, String key, String where) {
+    Object given = settings.get(key);
+    if (given == null) {
+      return null;
+    }
+    if (!String.valueOf(given).strip().matches("\\d{1,9}")) {
+      throw new IllegalArgumentException(
+          key + " of " + where + " must be a whole number, not " + given);
+    }
+    return Integer.valueOf(String.valueOf(given).strip());
+  }
+
+  private static List<String> consumers(@Nullable Object given, String where) {
+    if (given == null) {
+      return List.of();
+    }
+    if (given instanceof List<?> names && names.stream().allMatch(String.class::isInstance)) {
+      return names.stream().map(String::valueOf).toList();
+    }
+    throw new IllegalArgumentException("consumers of " + where + " must be a list of names");
   }
 
   private static Map<String, String> texts(@Nullable Object given, String where) {

@@ -1,8 +1,8 @@
 package io.tern.command.queue;
 
 import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
+import io.tern.command.rpc.Pause;
 import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.console.BrowseMessagesRequest;
@@ -93,7 +93,7 @@ final class BatchRedrive {
       return;
     }
     if (perSecond > 0 && moved > 0) {
-      pause(1_000L * page.getMessagesCount() / perSecond);
+      Pause.forMillis(1_000L * page.getMessagesCount() / perSecond);
     }
     TakeOutRequest.Builder request =
         TakeOutRequest.newBuilder().setQueueUrl(url).setPart(part).setTo(to);
@@ -113,14 +113,5 @@ final class BatchRedrive {
 
   private CommandFailure failure(String why) {
     return CommandFailure.refused("moved " + moved + " of " + total + " messages; " + why);
-  }
-
-  static void pause(long millis) {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(Exit.FAILED, "interrupted", e);
-    }
   }
 }

@@ -2,9 +2,8 @@ package io.tern.command.queue;
 
 import io.tern.command.output.CommandFailure;
 import io.tern.command.values.CommandLimits;
+import io.tern.command.values.InputLines;
 import io.tern.command.values.TextFile;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -45,35 +44,33 @@ interface Bodies {
 
   /** The lines of a stream; empty ones are no messages. */
   static Bodies lines(InputStream in) {
-    return new Lines(new BufferedInputStream(in));
+    return new Lines(new InputLines(in, CommandLimits.BODY_BYTES, "message"));
   }
 
   /** Each line is decoded by itself: those before one that is no text are messages. */
   final class Lines implements Bodies {
-    private final BufferedInputStream in;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private long number;
+    private final InputLines lines;
 
-    private Lines(BufferedInputStream in) {
-      this.in = in;
+    private Lines(InputLines lines) {
+      this.lines = lines;
     }
 
     @Override
     public @Nullable String next() throws IOException {
       String text = "";
       while (text.isEmpty()) {
-        if (!read()) {
+        byte[] line = lines.next();
+        if (line == null) {
           return null;
         }
-        number++;
-        text = text();
+        text = text(line);
       }
       return text;
     }
 
     @Override
     public boolean isReady() throws IOException {
-      return in.available() > 0;
+      return lines.isReady();
     }
 
     @Override
@@ -81,32 +78,14 @@ interface Bodies {
       return 0;
     }
 
-    private String text() {
+    private String text(byte[] line) {
       try {
-        String text = TextFile.decode(line.toByteArray());
+        String text = TextFile.decode(line);
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
       } catch (CharacterCodingException e) {
         throw CommandFailure.refused(
-            "line " + number + " is not text in UTF-8, as a message must be");
+            "line " + lines.number() + " is not text in UTF-8, as a message must be");
       }
-    }
-
-    /** False when there are no more. */
-    private boolean read() throws IOException {
-      line.reset();
-      int next = in.read();
-      if (next < 0) {
-        return false;
-      }
-      while (next >= 0 && next != '\n') {
-        if (line.size() >= CommandLimits.BODY_BYTES) {
-          throw CommandFailure.refused(
-              "a line is longer than a message may be, " + CommandLimits.BODY_BYTES + " bytes");
-        }
-        line.write(next);
-        next = in.read();
-      }
-      return true;
     }
   }
 }

@@ -8,6 +8,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Pause;
 import io.tern.command.rpc.QueueNames;
 import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
@@ -140,7 +141,7 @@ public final class RedriveQueue implements Callable<Integer> {
         if (!task.getStatus().equals("RUNNING") && !task.getStatus().equals("CANCELLING")) {
           return answer(task);
         }
-        BatchRedrive.pause(CommandLimits.PROGRESS_MILLIS);
+        Pause.forMillis(CommandLimits.PROGRESS_MILLIS);
       }
     } finally {
       progress.end();

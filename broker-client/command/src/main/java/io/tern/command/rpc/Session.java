@@ -11,6 +11,7 @@ import io.tern.command.values.CommandLimits;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleGrpc;
+import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
@@ -88,6 +89,10 @@ public final class Session implements AutoCloseable {
   /** For requests that need not wait for each other. */
   public SnsGrpc.SnsFutureStub snsAtOnce() {
     return SnsGrpc.newFutureStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public KinesisGrpc.KinesisBlockingStub kinesis() {
+    return KinesisGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   /** For what our API has beside SQS and SNS. */

@@ -50,6 +50,14 @@ enum Alert {
       "TernSegmentDamaged",
       Severity.LOOK,
       "Search the node's log for \"needs a repair\", and check its disk. The repair needs another replica."),
+  STREAM_READER_BEHIND(
+      "TernStreamReaderBehind",
+      Severity.LOOK,
+      "Extend the stream's retention before unread records expire. Then speed up the consumer."),
+  STREAM_STUCK(
+      "TernStreamStuck",
+      Severity.LOOK,
+      "A change of a stream needs all its partitions. Check that each has a leader; the change then finishes by itself."),
   MEMORY_FILLS_UP(
       "TernMemoryFillsUp",
       Severity.LOOK,

@@ -30,6 +30,8 @@ public final class NodeAlerts {
           MeterName.STREAM_QUOTA,
           MeterName.STREAM_QUOTA_USED,
           MeterName.SEGMENTS_DAMAGED,
+          MeterName.ITERATOR_AGE_RATIO,
+          MeterName.STREAM_UPDATING,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
           MeterName.RAFT_FLUSH_P99,
@@ -41,6 +43,7 @@ public final class NodeAlerts {
   static final double LEAST_FREE_DISK = 0.2;
   static final double MOST_MEMORY = 0.8;
   static final double MOST_STREAM_QUOTA = 0.8;
+  static final double MOST_ITERATOR_AGE = 0.8;
   static final double SLOW_FLUSH_SECONDS = 0.5;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
@@ -85,6 +88,7 @@ public final class NodeAlerts {
     List<Sign> signs = new ArrayList<>();
     addRoom(samples, signs);
     addSegments(samples, signs);
+    addStreams(samples, signs);
     addSafety(samples, signs);
     addFailures(samples, wallMillis, signs);
     addElections(samples, wallMillis, signs);
@@ -138,6 +142,19 @@ public final class NodeAlerts {
     if (Sample.values(samples, MeterName.SEGMENTS_DAMAGED).sum() > 0) {
       String sentence = "A file with records of a stream is damaged on " + node + ".";
       signs.add(here(Alert.SEGMENT_DAMAGED, sentence, 10 * MINUTE));
+    }
+  }
+
+  private static void addStreams(List<Sample> samples, List<Sign> signs) {
+    for (Sample sample : samples) {
+      String about = "stream " + sample.label("stream");
+      if (sample.name() == MeterName.ITERATOR_AGE_RATIO && sample.value() > MOST_ITERATOR_AGE) {
+        String sentence = "A consumer of " + about + " is reading records that will soon expire.";
+        signs.add(new Sign(Alert.STREAM_READER_BEHIND.about(about, sentence), 5 * MINUTE));
+      } else if (sample.name() == MeterName.STREAM_UPDATING && sample.value() > 0) {
+        String sentence = "A change of " + about + " is not finishing.";
+        signs.add(new Sign(Alert.STREAM_STUCK.about(about, sentence), 10 * MINUTE));
+      }
     }
   }
 

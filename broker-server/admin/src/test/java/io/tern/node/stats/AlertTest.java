@@ -42,6 +42,7 @@ class AlertTest {
             "tern_disk_size_bytes{NODES} < " + NodeAlerts.LEAST_FREE_DISK + "\n  for: 5m",
             "tern_index_limit_bytes{NODES} > " + NodeAlerts.MOST_MEMORY + "\n  for: 5m",
             "tern_stream_quota_bytes{NODES} > " + NodeAlerts.MOST_STREAM_QUOTA + "\n  for: 5m",
+            "kinesis_iterator_age_ratio{NODES}) > " + NodeAlerts.MOST_ITERATOR_AGE + "\n  for: 5m",
             "tern_raft_flush_p99_seconds{NODES}) > "
                 + NodeAlerts.SLOW_FLUSH_SECONDS
                 + "\n  for: 10m",
@@ -59,6 +60,10 @@ class AlertTest {
     "STREAM_QUOTA_USED, 80, 0, 300, ''",
     "SEGMENTS_DAMAGED, 1, 0, 600, TernSegmentDamaged",
     "SEGMENTS_DAMAGED, 1, 0, 595, ''",
+    "ITERATOR_AGE_RATIO, 0.81, 0, 300, TernStreamReaderBehind",
+    "ITERATOR_AGE_RATIO, 0.8, 0, 300, ''",
+    "STREAM_UPDATING, 1, 0, 600, TernStreamStuck",
+    "STREAM_UPDATING, 1, 0, 595, ''",
     "RAFT_FLUSH_P99, 0.6, 0, 600, TernDiskSlow",
     "REPLICAS_DIFFERING, 1, 0, 0, TernReplicasDiffer",
     "CERTIFICATE_EXPIRY, 604799, 0, 0, TernCertificateEnds",

@@ -78,6 +78,13 @@ public enum MeterName implements MetricName {
   EMPTY_RECEIVES("sqs_number_of_empty_receives", "Receives that returned no messages"),
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
 
+  // Of a stream; its other meters are in its service.
+  ITERATOR_AGE_RATIO(
+      "kinesis_iterator_age_ratio", "The iterator age divided by the stream's retention period"),
+  STREAM_UPDATING(
+      "kinesis_stream_updating",
+      "1 while a change or deletion is unfinished, as reported by the catalogue's leader"),
+
   // Of a replica.
   RAFT_TERM("tern_raft_term", "Raft term of the partition; increases with each election"),
   RAFT_LEADER("tern_raft_leader", "1 if this node leads the partition"),

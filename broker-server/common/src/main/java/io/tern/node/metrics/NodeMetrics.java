@@ -78,6 +78,15 @@ public final class NodeMetrics implements AutoCloseable {
     return new QueueMeters(registry);
   }
 
+  /**
+   * The meters of another service's resources.
+   *
+   * @param most how many of them have series of their own
+   */
+  public ResourceMeters resources(List<String> labelNames, int most) {
+    return new ResourceMeters(registry, labelNames, most);
+  }
+
   /** The meters of partitions. */
   public PartitionMeters partitions() {
     return new PartitionMeters(registry);

@@ -4,6 +4,7 @@ import io.tern.node.config.ConsoleMode;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleSessionGrpc;
+import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
@@ -27,12 +28,14 @@ final class ConsoleOperations {
               GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
               GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
               GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
+              ListStreamStats GetStreamStats ListStreamConsumers
               """,
           ConsoleMode.LOOK,
               """
               BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
               ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
               DescribeAccess CheckAccess ListDeniedRequests
+              GetShardIterator GetRecords ListTagsForStream
               """,
           ConsoleMode.CHANGE,
               """
@@ -40,7 +43,8 @@ final class ConsoleOperations {
               SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
               SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
               SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
-              ChangeSettings
+              ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
+              IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
               """);
 
   private static final List<Offered> ALL = all();
@@ -74,7 +78,8 @@ final class ConsoleOperations {
                 OperationTable.of(ClusterGrpc.getServiceDescriptor()),
                 OperationTable.of(AccessGrpc.getServiceDescriptor()),
                 OperationTable.sqs(),
-                OperationTable.sns())
+                OperationTable.sns(),
+                OperationTable.of(KinesisGrpc.getServiceDescriptor()))
             .flatMap(table -> table.operations().stream())
             .toList();
     List<Offered> all = new ArrayList<>();

@@ -4,10 +4,12 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
+import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
+import io.tern.node.streams.StreamMetric;
 import io.tern.node.streams.Streams;
 import io.tern.node.streams.SubscriptionClaims;
 import io.tern.node.streams.Throughput;
@@ -50,6 +52,11 @@ public final class KinesisService implements Service {
   }
 
   @Override
+  public void registerMetrics(NodeMetrics metrics) {
+    metrics.gauge(StreamMetric.SUBSCRIPTIONS, fanOut::subscriptions);
+  }
+
+  @Override
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(wire.table().service());
     new StreamApi(streams).addTo(handlers);
@@ -64,7 +71,9 @@ public final class KinesisService implements Service {
     new ReadApi(streams, new ShardIterators(clusterKey, streams.node().clock())).addTo(handlers);
     fanOut.addTo(handlers, authorizer);
     EmptyLists.addTo(handlers);
-    return handlers.validated(new RequestConstraints(wire.table()));
+    return handlers
+        .validated(new RequestConstraints(wire.table()))
+        .and(new StreamStatsApi(streams, authorizer).handlers());
   }
 
   @Override

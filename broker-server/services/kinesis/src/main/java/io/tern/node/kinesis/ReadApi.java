@@ -111,10 +111,12 @@ final class ReadApi {
   }
 
   private GetRecordsResult result(KinesisStream stream, ShardDefinition shard, RecordPage page) {
+    long nowMillis = streams.node().clock().wallMillis();
+    streams.meters().of(stream).read(page, nowMillis);
     GetRecordsResult.Builder result =
         GetRecordsResult.newBuilder()
             .addAllRecords(ApiShapes.records(stream, shard, page))
-            .setMillisBehindLatest(page.millisBehind(streams.node().clock().wallMillis()))
+            .setMillisBehindLatest(page.millisBehind(nowMillis))
             .addAllChildShards(ApiShapes.children(page));
     if (page.children().isEmpty()) {
       result.setNextShardIterator(iterators.write(stream, shard.getIndex(), page.next()));

@@ -70,10 +70,12 @@ final class ShardFeed {
   }
 
   private SubscribeToShardEvent event(KinesisStream stream, RecordPage page) {
+    long nowMillis = streams.node().clock().wallMillis();
+    streams.meters().of(stream).read(page, nowMillis);
     SubscribeToShardEvent.Builder event =
         SubscribeToShardEvent.newBuilder()
             .addAllRecords(ApiShapes.records(stream, shard, page))
-            .setMillisBehindLatest(page.millisBehind(streams.node().clock().wallMillis()))
+            .setMillisBehindLatest(page.millisBehind(nowMillis))
             .addAllChildShards(ApiShapes.children(page));
     if (page.children().isEmpty()) {
       event.setContinuationSequenceNumber(

@@ -20,7 +20,8 @@ public record Streams(
     StreamCommands commands,
     StreamEdits edits,
     RecordWriter writer,
-    RecordReader reader)
+    RecordReader reader,
+    StreamMeters meters)
     implements Tenant {
 
   public static Streams of(NodeContext node) {
@@ -37,7 +38,8 @@ public record Streams(
         commands,
         edits,
         new RecordWriter(directory, commands, edits, chunks),
-        new RecordReader(node, directory, commands, edits, chunks));
+        new RecordReader(node, directory, commands, edits, chunks),
+        new StreamMeters(node));
   }
 
   @Override
@@ -48,19 +50,20 @@ public record Streams(
       ShardLeader leader = new ShardLeader(term, node.scans());
       ShardUpkeep upkeep = new ShardUpkeep(node, directory, term, leader);
       term.add(leader);
+      term.add(new UsageTask(term, leader, node.scans()));
       term.add(new RepeatedTask(node.timer(), StreamLimits.UPKEEP_MILLIS, upkeep::round));
     }
   }
 
   @Override
   public List<LeaderCall<?, ?>> calls() {
-    return List.of(ShardRead.CALL);
+    return List.of(ShardRead.CALL, StreamUsage.CALL);
   }
 
-  /** Lets the directory forget deleted streams on every node. */
+  /** Updates the metrics, which also lets the directory forget deleted streams on every node. */
   @Override
   public void read() {
-    var _ = directory.all();
+    meters.show(directory.all());
   }
 
   /** Finishes the changes that their requests have left unfinished. */

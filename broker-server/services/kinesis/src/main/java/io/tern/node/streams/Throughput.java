@@ -50,12 +50,20 @@ public record Throughput(Streams streams) implements Tenant {
     return List.of(ShardBudgets.CALL);
   }
 
-  /** As {@link RecordWriter#write}, but records beyond the limits fail instead. */
+  /** As {@link RecordWriter#write}, but records beyond the limits fail instead. All are metered. */
   public CompletableFuture<List<PutOutcome>> write(
       KinesisStream stream, List<NewRecord> records, Executor home) {
-    if (!isLimited(stream)) {
-      return streams.writer().write(stream, records, home);
-    }
+    return (isLimited(stream)
+            ? writeLimited(stream, records, home)
+            : streams.writer().write(stream, records, home))
+        .thenApply(outcomes -> {
+          streams.meters().of(stream).written(records, outcomes);
+          return outcomes;
+        });
+  }
+
+  private CompletableFuture<List<PutOutcome>> writeLimited(
+      KinesisStream stream, List<NewRecord> records, Executor home) {
     Map<Integer, Map<Integer, List<Integer>>> byPartition = new TreeMap<>();
     for (int place = 0; place < records.size(); place++) {
       ShardDefinition shard = stream.openShards().get(stream.placeOf(records.get(place).hash()));

@@ -1,0 +1,95 @@
+package io.tern.command.stream;
+
+import com.google.protobuf.ByteString;
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.ItemStream;
+import io.tern.command.output.Printable;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.Session;
+import io.tern.proto.kinesis.PutRecordsRequest;
+import io.tern.proto.kinesis.PutRecordsRequestEntry;
+import io.tern.proto.kinesis.PutRecordsResultEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Puts records in batches, one batch after the other, and retries the records that fail. */
+final class RecordBatches {
+  private final Session session;
+  private final String name;
+  private final ItemStream output;
+  private final List<PutRecordsRequestEntry> batch = new ArrayList<>();
+  private int batchBytes;
+  private long stored;
+
+  RecordBatches(Session session, String name, ItemStream output) {
+    this.session = session;
+    this.name = name;
+    this.output = output;
+  }
+
+  /** How many records the cluster has acknowledged. */
+  long stored() {
+    return stored;
+  }
+
+  void add(String key, ByteString data) throws IOException {
+    PutRecordsRequestEntry record =
+        PutRecordsRequestEntry.newBuilder().setPartitionKey(key).setData(data).build();
+    if (batch.size() == StreamLimits.BATCH_RECORDS
+        || batchBytes + record.getSerializedSize() > StreamLimits.BATCH_BYTES) {
+      flush();
+    }
+    batch.add(record);
+    batchBytes += record.getSerializedSize();
+  }
+
+  /**
+   * Puts the records that wait. After a failure, none of them waits any more.
+   *
+   * @throws CommandFailure when a record keeps failing
+   */
+  void flush() throws IOException {
+    List<PutRecordsRequestEntry> left = List.copyOf(batch);
+    batch.clear();
+    batchBytes = 0;
+    Retries retries = new Retries();
+    while (!left.isEmpty()) {
+      PutRecordsRequest request =
+          PutRecordsRequest.newBuilder().setStreamName(name).addAllRecords(left).build();
+      List<PutRecordsResultEntry> results =
+          retries.call(() -> session.kinesis().putRecords(request)).getRecordsList();
+      left = failed(left, results);
+      if (left.size() < results.size()) {
+        retries = new Retries();
+      }
+      if (!left.isEmpty() && !retries.pause()) {
+        PutRecordsResultEntry refusal = results.getFirst();
+        throw CommandFailure.refused(
+            Printable.cell(refusal.getErrorMessage()) + " (" + refusal.getErrorCode() + ")");
+      }
+    }
+  }
+
+  /** Prints the records that were stored, and returns the others. */
+  private List<PutRecordsRequestEntry> failed(
+      List<PutRecordsRequestEntry> records, List<PutRecordsResultEntry> results)
+      throws IOException {
+    List<PutRecordsRequestEntry> failed = new ArrayList<>();
+    for (int i = 0; i < records.size(); i++) {
+      PutRecordsResultEntry result = results.get(i);
+      if (result.hasErrorCode()) {
+        failed.add(records.get(i));
+      } else {
+        stored++;
+        output.item(
+            List.of(),
+            Value.fields()
+                .with("partitionKey", records.get(i).getPartitionKey())
+                .with("shardId", result.getShardId())
+                .with("sequenceNumber", result.getSequenceNumber()));
+      }
+    }
+    return failed;
+  }
+}

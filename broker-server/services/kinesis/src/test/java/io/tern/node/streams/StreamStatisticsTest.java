@@ -1,0 +1,43 @@
+package io.tern.node.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.proto.streams.Extent;
+import io.tern.proto.streams.Position;
+import io.tern.proto.streams.ShardState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The numbers behind the console and the metrics that a running cluster rarely shows. */
+class StreamStatisticsTest {
+  private final ShardState restored =
+      ShardState.newBuilder().setSegment(4_000_011).setNextNumber(4_000_016).build();
+  private final List<Extent> closed = List.of(segment(101, 121), segment(4_000_001, 4_000_011));
+
+  @Test
+  void theNumbersThatARestoreSkipsAreNotRecords() {
+    assertThat(UsageTask.records(restored, closed, 10)).isEqualTo(35);
+    assertThat(UsageTask.records(restored.toBuilder().clearSegment().build(), closed, 10))
+        .isEqualTo(30);
+  }
+
+  @Test
+  void recordsBeyondTheSegmentsThatWereReadAreCountedByTheirNumbers() {
+    assertThat(UsageTask.records(restored, List.of(segment(3_999_991, 4_000_001)), 1))
+        .isEqualTo(25);
+  }
+
+  @Test
+  void theIteratorAgeIsRememberedForAMinute() {
+    StreamTraffic traffic = new StreamTraffic();
+    traffic.read(new RecordPage(List.of(), Position.getDefaultInstance(), false, List.of()), 0);
+    for (int reading = 0; reading < StreamStatsLimits.AGE_READINGS; reading++) {
+      assertThat(traffic.take().ageMillis()).isPositive();
+    }
+    assertThat(traffic.take().ageMillis()).isZero();
+  }
+
+  private static Extent segment(long first, long end) {
+    return Extent.newBuilder().setFirstNumber(first).setEndNumber(end).build();
+  }
+}

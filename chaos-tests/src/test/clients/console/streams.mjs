@@ -1,0 +1,93 @@
+// Streams: the screens, the dialogs and the record browser.
+import assert from "node:assert/strict";
+import { api, axe, test, unique } from "./harness.mjs";
+import { button, field, link, refreshedUntil, said, title } from "./steps.mjs";
+
+const MARKUP = "<img src=x onerror=alert(1)>";
+
+const put = (StreamName, data, PartitionKey = "key") =>
+  api("PutRecord", { StreamName, PartitionKey, Data: Buffer.from(data).toString("base64") });
+
+test("a stream is created, written to, resharded, read, found and deleted", async ({ page, open, tolerate }) => {
+  // A poll may cross the deletion.
+  tolerate(/status of 400/);
+  const [name, dialog] = [unique("clicks"), page.getByRole("dialog")];
+  await open("#/streams");
+  await button(page, "Create stream").click();
+  await field(dialog, "Name").fill(name);
+  await field(dialog, "Number of shards").fill("1");
+  await button(dialog, "Create stream").click();
+  await title(page, name).waitFor();
+
+  await button(page, "Put record").click();
+  await field(dialog, "Partition key").fill(MARKUP);
+  await field(dialog, "Data").fill(`thé ${MARKUP}`);
+  await button(dialog, "Put record").click();
+  await said(page, "Put the record into shard 0.");
+  await put(name, [0xff, 0x00]);
+
+  await button(page, "Reshard").click();
+  await field(dialog, "Number of shards").fill("3");
+  await dialog.getByText("1 → 2 → 3").waitFor();
+  await button(dialog, "Reshard").click();
+  await said(page, "now has 3 shards");
+  await page.getByRole("row", { name: /^Shard 0 Closed 0\.0 to 100\.0 % 1, 2 .* 2 \d+ B$/ }).waitFor();
+
+  await link(page, "Shard 0").click();
+  await page.getByRole("row", { name: "Binary /wA=" }).waitFor();
+  await link(page, "Continue in shard 2").waitFor();
+  await page.getByText(`thé ${MARKUP}`).click();
+  await page.getByRole("region", { name: "Content" }).getByText(`thé ${MARKUP}`).waitFor();
+  assert.equal(await page.locator("main img").count(), 0);
+  await axe(page);
+
+  await button(page, "Search").click();
+  await page.keyboard.type(`${name}\n`);
+  await button(page, "More").click();
+  await button(page, "Change retention").click();
+  await field(dialog, "Retention").fill("48");
+  await button(dialog, "Change retention").click();
+  await page.getByText("2 d", { exact: true }).waitFor();
+
+  await button(page, "More").click();
+  await button(page, "Delete stream").click();
+  await dialog.getByRole("textbox").fill(name);
+  await button(dialog, `Delete ${name}`).click();
+  await title(page, "Streams").waitFor();
+  assert.equal((await api("ListStreamStats", { contains: name })).streams, undefined);
+  await open(`#/streams/${name}`);
+  await page.getByText("Stream not found").waitFor();
+});
+
+test("records are browsed from each starting position, a page at a time", { slow: true }, async ({ page, open }) => {
+  const name = unique("pages");
+  await api("CreateStream", { StreamName: name, ShardCount: 1 });
+  const numbers = [];
+  for (let at = 0; at < 102; at++) numbers.push((await put(name, `record ${at}.`)).SequenceNumber);
+  const rows = page.getByRole("table", { name: "Records" }).locator("tbody tr");
+  const shows = (count) => page.getByText(new RegExp(`^${count} records?\\.`)).waitFor();
+  await open(`#/streams/${name}/records`);
+  await shows(100);
+  await link(page, "Next records").click();
+  await shows(2);
+  assert.match(await rows.first().innerText(), /record 100\./);
+
+  await field(page, "Start").selectOption("At a sequence number");
+  await field(page, "Sequence number").fill(numbers[99]);
+  await button(page, "Show records").click();
+  await shows(3);
+
+  await field(page, "Start").selectOption("At a time");
+  await field(page, "Time (local)").fill("yesterday");
+  await button(page, "Show records").click();
+  await page.getByText("Write the time as").waitFor();
+  await field(page, "Time (local)").fill("2020-01-01 00:00");
+  await button(page, "Show records").click();
+  await shows(100);
+
+  await field(page, "Start").selectOption("New records only");
+  await shows(0);
+  await put(name, "the newest");
+  await refreshedUntil(page.getByText("the newest"));
+  assert.equal(await rows.count(), 1);
+});

@@ -1,0 +1,2 @@
+# /definitions/streams/clicks
+definitions: {streams: {clicks: {mode: on-demand, shards: 2}}}
