@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.kinesis.model.SubscribeToShardResponseHan
 
 /** What bounds subscriptions on a node with little memory: time, unread events and their number. */
 @Tag("nightly")
-class SubscriptionLimitsTest {
+class FanOutLimitsTest {
   private static final int SHARDS = 500;
 
   @Test
