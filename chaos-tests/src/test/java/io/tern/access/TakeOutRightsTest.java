@@ -80,7 +80,7 @@ class TakeOutRightsTest {
     await().atMost(ClosedNode.WITHIN).until(() -> hasCups("redelivered"));
 
     String request = "queue_url: 'redelivered' numbers: 1 to: 'source'";
-    node.user(ClosedNode.A, "no-publisher", "*", List.of("sqs:*"))
+    node.user(ClosedNode.A, "no_publisher", "*", List.of("sqs:*"))
         .grpc(ConsoleGrpc.getTakeOutMethod(), request)
         .refused();
     node.user(ClosedNode.A, "republisher", "*", List.of("sqs:*", "sns:Publish"))
