@@ -1,9 +1,9 @@
 package io.tern.chaos.workload;
 
+import io.tern.chaos.Concurrently;
 import io.tern.chaos.history.Operation;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * One stream with writers, readers that follow its lineage, and a client that reshards it. At the
@@ -21,7 +21,7 @@ final class KinesisWorkload implements LoadedWorkload {
   private static final List<Integer> LIMITS = List.of(3, 20, 1_000);
 
   /** Long enough for a damaged segment to be repaired on a busy machine. */
-  private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(2);
+  private static final Duration READ_WITHIN = Duration.ofMinutes(4);
 
   private final Load load;
   private final String stream;
@@ -59,23 +59,23 @@ final class KinesisWorkload implements LoadedWorkload {
   @Override
   public void drain() {
     try {
-      for (Client client : load.lastClientAtEachNode("last")) {
-        ShardCursors cursors = new ShardCursors(stream, FIRST_SHARDS);
-        while (!cursors.isCaughtUp()) {
-          untilOk(() -> client.kinesis().read(cursors, LIMITS.getLast()));
-        }
-        untilOk(() -> client.kinesis().list(stream));
-      }
+      Concurrently.forEach(load.lastClientAtEachNode("last"), this::readEverything);
     } finally {
       load.close();
     }
   }
 
-  private static void untilOk(Supplier<Operation> call) {
-    long endNanos = System.nanoTime() + PROGRESS_WITHIN.toNanos();
-    for (Operation last = call.get(); !last.isOk(); last = call.get()) {
-      if (System.nanoTime() - endNanos > 0) {
-        throw new IllegalStateException("the stream cannot be read: " + last);
+  private void readEverything(Client client) {
+    long endNanos = System.nanoTime() + READ_WITHIN.toNanos();
+    ShardCursors cursors = new ShardCursors(stream, FIRST_SHARDS);
+    boolean listed = false;
+    while (!listed) {
+      boolean isRead = cursors.isCaughtUp();
+      Operation last =
+          isRead ? client.kinesis().list(stream) : client.kinesis().read(cursors, LIMITS.getLast());
+      listed = isRead && last.isOk();
+      if (!listed && System.nanoTime() - endNanos > 0) {
+        throw new IllegalStateException("the stream is not read to its end; last call: " + last);
       }
     }
   }
