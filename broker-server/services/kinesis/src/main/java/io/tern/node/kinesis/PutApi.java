@@ -107,13 +107,16 @@ final class PutApi {
   }
 
   /**
-   * When no record was written, the whole call fails, so that the SDK retries it. Throttled records
-   * of a batch are reported one by one, as on AWS.
+   * When all records failed in the same way, the whole call fails, so that the SDK retries it.
+   * Throttled records of a batch are reported one by one, as on AWS.
    */
   private static List<PutOutcome> requireAny(List<PutOutcome> outcomes, boolean isBatch) {
     if (outcomes.getFirst() instanceof PutOutcome.Failed(TernException error)
         && !(isBatch && error.code() == KinesisError.THROUGHPUT_EXCEEDED)
-        && outcomes.stream().allMatch(PutOutcome.Failed.class::isInstance)) {
+        && outcomes.stream()
+            .allMatch(each ->
+                each instanceof PutOutcome.Failed(TernException other)
+                    && other.code().equals(error.code()))) {
       // Producers expect this error when a node has no room, not that of the control plane.
       throw error.code() == ErrorCode.REQUEST_THROTTLED
           ? KinesisError.THROUGHPUT_EXCEEDED.with(error.detail())
