@@ -48,7 +48,7 @@ class TlsFilesTest {
     none node.key ca.crt none does not exist
     old node.key ca.crt old is a directory
     node.key node.crt ca.crt node.key is not PEM
-    node.crt node.crt ca.crt node.crt is not PEM
+    node.crt node.crt ca.crt node.crt is not in PEM format
     cut.crt node.key ca.crt cut.crt has a damaged certificate
     node.crt cut.key ca.crt cut.key is damaged
     node.crt locked.key ca.crt locked.key has a passphrase

@@ -61,6 +61,7 @@ class GuidesTest {
   }
 
   @Test
+  @Tag("nightly")
   void queuesAreCopiedFromAws() throws Exception {
     try (TernCluster aws = TernCluster.start(ClusterSpec.ofNodes("guide-old", 1));
         TernCluster tern = ClosedRun.start(ClusterSpec.ofNodes("guide-new", 1));

@@ -82,12 +82,15 @@ class SubscribeToShardTest {
     clients =
         cluster.endpoints().stream().map(node -> Subscriber.client(node, OWNER).build()).toList();
     client = clients.getFirst();
-    channel =
-        Grpc.newChannelBuilder(
-                cluster.grpcTargets().getFirst(), InsecureChannelCredentials.create())
-            .maxInboundMessageSize(16 << 20)
-            .intercept(new CallSigner(OWNER, OWNER, ""))
-            .build();
+    channel = connect();
+  }
+
+  private ManagedChannel connect() {
+    return Grpc.newChannelBuilder(
+            cluster.grpcTargets().getFirst(), InsecureChannelCredentials.create())
+        .maxInboundMessageSize(16 << 20)
+        .intercept(new CallSigner(OWNER, OWNER, ""))
+        .build();
   }
 
   @AfterAll
@@ -216,8 +219,14 @@ class SubscribeToShardTest {
     assertThat(next.getRecords(0).getPartitionKey()).isEqualTo("b");
 
     SendMessageRequest send = SendMessageRequest.newBuilder().setMessageBodyBytes(data).build();
-    assertThatThrownBy(() -> SqsGrpc.newBlockingStub(channel).sendMessage(send))
-        .hasMessageContaining("RESOURCE_EXHAUSTED: gRPC message exceeds maximum size 8388608");
+    // gRPC's client leaves the refused upload open, and a stopping node would wait for it.
+    ManagedChannel refused = connect();
+    try {
+      assertThatThrownBy(() -> SqsGrpc.newBlockingStub(refused).sendMessage(send))
+          .hasMessageContaining("RESOURCE_EXHAUSTED: gRPC message exceeds maximum size 8388608");
+    } finally {
+      refused.shutdownNow();
+    }
   }
 
   @Test

@@ -26,6 +26,7 @@ class WalksTest {
   }
 
   @Test
+  @Tag("nightly")
   void commands() throws Exception {
     walk("commands");
   }

@@ -104,6 +104,7 @@ class LibraryTest {
 
   /** Without javadoc, which takes longer than all the rest: the other test has it. */
   @Test
+  @Tag("nightly")
   void aProjectRunsOnTheFolder() throws Exception {
     terminal.run(
         "cd tern; export ARGS='-Dmaven.javadoc.skip -Dtern.url=https://ours.invalid/t'\n"

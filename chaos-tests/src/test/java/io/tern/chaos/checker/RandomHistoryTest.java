@@ -31,6 +31,8 @@ class RandomHistoryTest {
       assertThat(verdicts.verdicts()).as("seed " + seed).allSatisfy(RandomHistoryTest::isClean);
       assertThat(verdicts.verdicts())
           .as("seed " + seed)
+          // These histories have no streams; StreamCheckersTest has those.
+          .filteredOn(v -> !v.checker().startsWith("stream-"))
           .allSatisfy(v -> assertThat(v.checked()).as(v.checker()).isPositive());
     }
   }

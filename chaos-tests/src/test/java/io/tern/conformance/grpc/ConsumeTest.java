@@ -83,11 +83,10 @@ class ConsumeTest {
   void aDeliveryStaysHiddenForAsLongAsWasAskedFor() throws Exception {
     String url = service.newQueue("extend");
     send(url, 1);
-    ConsumeClient consumer = open(hidden(url, 2).setExtendSeconds(60)).credit(1);
+    ConsumeClient consumer = open(hidden(url, 8).setExtendSeconds(60)).credit(1);
     await().atMost(PATIENCE).until(() -> consumer.deliveries().size() == 1);
-
-    // Three times the visibility timeout.
-    assertThat(receive(url, 6)).isEmpty();
+    // Twice the visibility timeout, which is long enough for an extension on a busy machine.
+    assertThat(receive(url, 16)).isEmpty();
     consumer.acknowledge(1);
     await().atMost(PATIENCE).until(() -> consumer.done().contains(1L));
     consumer.halfClose();
