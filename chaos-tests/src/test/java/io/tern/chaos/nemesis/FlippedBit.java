@@ -71,11 +71,29 @@ final class FlippedBit implements Nemesis {
                   .map(segment -> new Place(segment.file(), chance.nextLong(segment.length())));
         };
     place.ifPresent(found -> flip(found, chance));
+    if (where == Where.SEGMENT) {
+      place.ifPresent(found -> makeScrubDue(found.file()));
+    }
     String detail =
         place
             .map(found -> "byte " + found.offset() + " of " + node.data().relativize(found.file()))
             .orElse("nothing there yet: only killed");
     return Fault.at(node, detail, node::start);
+  }
+
+  /**
+   * As if a day had passed. Small reads go to the leader, so only the scrub finds damage in a small
+   * shard of a follower.
+   */
+  private static void makeScrubDue(Path segment) {
+    String file = segment.toString();
+    Path position =
+        Path.of(file.substring(0, file.lastIndexOf("/segments/")), "segments", "scrub.position");
+    try {
+      Files.writeString(position, "0 ");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Optional<Place> inLog(Path data, Random chance) {
