@@ -18,14 +18,14 @@ def latencies(client: TernClient, seconds: int) -> list[float]:
     arn = client.call("DescribeStreamSummary")["StreamDescriptionSummary"]["StreamARN"]
     consumer = client.call("RegisterStreamConsumer", StreamARN=arn, ConsumerName="bench")["Consumer"]["ConsumerARN"]
     found: list[float] = []
-    written = threading.Event()
+    abandoned = threading.Event()
     subscribed = threading.Barrier(client.shards + 1, timeout=30)
 
     def subscribe(shard: int) -> None:
         members = {"ConsumerARN": consumer, "ShardId": f"shardId-{shard:012}", "StartingPosition": {"Type": "TRIM_HORIZON"}}
         with Request("SubscribeToShard", members).begin(client.connect(shard)) as events:
             subscribed.wait()
-            while not (written.is_set() and len(found) == RATE * seconds):
+            while len(found) < RATE * seconds and not abandoned.is_set():
                 total, headers, _ = struct.unpack(">III", events.read(12))
                 payload = events.read(total - 12)[headers:-4]
                 now = time.monotonic()
@@ -43,10 +43,12 @@ def latencies(client: TernClient, seconds: int) -> list[float]:
 
     with ThreadPoolExecutor(client.shards) as threads:
         subscribers = [threads.submit(subscribe, shard) for shard in range(client.shards)]
-        subscribed.wait()
-        began = time.monotonic() + 0.1
-        in_parallel(WRITERS, write)
-        written.set()
-        for subscriber in subscribers:
-            subscriber.result()
+        try:
+            subscribed.wait()
+            began = time.monotonic() + 0.1
+            in_parallel(WRITERS, write)
+            for subscriber in subscribers:
+                subscriber.result()
+        finally:
+            abandoned.set()  # otherwise a failure or ctrl-C would wait five minutes for the subscriptions to end
     return sorted(found)
