@@ -2,6 +2,7 @@ package io.tern.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.tern.disk.Segment;
 import io.tern.node.config.TlsConfig;
@@ -107,8 +108,14 @@ class InstallationTest {
 
       // What the first leader had is nothing to wait for when it did not come.
       fetches.take().completeExceptionally(new IOException("the first leader is gone"));
-      assertThat(result(channel, self, 6, 0)).isEqualTo(InstallSnapshotResult.IN_PROGRESS);
-      assertThat(fetches.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+      // The transfer ends on a thread of its own. As a leader does, ask until the next one begins.
+      await()
+          .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
+          .ignoreExceptions()
+          .untilAsserted(() -> {
+            assertThat(result(channel, self, 6, 0)).isEqualTo(InstallSnapshotResult.IN_PROGRESS);
+            assertThat(fetches).hasSize(1);
+          });
     } finally {
       channel.shutdownNow();
     }
