@@ -137,9 +137,11 @@ public final class ShardReader {
         : block;
   }
 
-  /** Blocks of one segment are read with one call. */
+  /** Small blocks of one segment are read with one call. */
   private static void join(List<Extent> taken, Extent block) {
-    if (!taken.isEmpty() && taken.getLast().getSegment() == block.getSegment()) {
+    if (!taken.isEmpty()
+        && taken.getLast().getSegment() == block.getSegment()
+        && taken.getLast().getLength() < ShardLimits.BLOCK_BYTES) {
       Extent last = taken.removeLast();
       taken.add(last.toBuilder().setLength(last.getLength() + block.getLength()).build());
     } else {
