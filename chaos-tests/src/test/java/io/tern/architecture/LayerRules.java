@@ -17,6 +17,7 @@ final class LayerRules {
   /** The packages of a node from the top to the bottom; each may use those after it. */
   static final List<String> LINE =
       List.of(
+          "testmode",
           "training",
           "grpc",
           "edge",

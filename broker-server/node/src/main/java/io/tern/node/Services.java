@@ -67,6 +67,10 @@ final class Services implements AutoCloseable {
     all.forEach(service -> service.registerMetrics(node.metrics()));
   }
 
+  List<Service> all() {
+    return all;
+  }
+
   SqsService sqs() {
     return sqs;
   }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param security how it is closed to strangers
  * @param electionTimeoutMillis the election timeout while no node is slow
  * @param streamQuota the disk space that the records of streams may take
+ * @param testMode whether it is a node for tests, with the control calls
  */
 public record TernConfig(
     String nodeId,
@@ -34,9 +35,42 @@ public record TernConfig(
     DeliveryConfig delivery,
     Security security,
     int electionTimeoutMillis,
-    StreamQuota streamQuota) {
+    StreamQuota streamQuota,
+    boolean testMode) {
 
-  /** With the default election timeout and quota for streams. */
+  /** Not in test mode. */
+  public TernConfig(
+      String nodeId,
+      List<Member> members,
+      @Nullable Lookup lookup,
+      Listen listen,
+      Path dataDirectory,
+      int dataPartitions,
+      Identity identity,
+      boolean relaxed,
+      long snapshotLogBytes,
+      DeliveryConfig delivery,
+      Security security,
+      int electionTimeoutMillis,
+      StreamQuota streamQuota) {
+    this(
+        nodeId,
+        members,
+        lookup,
+        listen,
+        dataDirectory,
+        dataPartitions,
+        identity,
+        relaxed,
+        snapshotLogBytes,
+        delivery,
+        security,
+        electionTimeoutMillis,
+        streamQuota,
+        false);
+  }
+
+  /** With the default election timeout and quota for streams, and not in test mode. */
   public TernConfig(
       String nodeId,
       List<Member> members,
@@ -62,7 +96,8 @@ public record TernConfig(
         delivery,
         security,
         ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
-        StreamQuota.parse(StreamQuota.DEFAULT_TEXT));
+        StreamQuota.parse(StreamQuota.DEFAULT_TEXT),
+        false);
   }
 
   /**
@@ -118,7 +153,8 @@ public record TernConfig(
         delivery,
         security,
         electionTimeoutMillis,
-        streamQuota);
+        streamQuota,
+        testMode);
   }
 
   /**

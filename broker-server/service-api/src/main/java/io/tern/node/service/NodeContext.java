@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  * @param scans for reading rows from disk
  * @param replicas the rows of this node's replica of a partition, if it has one; it may be behind
  * @param vertx for requests to external servers
+ * @param clock tests can advance it in test mode; see {@link WallClock#real}
  */
 public record NodeContext(
     TernConfig config,

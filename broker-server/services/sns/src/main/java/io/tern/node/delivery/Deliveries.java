@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -50,16 +51,19 @@ public final class Deliveries implements Tenant, AutoCloseable {
   private final ExecutorService work;
   private final DeliveryPorts ports;
   private final Confirmations confirmations;
+  private final CapturedMessages captured;
 
   /**
    * Builds the senders; nothing is delivered before a term begins.
    *
+   * @param captures whether SMS and emails are kept for a test instead of being sent
    * @param catalogue takes changes of what it defines
    * @throws IOException if the file of certificates cannot be read
    * @throws IllegalArgumentException if the configuration makes no sense
    */
   public Deliveries(
       DeliveryConfig config,
+      boolean captures,
       Vertx vertx,
       WallClock clock,
       ScheduledExecutorService timer,
@@ -70,7 +74,9 @@ public final class Deliveries implements Tenant, AutoCloseable {
       NodeMetrics metrics,
       Function<CatalogueCommand, CompletableFuture<Reply>> catalogue)
       throws IOException {
-    this.senders = new Senders(config, vertx, clock, timer);
+    this.senders = new Senders(config, vertx, clock.real(), timer);
+    this.captured = new CapturedMessages(clock);
+    Sender sender = captures ? captured.before(senders) : senders;
     DeadDevices devices = new DeadDevices(mirror.resources(), catalogue);
     // What waits here is at most a step of each lane and of each delivery under way.
     this.work =
@@ -86,7 +92,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
             mirror,
             routes,
             notifications,
-            delivery -> send(delivery, devices),
+            delivery -> send(sender, delivery, devices),
             config.streams() == null ? 0 : config.streams().batchMillis(),
             DeliveryLimits.DELIVERIES_WAITING,
             metrics.deliveries(),
@@ -97,12 +103,13 @@ public final class Deliveries implements Tenant, AutoCloseable {
             work,
             Deliveries::chance);
     this.confirmations =
-        new Confirmations(notifications, senders, clock, timer, work, Deliveries::chance);
+        new Confirmations(notifications, sender, clock, timer, work, Deliveries::chance);
     metrics.gauge(MeterName.REQUESTS_TO_ENDPOINTS, senders::underWay);
   }
 
-  private CompletableFuture<Outcome> send(RenderedDelivery delivery, DeadDevices devices) {
-    CompletableFuture<Outcome> outcome = senders.send(delivery);
+  private static CompletableFuture<Outcome> send(
+      Sender sender, RenderedDelivery delivery, DeadDevices devices) {
+    CompletableFuture<Outcome> outcome = sender.send(delivery);
     return delivery instanceof RenderedDelivery.PushMessage push
         ? outcome.thenApply(ended -> {
           devices.pushed(push, ended);
@@ -127,6 +134,23 @@ public final class Deliveries implements Tenant, AutoCloseable {
 
   public Confirmations confirmations() {
     return confirmations;
+  }
+
+  /** Empty unless the node is in test mode. */
+  public CapturedMessages captured() {
+    return captured;
+  }
+
+  /** For a reset, once the subscriptions are gone. It blocks. */
+  public void reset() {
+    confirmations.reset();
+    // When all threads meet here, none is still rendering a message that would be captured later.
+    Phaser meeting = new Phaser(THREADS + 1);
+    for (int thread = 0; thread < THREADS; thread++) {
+      work.execute(meeting::arriveAndAwaitAdvance);
+    }
+    meeting.arriveAndAwaitAdvance();
+    captured.clear();
   }
 
   @Override

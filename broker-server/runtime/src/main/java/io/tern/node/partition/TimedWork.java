@@ -1,0 +1,20 @@
+package io.tern.node.partition;
+
+/**
+ * Background work that depends on the clock, as the test mode sees it. No other node calls these
+ * methods, and neither may block.
+ */
+public interface TimedWork {
+  long NEVER = Long.MAX_VALUE;
+
+  /** The clock has jumped ahead. Timers run in real time, so they must be set again. */
+  default void clockAdvanced() {}
+
+  /**
+   * How long until the next step that a test can observe: 0 while one is due or in progress, {@link
+   * #NEVER} if there is none. An advancing clock stops there and waits for the step.
+   */
+  default long dueInMillis() {
+    return NEVER;
+  }
+}
