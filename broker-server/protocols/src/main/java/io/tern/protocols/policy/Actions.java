@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.tern.proto.access.AccessProto;
 import io.tern.proto.cluster.ClusterProto;
+import io.tern.proto.dynamodb.DynamoDbProto;
 import io.tern.proto.kinesis.KinesisProto;
 import io.tern.proto.sns.SnsProto;
 import io.tern.proto.sqs.SqsProto;
@@ -138,6 +139,7 @@ public final class Actions {
             StsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             ClusterProto.getDescriptor(),
+            DynamoDbProto.getDescriptor(),
             KinesisProto.getDescriptor())) {
       for (ServiceDescriptor service : api.getServices()) {
         for (MethodDescriptor method : service.getMethods()) {
