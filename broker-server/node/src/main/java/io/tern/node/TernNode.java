@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import io.tern.command.imports.Definitions;
 import io.tern.disk.MessageReader;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
@@ -227,8 +228,12 @@ public final class TernNode {
         this::stop);
   }
 
-  /** Starts everything; returns when the ports of clients answer. */
   public void start() throws IOException, InterruptedException {
+    start(null);
+  }
+
+  /** Starts everything; returns when the definitions exist and the ports of clients answer. */
+  public void start(@Nullable Definitions file) throws IOException, InterruptedException {
     ports.openAdmin(connections);
     peerPort.open();
     raft.start();
@@ -246,11 +251,14 @@ public final class TernNode {
     GrpcEndpoint.Apis apis = apis(sealingKey);
     apis.operations().and(NodeConsole.operations(services, members, readings, apis));
     readings.start(raft, tenants);
+    nodeHealth.joined();
+    NodeDefinitions definitions = new NodeDefinitions(file, apis, this::caughtUp, clock);
+    definitions.applyAtStart();
     ports.openAws(
         services.codec(),
         apis,
         services.sns()::certificate,
-        testMode.control(services, apis, () -> {}));
+        testMode.control(services, apis, definitions::apply));
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
     ports.openConsole(apis, access.signIns(sealingKey));
     catchUp.begin();

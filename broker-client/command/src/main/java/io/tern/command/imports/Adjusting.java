@@ -1,11 +1,11 @@
 package io.tern.command.imports;
 
-import io.tern.command.rpc.QueueNames;
 import io.tern.command.rpc.Session;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetTopicAttributesRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SetTopicAttributesRequest;
+import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.SetQueueAttributesRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,7 +28,14 @@ final class Adjusting {
   }
 
   boolean queue(String url, Map<String, String> wanted) {
-    Map<String, String> other = different(wanted, QueueNames.attributes(session, url));
+    // Not all attributes: the message counts among them would need the queue's partition.
+    GetQueueAttributesRequest question =
+        GetQueueAttributesRequest.newBuilder()
+            .setQueueUrl(url)
+            .addAllAttributeNames(wanted.keySet())
+            .build();
+    Map<String, String> other =
+        different(wanted, session.sqs().getQueueAttributes(question).getAttributesMap());
     if (!other.isEmpty() && !dryRun) {
       var _ =
           session
