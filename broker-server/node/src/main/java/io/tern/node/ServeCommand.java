@@ -10,7 +10,6 @@ import io.tern.node.config.DnsCacheSettings;
 import io.tern.node.config.Member;
 import io.tern.node.config.OptionSources;
 import io.tern.node.config.Security;
-import io.tern.node.config.StreamQuota;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
@@ -140,14 +139,7 @@ final class ServeCommand implements Callable<Integer> {
               + " (default: ${DEFAULT-VALUE}).")
   private long snapshotLogBytes;
 
-  @CommandLine.Option(
-      names = "--stream-quota",
-      defaultValue = StreamQuota.DEFAULT_TEXT,
-      description =
-          "The disk space that the records of streams may take on this node: a percentage of the"
-              + " disk, or a size such as 200Gi. Beyond it, new records are rejected while queues"
-              + " and topics go on (default: ${DEFAULT-VALUE}).")
-  private String streamQuota = StreamQuota.DEFAULT_TEXT;
+  @CommandLine.Mixin private StreamStorageOptions streams = new StreamStorageOptions();
 
   @CommandLine.Option(
       names = "--log-format",
@@ -330,7 +322,7 @@ final class ServeCommand implements Callable<Integer> {
           delivery.config(region),
           new Security(access.config(isLoopback), tls.config(), masterKey.config()),
           cluster.electionTimeoutMillis(),
-          StreamQuota.parse(streamQuota));
+          streams.config());
     } catch (IllegalArgumentException mistake) {
       throw mistake(mistake);
     }

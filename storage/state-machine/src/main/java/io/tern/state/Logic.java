@@ -34,7 +34,8 @@ public enum Logic {
       8,
       "2026-12-26",
       "The outbox may hold a dead letter that goes back to its subscription's delivery queue."),
-  STREAMS(9, "2026-12-26", "The log may hold the commands and definitions of Kinesis streams.");
+  STREAMS(9, "2026-12-26", "The log may hold the commands and definitions of Kinesis streams."),
+  TIERED_STORAGE(11, "2026-12-26", "The log may hold the commands that move segments to a bucket.");
 
   private final int level;
   private final String since;

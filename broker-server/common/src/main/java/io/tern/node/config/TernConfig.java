@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param delivery how notifications reach the world
  * @param security how it is closed to strangers
  * @param electionTimeoutMillis the election timeout while no node is slow
- * @param streamQuota the disk space that the records of streams may take
+ * @param streams where the records of streams are kept
  * @param testMode whether it is a node for tests, with the control calls
  */
 public record TernConfig(
@@ -35,7 +35,7 @@ public record TernConfig(
     DeliveryConfig delivery,
     Security security,
     int electionTimeoutMillis,
-    StreamQuota streamQuota,
+    StreamStorage streams,
     boolean testMode) {
 
   /** Not in test mode. */
@@ -52,7 +52,7 @@ public record TernConfig(
       DeliveryConfig delivery,
       Security security,
       int electionTimeoutMillis,
-      StreamQuota streamQuota) {
+      StreamStorage streams) {
     this(
         nodeId,
         members,
@@ -66,11 +66,11 @@ public record TernConfig(
         delivery,
         security,
         electionTimeoutMillis,
-        streamQuota,
+        streams,
         false);
   }
 
-  /** With the default election timeout and quota for streams, and not in test mode. */
+  /** With the default election timeout and storage for streams, and not in test mode. */
   public TernConfig(
       String nodeId,
       List<Member> members,
@@ -96,7 +96,7 @@ public record TernConfig(
         delivery,
         security,
         ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
-        StreamQuota.parse(StreamQuota.DEFAULT_TEXT),
+        StreamStorage.DEFAULT,
         false);
   }
 
@@ -153,7 +153,7 @@ public record TernConfig(
         delivery,
         security,
         electionTimeoutMillis,
-        streamQuota,
+        streams,
         testMode);
   }
 

@@ -48,12 +48,16 @@ public final class KinesisService implements Service {
   @Override
   public List<Tenant> tenants() {
     return List.of(
-        streams, new Throughput(streams), SubscriptionClaims.tenant(streams.node().clock()));
+        streams,
+        streams.tiering(),
+        new Throughput(streams),
+        SubscriptionClaims.tenant(streams.node().clock()));
   }
 
   @Override
   public void registerMetrics(NodeMetrics metrics) {
     metrics.gauge(StreamMetric.SUBSCRIPTIONS, fanOut::subscriptions);
+    streams.tiering().registerMetrics(metrics);
   }
 
   @Override
