@@ -4,7 +4,7 @@ MVN := deploy/local/progress.sh ./mvnw -q
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -Dtern.test.jvm='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g'
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream space zone-return kubernetes kubernetes-pages image package library warm run cluster bench viewer
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -95,6 +95,9 @@ package: build ## Builds the archive, the Debian package, the single jar and the
 
 library: ## Writes the Java client to a folder that is a Maven repository: make library FOLDER=target/repository
 	@deploy/local/library.sh "$(or $(FOLDER),target/repository)" $(ARGS)
+
+test-libraries: build ## Installs the JUnit extension and the Testcontainers module in the local Maven repository, or with FOLDER=... in a folder.
+	@deploy/local/test-libraries.sh "$(FOLDER)" $(ARGS)
 
 warm: build ## Trains the JVM for this build, so that nodes of this checkout start warm: make warm TRAINING_SECONDS=40
 	@$(JDK) deploy/local/progress.sh deploy/local/node-cache.sh || echo 'No AOT cache: nodes start cold.'
