@@ -3,6 +3,7 @@ package io.tern.fuzz;
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
 import io.tern.node.sqs.HandleInput;
+import io.tern.node.testmode.Parameters;
 import io.tern.proto.content.MessageContent;
 import io.tern.protocols.MessageSearch;
 import io.tern.protocols.ServiceWire;
@@ -143,6 +144,11 @@ public final class Fuzz {
     var _ = ArnChecks.subscription("SubscriptionArn", text);
     var _ = ArnChecks.endpoint("TargetArn", text);
     var _ = TopicAttributeChecks.set(TOPIC, text, AttributeCall.SET.name());
+    try {
+      var _ = new Parameters(text).millis("by");
+    } catch (TernException refused) {
+      // That is its way to refuse.
+    }
   }
 
   private static String text(byte[] input) {

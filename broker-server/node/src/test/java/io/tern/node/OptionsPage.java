@@ -19,6 +19,7 @@ final class OptionsPage {
   private static final Map<String, String> TITLES =
       Map.ofEntries(
           Map.entry("ports", "Ports"),
+          Map.entry("testMode", "Test mode"),
           Map.entry("cluster", "Cluster"),
           Map.entry("stop", "Stopping"),
           Map.entry("tracing", "Tracing"),

@@ -38,38 +38,6 @@ public record TernConfig(
     StreamStorage streams,
     boolean testMode) {
 
-  /** Not in test mode. */
-  public TernConfig(
-      String nodeId,
-      List<Member> members,
-      @Nullable Lookup lookup,
-      Listen listen,
-      Path dataDirectory,
-      int dataPartitions,
-      Identity identity,
-      boolean relaxed,
-      long snapshotLogBytes,
-      DeliveryConfig delivery,
-      Security security,
-      int electionTimeoutMillis,
-      StreamStorage streams) {
-    this(
-        nodeId,
-        members,
-        lookup,
-        listen,
-        dataDirectory,
-        dataPartitions,
-        identity,
-        relaxed,
-        snapshotLogBytes,
-        delivery,
-        security,
-        electionTimeoutMillis,
-        streams,
-        false);
-  }
-
   /** With the default election timeout and storage for streams, and not in test mode. */
   public TernConfig(
       String nodeId,

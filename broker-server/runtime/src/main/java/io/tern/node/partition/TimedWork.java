@@ -1,13 +1,15 @@
 package io.tern.node.partition;
 
 /**
- * Background work that depends on the clock, as the test mode sees it. No other node calls these
- * methods, and neither may block.
+ * Background work that depends on the clock, as the test mode sees it. Only the thread of the
+ * control calls uses these methods.
  */
 public interface TimedWork {
   long NEVER = Long.MAX_VALUE;
 
-  /** The clock has jumped ahead. Timers run in real time, so they must be set again. */
+  /**
+   * The clock has jumped ahead. Timers run in real time: this sets them again, or does their work.
+   */
   default void clockAdvanced() {}
 
   /**

@@ -59,6 +59,11 @@ public final class DynamoService implements Service {
     return handlers.validated(new RequestConstraints(wire.table()));
   }
 
+  @Override
+  public void reset() {
+    tenant.reset();
+  }
+
   /** Its clients are AWS's SDKs, and gRPC has no place for the items in its errors. */
   @Override
   public boolean servesGrpc() {

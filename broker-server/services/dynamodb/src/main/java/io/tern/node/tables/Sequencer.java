@@ -1,5 +1,6 @@
 package io.tern.node.tables;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.disk.ServiceRows;
 import io.tern.disk.StoreClosed;
 import io.tern.node.api.Failures;
@@ -94,6 +95,22 @@ final class Sequencer implements LeaderTask {
   }
 
   @Override
+  public void clockAdvanced() {
+    boolean mayHaveMore = true;
+    while (mayHaveMore) {
+      mayHaveMore = keepUp();
+    }
+  }
+
+  /** For a reset in test mode: forgets the tokens of transactions, and deleted tables' items. */
+  synchronized void reset() {
+    if (store().tables().containsKey(Transaction.TOKENS.id())) {
+      store().drop(Transaction.TOKENS.id());
+    }
+    clockAdvanced();
+  }
+
+  @Override
   public void close() {
     closed = true;
     redirectIfClosed();
@@ -138,7 +155,7 @@ final class Sequencer implements LeaderTask {
     return ItemMachine.STORAGE.rows(term.rows());
   }
 
-  private void serve(Waiting first) {
+  private synchronized void serve(Waiting first) {
     List<Waiting> taken = new ArrayList<>(List.of(first));
     try {
       ItemStore store = store();
@@ -240,14 +257,17 @@ final class Sequencer implements LeaderTask {
     }
   }
 
-  private void keepUp() {
+  /** Returns whether it deleted something. The test mode calls it from another thread. */
+  @CanIgnoreReturnValue
+  private synchronized boolean keepUp() {
     try {
       ItemStore store = store();
       int expired =
           TableUpkeep.run(store, defined(store.tables().keySet()), node.clock().wallMillis());
-      if (store.pendingWrites() > 0 && !commit(store)) {
+      boolean deletes = store.pendingWrites() > 0;
+      if (deletes && !commit(store)) {
         copy = null;
-        return;
+        return false;
       }
       expiredItems.addAndGet(expired);
       Map<Long, Usage> measured = new HashMap<>();
@@ -256,6 +276,7 @@ final class Sequencer implements LeaderTask {
           .forEach(
               (id, items) -> measured.put(id, new Usage(items.byKey().size(), items.heldBytes())));
       usage = measured;
+      return deletes;
     } catch (CompletionException | TernException | StoreClosed passing) {
       rollBack();
       LOG.debug("the upkeep of tables failed and will be repeated", passing);
@@ -263,6 +284,7 @@ final class Sequencer implements LeaderTask {
       rollBack();
       LOG.warn("the upkeep of tables failed and will be repeated", fault);
     }
+    return false;
   }
 
   /**

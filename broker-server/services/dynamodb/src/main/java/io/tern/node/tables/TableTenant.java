@@ -48,6 +48,13 @@ public final class TableTenant implements Tenant {
     }
   }
 
+  /** See {@link Sequencer#reset}. */
+  public void reset() {
+    node.router()
+        .term(ItemMachine.PARTITION)
+        .ifPresent(term -> term.leaderTask(Sequencer.class).reset());
+  }
+
   @Override
   public List<LeaderCall<?, ?>> calls() {
     return List.of(TableCall.CALL);

@@ -30,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
@@ -46,6 +47,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
           (term, question, _) -> term.leaderTask(DeliveryTask.class).read(question));
 
   private static final int THREADS = 2;
+  private static final double NO_JITTER = 0.5;
 
   private final Senders senders;
   private final ExecutorService work;
@@ -56,14 +58,14 @@ public final class Deliveries implements Tenant, AutoCloseable {
   /**
    * Builds the senders; nothing is delivered before a term begins.
    *
-   * @param captures whether SMS and emails are kept for a test instead of being sent
+   * @param isTest whether SMS and emails are captured instead of sent, and retries have no jitter
    * @param catalogue takes changes of what it defines
    * @throws IOException if the file of certificates cannot be read
    * @throws IllegalArgumentException if the configuration makes no sense
    */
   public Deliveries(
       DeliveryConfig config,
-      boolean captures,
+      boolean isTest,
       Vertx vertx,
       WallClock clock,
       ScheduledExecutorService timer,
@@ -76,7 +78,8 @@ public final class Deliveries implements Tenant, AutoCloseable {
       throws IOException {
     this.senders = new Senders(config, vertx, clock.real(), timer);
     this.captured = new CapturedMessages(clock);
-    Sender sender = captures ? captured.before(senders) : senders;
+    Sender sender = isTest ? captured.before(senders) : senders;
+    DoubleSupplier chance = isTest ? () -> NO_JITTER : Deliveries::chance;
     DeadDevices devices = new DeadDevices(mirror.resources(), catalogue);
     // What waits here is at most a step of each lane and of each delivery under way.
     this.work =
@@ -101,9 +104,8 @@ public final class Deliveries implements Tenant, AutoCloseable {
             clock,
             timer,
             work,
-            Deliveries::chance);
-    this.confirmations =
-        new Confirmations(notifications, sender, clock, timer, work, Deliveries::chance);
+            chance);
+    this.confirmations = new Confirmations(notifications, sender, clock, timer, work, chance);
     metrics.gauge(MeterName.REQUESTS_TO_ENDPOINTS, senders::underWay);
   }
 
