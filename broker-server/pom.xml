@@ -20,6 +20,7 @@
     <module>services/sts</module>
     <module>services/sqs</module>
     <module>services/sns</module>
+    <module>services/cloudwatch</module>
     <module>services/dynamodb</module>
     <module>services/kinesis</module>
     <module>admin</module>

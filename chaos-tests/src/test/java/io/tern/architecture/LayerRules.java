@@ -31,6 +31,7 @@ final class LayerRules {
           "tables",
           "expressions",
           "items",
+          "cloudwatch",
           "sns",
           "delivery",
           "topics",

@@ -4,6 +4,7 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
+import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.dynamodb.DynamoService;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.partition.Tenant;
@@ -61,6 +62,7 @@ final class Services implements AutoCloseable {
     services.add(new StsService(node, access.directory(), access.webIdentities()));
     services.add(new DynamoService(node));
     services.add(new KinesisService(node));
+    services.add(new CloudWatchService());
     for (Service.Factory factory : additional) {
       services.add(factory.create(node));
     }

@@ -176,6 +176,15 @@ abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
     text(value);
   }
 
+  /** Writes the whole document of an error, and returns it. */
+  final byte[] error(String type, String message) {
+    startObject();
+    member("__type", type);
+    member("message", message);
+    endObject();
+    return toByteArray();
+  }
+
   final byte[] toByteArray() {
     return Arrays.copyOf(bytes, size);
   }

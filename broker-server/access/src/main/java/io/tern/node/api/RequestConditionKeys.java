@@ -1,6 +1,7 @@
 package io.tern.node.api;
 
 import com.google.protobuf.Message;
+import io.tern.proto.cloudwatch.PutMetricDataRequest;
 import io.tern.proto.kinesis.AddTagsToStreamRequest;
 import io.tern.proto.kinesis.CreateStreamRequest;
 import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
@@ -54,6 +55,7 @@ public final class RequestConditionKeys {
           Map.of(
               "sns:protocol", List.of(subscribe.getProtocol()),
               "sns:endpoint", List.of(subscribe.getEndpoint()));
+      case PutMetricDataRequest put -> Map.of("cloudwatch:namespace", List.of(put.getNamespace()));
       case AssumeRoleRequest assume -> session(assume);
       default -> Map.of();
     };

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.tern.proto.access.AccessProto;
+import io.tern.proto.cloudwatch.CloudWatchProto;
 import io.tern.proto.cluster.ClusterProto;
 import io.tern.proto.dynamodb.DynamoDbProto;
 import io.tern.proto.kinesis.KinesisProto;
@@ -139,6 +140,7 @@ public final class Actions {
             StsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             ClusterProto.getDescriptor(),
+            CloudWatchProto.getDescriptor(),
             DynamoDbProto.getDescriptor(),
             KinesisProto.getDescriptor())) {
       for (ServiceDescriptor service : api.getServices()) {
