@@ -24,6 +24,13 @@ import java.util.concurrent.CompletableFuture;
 record TableResolver(TableDirectory directory) implements ResourceResolver {
   private static final String INDEX = "/index/";
 
+  /**
+   * Tern has no permissions for single items or attributes. Policies limit them with ForAllValues,
+   * which holds for an absent key, so these keys get a value that no such policy allows.
+   */
+  private static final Map<String, List<String>> UNSUPPORTED_KEYS =
+      Map.of("dynamodb:leadingkeys", List.of("\0"), "dynamodb:attributes", List.of("\0"));
+
   /** Waits for the mirror as the operations do, so that both see the same table and tags. */
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
@@ -90,6 +97,6 @@ record TableResolver(TableDirectory directory) implements ResourceResolver {
         name.account(),
         null,
         directory.known(name).map(Table::tags).orElse(Map.of()),
-        Map.of());
+        UNSUPPORTED_KEYS);
   }
 }

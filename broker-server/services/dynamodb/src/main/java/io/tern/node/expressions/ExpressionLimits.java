@@ -1,6 +1,6 @@
 package io.tern.node.expressions;
 
-/** The limits of values and expressions. They are those of DynamoDB. */
+/** The limits of values and expressions. All but {@link #VALUES_BYTES} are those of DynamoDB. */
 public final class ExpressionLimits {
   /** The size of an item, as DynamoDB counts it. */
   public static final int ITEM_BYTES = 400 * 1_024;
@@ -14,6 +14,9 @@ public final class ExpressionLimits {
 
   static final int EXPRESSION_BYTES = 4_096;
   static final int PLACEHOLDER_BYTES = 255;
+
+  /** All ExpressionAttributeValues of a request together. */
+  static final int VALUES_BYTES = 1 << 20;
 
   /** Operators and functions in an expression. It also bounds the nesting of parentheses. */
   static final int OPERATORS = 300;

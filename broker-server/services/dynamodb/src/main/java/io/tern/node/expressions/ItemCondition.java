@@ -22,6 +22,11 @@ public final class ItemCondition {
     return term.paths().toList();
   }
 
+  /** How many paths and values it looks at for each item. */
+  public long operands() {
+    return term.leaves().count();
+  }
+
   public boolean holds(Map<String, AttributeValue> item) {
     return holds(term, item);
   }

@@ -35,6 +35,9 @@ final class Placeholders {
         throw invalid("Values", "value: " + mistake.detail() + " for key " + key);
       }
     });
+    if (Values.bytes(this.values) > ExpressionLimits.VALUES_BYTES) {
+      throw DynamoError.invalid("ExpressionAttributeValues exceeds max size");
+    }
   }
 
   private static void checkKey(String kind, Pattern form, String key) {

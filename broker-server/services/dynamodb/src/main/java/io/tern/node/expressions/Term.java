@@ -13,12 +13,14 @@ sealed interface Term permits DocumentPath, Term.Literal, Term.Call {
   /** An operator or a function with its operands. */
   record Call(Operator operator, List<Term> operands) implements Term {}
 
-  /** The paths in this term and below it. */
+  /** The paths and literals in this term and below it. */
+  default Stream<Term> leaves() {
+    return this instanceof Call call
+        ? call.operands().stream().flatMap(Term::leaves)
+        : Stream.of(this);
+  }
+
   default Stream<DocumentPath> paths() {
-    return switch (this) {
-      case DocumentPath path -> Stream.of(path);
-      case Literal _ -> Stream.empty();
-      case Call call -> call.operands().stream().flatMap(Term::paths);
-    };
+    return leaves().filter(DocumentPath.class::isInstance).map(DocumentPath.class::cast);
   }
 }

@@ -24,6 +24,7 @@ final class ItemSearch implements ItemOperation {
   private final ItemParameters request;
   private final boolean isQuery;
   private final Map<String, AttributeValue> startKey;
+  private final int requestBytes;
   private final int segment;
   private final int segments;
 
@@ -31,6 +32,7 @@ final class ItemSearch implements ItemOperation {
     this.request = new ItemParameters(message);
     this.isQuery = message instanceof QueryRequest;
     this.startKey = request.item("ExclusiveStartKey");
+    this.requestBytes = message.getSerializedSize();
     this.segment = request.get("Segment", Integer.class, 0);
     this.segments = request.get("TotalSegments", Integer.class, 1);
     if (isQuery && request.keyConditions().isEmpty()) {
@@ -187,6 +189,7 @@ final class ItemSearch implements ItemOperation {
     int limit = request.get("Limit", Integer.class, Integer.MAX_VALUE);
     ItemPage.Builder page = ItemPage.newBuilder().setScannedCount(0);
     ItemList.Builder matches = ItemList.newBuilder();
+    long passes = 1 + request.condition().operands();
     long readBytes = 0;
     long billedBytes = 0;
     for (Map.Entry<String, Item> each : found.entrySet()) {
@@ -202,7 +205,10 @@ final class ItemSearch implements ItemOperation {
       readBytes += each.getValue().encoded().size();
       billedBytes += each.getValue().billedBytes();
       page.setScannedCount(page.getScannedCount() + 1);
-      if (page.getScannedCount() == limit || readBytes >= TableLimits.PAGE_BYTES) {
+      long filteredBytes = passes * (readBytes + (long) page.getScannedCount() * requestBytes);
+      if (page.getScannedCount() == limit
+          || readBytes >= TableLimits.PAGE_BYTES
+          || filteredBytes >= TableLimits.FILTERED_BYTES) {
         page.putAllLastEvaluatedKey(index.keys().select(item));
         break;
       }

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -262,8 +261,14 @@ final class Sequencer implements LeaderTask {
   private synchronized boolean keepUp() {
     try {
       ItemStore store = store();
-      int expired =
-          TableUpkeep.run(store, defined(store.tables().keySet()), node.clock().wallMillis());
+      int earlier = store.pendingWrites();
+      int expired = deleteWhatIsDue(store);
+      if (store.pendingWrites() > earlier) {
+        // Nothing is deleted on the word of a mirror that may be behind.
+        store.rollBack(earlier);
+        directory.upToDate(Runnable::run).join();
+        expired = deleteWhatIsDue(store);
+      }
       boolean deletes = store.pendingWrites() > 0;
       if (deletes && !commit(store)) {
         copy = null;
@@ -287,18 +292,9 @@ final class Sequencer implements LeaderTask {
     return false;
   }
 
-  /**
-   * These were seen before the barrier, so afterwards the mirror has them unless they are deleted.
-   */
-  private Map<Long, Table> defined(Set<Long> ids) {
-    Map<Long, Table> defined = new HashMap<>(Map.of(Transaction.TOKENS.id(), Transaction.TOKENS));
-    if (!defined.keySet().containsAll(ids)) {
-      directory.all().forEach(table -> defined.put(table.id(), table));
-    }
-    if (!defined.keySet().containsAll(ids)) {
-      directory.upToDate(Runnable::run).join();
-      directory.all().forEach(table -> defined.put(table.id(), table));
-    }
-    return defined;
+  private int deleteWhatIsDue(ItemStore store) {
+    return store.tables().isEmpty()
+        ? 0
+        : TableUpkeep.run(store, directory.all(), node.clock().wallMillis());
   }
 }

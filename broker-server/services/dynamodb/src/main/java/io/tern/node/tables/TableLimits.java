@@ -32,6 +32,9 @@ public final class TableLimits {
   /** A query or scan ends when it has read this much. */
   static final int PAGE_BYTES = 1 << 20;
 
+  /** It also ends when its filter may have looked at this much, so that others get their turn. */
+  static final long FILTERED_BYTES = 256L << 20;
+
   /** A batch takes no more requests when it has this many, or writes and answers of this size. */
   static final int BATCH_REQUESTS = 256;
 

@@ -4,6 +4,7 @@ import io.tern.node.expressions.Values;
 import io.tern.node.tables.TableItems.Item;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Deletes the items that have expired, and those of tables that the catalogue no longer has. */
 final class TableUpkeep {
@@ -12,11 +13,10 @@ final class TableUpkeep {
   /**
    * Adds a bounded number of deletions to the store's pending writes.
    *
-   * @param defined the tables by id, from a mirror that has caught up if it lacks one of the
-   *     store's
    * @return how many of the users' items expired
    */
-  static int run(ItemStore store, Map<Long, Table> defined, long wallMillis) {
+  static int run(ItemStore store, List<Table> tables, long wallMillis) {
+    Map<Long, Table> defined = tables.stream().collect(Collectors.toMap(Table::id, table -> table));
     int expired = 0;
     for (long id : List.copyOf(store.tables().keySet())) {
       Table table = defined.get(id);
