@@ -180,6 +180,7 @@ public final class TernNode {
             router,
             directory,
             this::caughtUp,
+            partition -> raft.barrier(partition),
             metrics,
             timer,
             threads.scans(),

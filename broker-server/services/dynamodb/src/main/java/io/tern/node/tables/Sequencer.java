@@ -14,7 +14,6 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.tables.TableAnswer;
 import io.tern.protocols.TernException;
-import io.tern.state.Command;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -226,7 +225,7 @@ final class Sequencer implements LeaderTask {
   /** Whether the copy has everything that was committed before now. It costs no log entry. */
   private boolean isCurrent(ItemStore store) {
     try {
-      await(term.submit(new Command.Tick()));
+      await(node.partitionBarrier().apply(term.partition()));
     } catch (CompletionException _) {
       // Nothing was written, so the requests may go to whoever leads.
       throw RaftFailure.notLeader(null);

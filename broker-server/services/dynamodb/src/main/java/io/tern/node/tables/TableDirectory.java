@@ -113,8 +113,8 @@ public final class TableDirectory {
 
   /** An older leader must not be sent the definition. */
   private void requireLevel() {
-    if (!Logic.STREAMS.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.STREAMS));
+    if (!Logic.TABLES.in(mirror.cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(Logic.TABLES));
     }
   }
 

@@ -16,6 +16,7 @@ import io.tern.proto.tables.TableDefinition;
 import io.tern.proto.tables.TableQuestion;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
+import io.tern.state.Logic;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,7 @@ class ItemStoreTest {
 
   ItemStoreTest(@TempDir Path folder) {
     replica = new TestReplica(folder);
-    replica.apply(new Command.AdvanceLogic(ItemMachine.STORAGE.level().level()));
+    replica.apply(new Command.AdvanceLogic(Logic.TABLES.level()));
   }
 
   @AfterEach
