@@ -81,7 +81,7 @@ class TableOperationTest {
         Declaration.newBuilder()
             .addPolicies(Policy.newBuilder().setName("ann").setDocument(POLICY))
             .addUsers(User.newBuilder().setName("ann").addPolicies("ann"))
-            .addKeys(AccessKey.newBuilder().setId("ann").setUser("ann").setSecret("ann"));
+            .addKeys(AccessKey.newBuilder().setId("anns_key").setUser("ann").setSecret("anns_key"));
     try (TernClient root =
         TernClient.builder()
             .endpoints(cluster.grpcTargets())
@@ -91,7 +91,7 @@ class TableOperationTest {
           AccessGrpc.getApplyAccessMethod(),
           ApplyAccessRequest.newBuilder().setDeclaration(declared).build());
     }
-    return Dynamo.client(cluster.endpoints().getFirst(), "ann");
+    return Dynamo.client(cluster.endpoints().getFirst(), "anns_key");
   }
 
   @Test
