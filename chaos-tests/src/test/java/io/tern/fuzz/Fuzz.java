@@ -38,6 +38,7 @@ public final class Fuzz {
     QUERY(Fuzz::query),
     KINESIS(input -> KinesisInput.read("application/x-amz-json-1.1", input)),
     CBOR(input -> KinesisInput.read("application/x-amz-cbor-1.1", input)),
+    TABLES(TableInput::read),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),
     SEARCH(Fuzz::search),

@@ -56,6 +56,8 @@ class TableOperationTest {
          "Condition": {"StringEquals": {"aws:ResourceTag/team": "tea"}}},
         {"Effect": "Allow", "Action": "dynamodb:UpdateItem", "Resource": "*",
          "Condition": {"ForAllValues:StringEquals": {"dynamodb:LeadingKeys": "ann"}}},
+        {"Effect": "Allow", "Action": "dynamodb:TagResource", "Resource": "*",
+         "Condition": {"StringEquals": {"aws:RequestTag/a": "allowed"}}},
         {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "%1$s/index/*"}]}
       """
           .formatted(arn("mine"));
@@ -98,7 +100,7 @@ class TableOperationTest {
   void eachTableIndexAndActionOfATransactionIsChecked() {
     owner.createTable(Dynamo.table("theirs").tags(tag -> tag.key("team").value("tea")).build());
     try (DynamoDbClient ann = ann()) {
-      ann.createTable(Dynamo.table("mine").build());
+      ann.createTable(Dynamo.table("mine").tags(tag -> tag.key("a").value("allowed")).build());
       ann.transactWriteItems(
           r -> r.transactItems(i -> i.put(p -> p.tableName("mine").item(key("a")))));
       assertThat(ann.scan(r -> r.tableName(arn("mine"))).count()).isOne();
