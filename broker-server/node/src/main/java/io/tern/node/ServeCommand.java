@@ -1,6 +1,7 @@
 package io.tern.node;
 
 import io.tern.command.ServeWord;
+import io.tern.command.imports.Definitions;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Exit;
 import io.tern.disk.DiskFault;
@@ -117,6 +118,8 @@ final class ServeCommand implements Callable<Integer> {
               + " re-creating a deleted queue, as emulators do.")
   private boolean relaxed;
 
+  @CommandLine.Mixin private DefinitionOptions definitions = new DefinitionOptions();
+
   @CommandLine.Mixin private TestModeOptions testMode = new TestModeOptions();
 
   @CommandLine.Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -203,9 +206,10 @@ final class ServeCommand implements Callable<Integer> {
       }
       TernConfig config = config();
       tellWhatIsUnknown();
+      Definitions defined = definitions.read(config.identity());
       testMode.watchInput();
       TernNode node = node(config);
-      hook.start(node);
+      hook.start(node, defined);
       testMode.ready(config);
       if (stopWhenReady) {
         new ServeTraining(config).run();

@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import io.tern.command.imports.Definitions;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,10 +30,11 @@ final class ShutdownHook {
     return hook;
   }
 
-  void start(TernNode node) throws IOException, InterruptedException {
+  void start(TernNode node, @Nullable Definitions definitions)
+      throws IOException, InterruptedException {
     isStarting = true;
     try {
-      node.start();
+      node.start(definitions);
       started = node;
     } finally {
       isStarting = false;

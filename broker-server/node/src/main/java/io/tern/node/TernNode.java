@@ -229,10 +229,6 @@ public final class TernNode {
         this::stop);
   }
 
-  public void start() throws IOException, InterruptedException {
-    start(null);
-  }
-
   /** Starts everything; returns when the definitions exist and the ports of clients answer. */
   public void start(@Nullable Definitions file) throws IOException, InterruptedException {
     ports.openAdmin(connections);

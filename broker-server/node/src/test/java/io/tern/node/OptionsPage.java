@@ -20,6 +20,7 @@ final class OptionsPage {
       Map.ofEntries(
           Map.entry("ports", "Ports"),
           Map.entry("testMode", "Test mode"),
+          Map.entry("definitions", "Definitions"),
           Map.entry("cluster", "Cluster"),
           Map.entry("stop", "Stopping"),
           Map.entry("tracing", "Tracing"),
