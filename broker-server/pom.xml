@@ -18,6 +18,7 @@
     <module>access</module>
     <module>service-api</module>
     <module>services/sts</module>
+    <module>services/iam</module>
     <module>services/sqs</module>
     <module>services/sns</module>
     <module>services/cloudwatch</module>

@@ -61,6 +61,13 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-iam</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-dynamodb</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

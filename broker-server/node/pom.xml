@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-iam</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-dynamodb</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -37,6 +37,7 @@ final class LayerRules {
           "topics",
           "sqs",
           "queues",
+          "iam",
           "sts",
           "service",
           "users",

@@ -6,6 +6,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.dynamodb.DynamoService;
+import io.tern.node.iam.IamService;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.OldestMessages;
@@ -61,6 +62,9 @@ final class Services implements AutoCloseable {
     services.add(sns);
     services.add(new StsService(node, access.directory(), access.webIdentities()));
     services.add(new DynamoService(node));
+    services.add(
+        new IamService(
+            access.editor(node), node.mirror(), node.config().identity().account(), node.clock()));
     services.add(new KinesisService(node));
     services.add(new CloudWatchService());
     for (Service.Factory factory : additional) {

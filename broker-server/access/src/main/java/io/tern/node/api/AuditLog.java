@@ -61,7 +61,7 @@ public final class AuditLog {
       String requestId,
       @Nullable TernException error) {
     AuditedCall call = AuditedCall.of(request);
-    if (!call.isChange() && !DATA.isInfoEnabled()) {
+    if (!call.isChange() && !call.isOfIam() && !DATA.isInfoEnabled()) {
       return;
     }
     String arn = arns.of(caller, request).orElse(null);
@@ -79,8 +79,14 @@ public final class AuditLog {
       values.addAll(
           List.of(role.sessionName(), role.accessKey(), role.sourceIdentity(), word(subject)));
     }
-    values.add(new AuditRecord(call, caller, request, arn, role, requestId, error));
-    LOG.info(role == null ? CALL : CALL_FOR_ROLE, values.toArray());
+    StringBuilder line = new StringBuilder(role == null ? CALL : CALL_FOR_ROLE);
+    Map<String, String> fields = IamAuditFields.of(call, request, response);
+    fields.forEach((name, value) -> {
+      line.append(' ').append(name).append("={}");
+      values.add(value);
+    });
+    values.add(new AuditRecord(call, caller, request, arn, role, fields, requestId, error));
+    LOG.info(line.toString(), values.toArray());
   }
 
   /** The same for the console, which asks for figures and settings every few seconds. */
@@ -167,7 +173,7 @@ public final class AuditLog {
         node,
         inLine(caller.senderId()),
         "begun",
-        new AuditRecord(AuditedCall.of(request), caller, request, null, null, "", null));
+        new AuditRecord(AuditedCall.of(request), caller, request, null, null, Map.of(), "", null));
   }
 
   /** The ARN that the service has found, if it has. */

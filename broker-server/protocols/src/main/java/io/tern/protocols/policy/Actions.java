@@ -7,6 +7,7 @@ import io.tern.proto.access.AccessProto;
 import io.tern.proto.cloudwatch.CloudWatchProto;
 import io.tern.proto.cluster.ClusterProto;
 import io.tern.proto.dynamodb.DynamoDbProto;
+import io.tern.proto.iam.IamProto;
 import io.tern.proto.kinesis.KinesisProto;
 import io.tern.proto.sns.SnsProto;
 import io.tern.proto.sqs.SqsProto;
@@ -41,9 +42,16 @@ public final class Actions {
   private static final Set<String> SERVICES = Set.of("sqs", "sns", "kinesis", "sts", "tern");
   private static final String BATCH = "batch";
 
-  /** These are not in the descriptions: one is a page, and two need no access key or permission. */
+  /**
+   * These are not in the descriptions: one is a page, and the others need no access key or
+   * permission.
+   */
   private static final List<String> UNDESCRIBED =
-      List.of("tern:ReadMetrics", "sts:AssumeRoleWithWebIdentity", "sts:GetCallerIdentity");
+      List.of(
+          "tern:ReadMetrics",
+          "sts:AssumeRoleWithWebIdentity",
+          "sts:GetCallerIdentity",
+          "sts:GetSessionToken");
 
   private static final List<Action> ALL = all();
   private static final int LONGEST =
@@ -138,6 +146,7 @@ public final class Actions {
             SqsProto.getDescriptor(),
             SnsProto.getDescriptor(),
             StsProto.getDescriptor(),
+            IamProto.getDescriptor(),
             AccessProto.getDescriptor(),
             ClusterProto.getDescriptor(),
             CloudWatchProto.getDescriptor(),
