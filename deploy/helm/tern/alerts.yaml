@@ -57,6 +57,12 @@
   labels: {severity: warning}
   annotations:
     summary: Streams use most of their disk quota on {{ or $labels.pod $labels.instance }}. At the quota, new records are rejected.
+- alert: TernTierFailing
+  expr: tern_tier_failing{NODES} > 0
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: Node {{ or $labels.pod $labels.instance }} cannot use the bucket of tiered storage. Old records may be unreadable, and new ones fill the disk quota.
 - alert: TernSegmentDamaged
   expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
   for: 10m

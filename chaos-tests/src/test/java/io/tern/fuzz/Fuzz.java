@@ -2,6 +2,7 @@ package io.tern.fuzz;
 
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
+import io.tern.node.outbound.BucketListing;
 import io.tern.node.sqs.HandleInput;
 import io.tern.node.testmode.Parameters;
 import io.tern.proto.content.MessageContent;
@@ -46,6 +47,7 @@ public final class Fuzz {
     HANDLES(input -> HandleInput.read(text(input))),
     IMPORTS(ImportInput::read),
     RECORDS(RecordInput::read),
+    LISTINGS(input -> BucketListing.parse(text(input), "tern/")),
     ACCESS(input -> AccessInput.read(text(input)));
 
     @SuppressWarnings("ImmutableEnumChecker") // It has no state.

@@ -31,6 +31,7 @@ class MonitoringTest {
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
           "TernStreamQuotaFillsUp",
+          "TernTierFailing",
           "TernSegmentDamaged",
           "TernStreamReaderBehind",
           "TernStreamStuck",

@@ -14,6 +14,10 @@ tests:
         values: 90x20
       - series: tern_stream_quota_bytes{job="tern",instance="n1"}
         values: 100x20
+      - series: tern_tier_failing{job="tern",instance="n1"}
+        values: 1x20
+      - series: tern_tier_failing{job="tern",instance="n2"}
+        values: 0 0 1 0x17
       - series: tern_segment_damaged_files{job="tern",instance="n1",partition="1"}
         values: 1x20
       - series: tern_index_bytes{job="tern",instance="n1"}
@@ -56,6 +60,12 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: Streams use most of their disk quota on n1. At the quota, new records are rejected.
+      - alertname: TernTierFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: Node n1 cannot use the bucket of tiered storage. Old records may be unreadable, and new ones fill the disk quota.
       - alertname: TernSegmentDamaged
         eval_time: 11m
         exp_alerts:

@@ -46,6 +46,10 @@ enum Alert {
       "TernStreamQuotaFillsUp",
       Severity.LOOK,
       "Shorten the retention of streams, delete a stream, or increase the disk size or --stream-quota."),
+  TIER_FAILING(
+      "TernTierFailing",
+      Severity.LOOK,
+      "Search the node's log for \"tiered storage\", which names the request that failed. Check the bucket and its credentials."),
   SEGMENT_DAMAGED(
       "TernSegmentDamaged",
       Severity.LOOK,

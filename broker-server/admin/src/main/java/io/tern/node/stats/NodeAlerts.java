@@ -29,6 +29,7 @@ public final class NodeAlerts {
           MeterName.DISK_SIZE,
           MeterName.STREAM_QUOTA,
           MeterName.STREAM_QUOTA_USED,
+          MeterName.TIER_FAILING,
           MeterName.SEGMENTS_DAMAGED,
           MeterName.ITERATOR_AGE_RATIO,
           MeterName.STREAM_UPDATING,
@@ -138,6 +139,11 @@ public final class NodeAlerts {
     if (used > MOST_STREAM_QUOTA) {
       String sentence = "Streams use most or all of their disk quota on " + node + ".";
       signs.add(here(Alert.STREAM_QUOTA_FILLS_UP, sentence, 5 * MINUTE));
+    }
+    if (Sample.values(samples, MeterName.TIER_FAILING).sum() > 0) {
+      String sentence =
+          "Node " + node + " cannot use the bucket with the older records of streams.";
+      signs.add(here(Alert.TIER_FAILING, sentence, MINUTE));
     }
     if (Sample.values(samples, MeterName.SEGMENTS_DAMAGED).sum() > 0) {
       String sentence = "A file with records of a stream is damaged on " + node + ".";

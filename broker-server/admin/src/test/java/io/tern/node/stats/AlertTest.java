@@ -58,6 +58,8 @@ class AlertTest {
     "INDEX_BYTES, 81, 0, 300, TernMemoryFillsUp",
     "STREAM_QUOTA_USED, 81, 0, 300, TernStreamQuotaFillsUp",
     "STREAM_QUOTA_USED, 80, 0, 300, ''",
+    "TIER_FAILING, 1, 0, 60, TernTierFailing",
+    "TIER_FAILING, 1, 0, 55, ''",
     "SEGMENTS_DAMAGED, 1, 0, 600, TernSegmentDamaged",
     "SEGMENTS_DAMAGED, 1, 0, 595, ''",
     "ITERATOR_AGE_RATIO, 0.81, 0, 300, TernStreamReaderBehind",
