@@ -183,7 +183,9 @@ class TableOperationTest {
     assertThat(Files.readAllLines(node.log()))
         .filteredOn(line -> line.replace("\\/", "/").contains(arn("secret")))
         .anyMatch(line -> line.contains("operation=CreateTable "))
-        .anyMatch(line -> line.contains("operation=PutItem "));
+        .anyMatch(line -> line.contains("operation=PutItem "))
+        .anyMatch(line -> line.contains("operation=Scan ") && line.contains("\"readOnly\":true"))
+        .allMatch(line -> line.contains("AWS::DynamoDB::Table"));
     assertThat(node.metrics()).containsPattern("dynamodb_items\\{.*table=\"secret\".*} 1.0");
   }
 }

@@ -71,6 +71,7 @@ public interface AuditEvent {
               : arn.resource().startsWith("endpoint/")
                   ? "AWS::SNS::PlatformEndpoint"
                   : "AWS::SNS::Topic";
+      case "dynamodb" -> "AWS::DynamoDB::Table";
       case "kinesis" ->
           arn.resource().contains("/consumer/")
               ? "AWS::Kinesis::StreamConsumer"

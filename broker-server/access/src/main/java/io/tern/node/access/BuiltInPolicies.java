@@ -46,6 +46,8 @@ public final class BuiltInPolicies {
                       "kinesis:Describe*",
                       "kinesis:List*",
                       "kinesis:GetResourcePolicy",
+                      "dynamodb:Describe*",
+                      "dynamodb:List*",
                       "tern:Describe*",
                       "tern:ReadMetrics")),
           "TernMetrics", document(List.of("tern:ReadMetrics")));
