@@ -24,6 +24,7 @@
     <module>services/cloudwatch</module>
     <module>services/dynamodb</module>
     <module>services/kinesis</module>
+    <module>services/applications</module>
     <module>admin</module>
     <module>console</module>
     <module>edge</module>

@@ -52,6 +52,11 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
+      <artifactId>tern-applications</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
       <artifactId>tern-admin</artifactId>
       <version>${project.version}</version>
     </dependency>

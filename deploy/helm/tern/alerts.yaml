@@ -75,6 +75,12 @@
   labels: {severity: warning}
   annotations:
     summary: A consumer of stream {{ $labels.stream }} is reading records that will soon expire.
+- alert: TernApplicationBehind
+  expr: max by (region, account, stream, application) (kinesis_application_lag_ratio{NODES}) > 0.5
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Application {{ $labels.application }} is behind by more than half the retention period of stream {{ $labels.stream }}.
 - alert: TernStreamStuck
   expr: max by (region, account, stream) (kinesis_stream_updating{NODES}) > 0
   for: 10m

@@ -34,6 +34,7 @@ class MonitoringTest {
           "TernTierFailing",
           "TernSegmentDamaged",
           "TernStreamReaderBehind",
+          "TernApplicationBehind",
           "TernStreamStuck",
           "TernDiskSlow",
           "TernLeadersChange",

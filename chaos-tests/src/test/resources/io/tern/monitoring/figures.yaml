@@ -193,6 +193,12 @@ tests:
         values: 0.9x20
       - series: kinesis_iterator_age_ratio{job="tern",instance="n1",region="r",account="0",stream="browsed"}
         values: 0.9x2 0x18
+      - series: kinesis_application_lag_ratio{job="tern",instance="n1",region="r",account="0",stream="late",application="stopped"}
+        values: 0.6x2 stale
+      - series: kinesis_application_lag_ratio{job="tern",instance="n2",region="r",account="0",stream="late",application="stopped"}
+        values: _x3 0.6x17
+      - series: kinesis_application_lag_ratio{job="tern",instance="n2",region="r",account="0",stream="late",application="slow"}
+        values: 0.4x20
       - series: kinesis_stream_updating{job="tern",instance="n1",region="r",account="0",stream="stuck"}
         values: 1x5 0x15
       - series: kinesis_stream_updating{job="tern",instance="n2",region="r",account="0",stream="stuck"}
@@ -204,6 +210,12 @@ tests:
           - exp_labels: {severity: warning, region: r, account: "0", stream: late}
             exp_annotations:
               summary: A consumer of stream late is reading records that will soon expire.
+      - alertname: TernApplicationBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, region: r, account: "0", stream: late, application: stopped}
+            exp_annotations:
+              summary: Application stopped is behind by more than half the retention period of stream late.
       - alertname: TernStreamStuck
         eval_time: 9m
       - alertname: TernStreamStuck

@@ -45,7 +45,9 @@ import io.tern.command.stream.DeleteStream;
 import io.tern.command.stream.DescribeStream;
 import io.tern.command.stream.ListStreams;
 import io.tern.command.stream.PutRecords;
+import io.tern.command.stream.ResetApplication;
 import io.tern.command.stream.ReshardStream;
+import io.tern.command.stream.ShowLag;
 import io.tern.command.stream.TailStream;
 import io.tern.command.stream.UpdateStream;
 import io.tern.command.subscription.CreateSubscription;
@@ -200,6 +202,8 @@ public final class TernCommands {
             Branch.Leaf.of("describe", () -> new DescribeStream(console)),
             Branch.Leaf.of("put", () -> new PutRecords(console)),
             Branch.Leaf.of("tail", () -> new TailStream(console)),
+            Branch.Leaf.of("lag", () -> new ShowLag(console)),
+            Branch.Leaf.of("reset", () -> new ResetApplication(console)),
             Branch.Leaf.of("update", () -> new UpdateStream(console)),
             Branch.Leaf.of("reshard", () -> new ReshardStream(console)),
             Branch.Leaf.of("delete", () -> new DeleteStream(console))));

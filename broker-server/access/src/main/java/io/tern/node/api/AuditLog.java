@@ -5,12 +5,15 @@ import com.google.protobuf.Message;
 import io.tern.node.access.AuditEvent;
 import io.tern.node.access.WebIdentity;
 import io.tern.proto.cluster.BackupStep;
+import io.tern.proto.console.ResetApplicationRequest;
+import io.tern.proto.console.ResetPosition;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.protocols.ClaimedOperation;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.limits.Limits;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -158,6 +161,28 @@ public final class AuditLog {
                 numbers,
                 "to",
                 inLine(request.getTo()))));
+  }
+
+  /** Where a reset puts an application; the line of the call names only its table. */
+  public static void applicationReset(
+      Caller caller, ResetApplicationRequest request, String streamArn, String tableArn) {
+    ResetPosition position = request.getPosition();
+    String to =
+        position.getKind() == ResetPosition.Kind.TIME
+            ? Instant.ofEpochMilli(position.getMillis()).toString()
+            : position.getKind().name();
+    LOG.info(
+        "checkpoints reset table={} stream={} to={} force={} caller={}",
+        tableArn,
+        streamArn,
+        to,
+        request.getForce(),
+        inLine(caller.senderId()),
+        detail(
+            caller,
+            "ResetCheckpoints",
+            Map.of(
+                "target", tableArn, "stream", streamArn, "to", to, "force", request.getForce())));
   }
 
   /**

@@ -58,6 +58,10 @@ enum Alert {
       "TernStreamReaderBehind",
       Severity.LOOK,
       "Extend the stream's retention before unread records expire. Then speed up the consumer."),
+  APPLICATION_BEHIND(
+      "TernApplicationBehind",
+      Severity.LOOK,
+      "Check that the application is running. Extend the stream's retention before its unprocessed records expire."),
   STREAM_STUCK(
       "TernStreamStuck",
       Severity.LOOK,

@@ -32,6 +32,7 @@ public final class NodeAlerts {
           MeterName.TIER_FAILING,
           MeterName.SEGMENTS_DAMAGED,
           MeterName.ITERATOR_AGE_RATIO,
+          MeterName.APPLICATION_LAG_RATIO,
           MeterName.STREAM_UPDATING,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
@@ -45,6 +46,7 @@ public final class NodeAlerts {
   static final double MOST_MEMORY = 0.8;
   static final double MOST_STREAM_QUOTA = 0.8;
   static final double MOST_ITERATOR_AGE = 0.8;
+  static final double MOST_APPLICATION_LAG = 0.5;
   static final double SLOW_FLUSH_SECONDS = 0.5;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
@@ -157,6 +159,12 @@ public final class NodeAlerts {
       if (sample.name() == MeterName.ITERATOR_AGE_RATIO && sample.value() > MOST_ITERATOR_AGE) {
         String sentence = "A consumer of " + about + " is reading records that will soon expire.";
         signs.add(new Sign(Alert.STREAM_READER_BEHIND.about(about, sentence), 5 * MINUTE));
+      } else if (sample.name() == MeterName.APPLICATION_LAG_RATIO
+          && sample.value() > MOST_APPLICATION_LAG) {
+        String sentence =
+            "Application %s is behind by more than half the retention period of %s."
+                .formatted(sample.label("application"), about);
+        signs.add(new Sign(Alert.APPLICATION_BEHIND.about(about, sentence), 5 * MINUTE));
       } else if (sample.name() == MeterName.STREAM_UPDATING && sample.value() > 0) {
         String sentence = "A change of " + about + " is not finishing.";
         signs.add(new Sign(Alert.STREAM_STUCK.about(about, sentence), 10 * MINUTE));

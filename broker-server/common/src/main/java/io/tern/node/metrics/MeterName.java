@@ -80,6 +80,9 @@ public enum MeterName implements MetricName {
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
 
   // Of a stream; its other meters are in its service.
+  APPLICATION_LAG_RATIO(
+      "kinesis_application_lag_ratio",
+      "How far an application is behind, divided by the stream's retention period"),
   ITERATOR_AGE_RATIO(
       "kinesis_iterator_age_ratio", "The iterator age divided by the stream's retention period"),
   STREAM_UPDATING(

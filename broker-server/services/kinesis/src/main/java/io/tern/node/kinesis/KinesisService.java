@@ -30,6 +30,11 @@ public final class KinesisService implements Service {
     this.fanOut = new FanOutApi(streams);
   }
 
+  /** For the module that measures how far applications are behind. */
+  public Streams streams() {
+    return streams;
+  }
+
   @Override
   public ServiceWire wire() {
     return wire;
