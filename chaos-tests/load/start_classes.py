@@ -26,7 +26,7 @@ def main():
         # With one processor the old list is not loaded. Verification would load classes that nothing uses.
         flags = [f"@{NODE}/src/main/launch/{name}.options" for name in ("jvm", "test-mode")]
         flags += ["-XX:ActiveProcessorCount=1", f"-Xlog:class+load:file={log.name}:none:filecount=0"]
-        measure("classes", lambda folder: [*flags, *test_mode(NODE / "target/tern.jar", folder)])
+        measure("classes", lambda folder: test_mode(NODE / "target/tern.jar", folder, flags))
         packages = {}
         for package, name in FROM_A_FILE.findall(Path(log.name).read_text()):
             packages.setdefault(package, set()).add(name)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""From the start of the process to the first message, with definitions: Tern's single jar beside ElasticMQ, on loopback.
+"""From the start of the process to the first message, with definitions: Tern beside ElasticMQ, on loopback.
 
 Needs JAVA_HOME with a JDK 25, and the jar that `make package` builds. Both servers read the same file of queues.
 """
@@ -16,7 +16,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 
 from first_message import BODY, PORT, call_sqs, comes_back, newest
-from processes import HERE, LOGS, Node, fetched, java, require_free
+from processes import HERE, LOGS, ROOT, Node, fetched, java, require_free
 
 QUEUES = 50
 POLL_SECONDS = 0.01
@@ -38,31 +38,44 @@ def first_message():
     return call_sqs("ReceiveMessage", QueueUrl=url, WaitTimeSeconds=5)["Messages"][0]["Body"]
 
 
-# Each of these returns the arguments of java.
+def serve(folder):
+    others = ["--admin-port", PORT + 1, "--peer-port", PORT + 2, "--raft-port", PORT + 3, "--grpc-port", PORT + 4]
+    return ["serve", "--data", folder / "data", "--port", PORT, *others, "--definitions", definitions(folder)]
+
+
+def java_in(folder):
+    return [java(), f"-Djava.io.tmpdir={folder}"]
+
+
+# Each of these returns a command.
 
 
 def elasticmq(_jar, folder):
-    return [f"-Dconfig.file={definitions(folder)}", "-cp", fetched("elasticmq"), "org.elasticmq.server.Main"]
+    return [*java_in(folder), f"-Dconfig.file={definitions(folder)}", "-cp", fetched("elasticmq"), "org.elasticmq.server.Main"]
 
 
-def test_mode(jar, folder):
-    return ["-jar", jar, "serve", "--test-mode", "--port", PORT, "--definitions", definitions(folder)]
+def test_mode(jar, folder, flags=()):
+    return [*java_in(folder), *flags, "-jar", jar, "serve", "--test-mode", "--port", PORT, "--definitions", definitions(folder)]
 
 
-def durable(jar, folder):
-    others = ["--admin-port", PORT + 1, "--peer-port", PORT + 2, "--raft-port", PORT + 3, "--grpc-port", PORT + 4]
-    return ["-jar", jar, "serve", "--data", folder / "data", "--port", PORT, *others, "--definitions", definitions(folder)]
+def plain(jar, folder):
+    return [*java_in(folder), "-jar", jar, *serve(folder)]
 
 
-SERVERS = {"elasticmq": elasticmq, "tern-test-mode": test_mode, "tern": durable}
+def cached(_jar, folder):
+    """A plain node of the checkout, with the AOT cache that `make build` writes. The image and the archive have one too."""
+    return [ROOT / "deploy/local/tern", *serve(folder)]
 
 
-def measure(name, arguments):
-    """Seconds, CPU seconds and resident MiB at the first message. Nothing is left of an earlier start."""
+SERVERS = {"elasticmq": elasticmq, "tern-jar-test-mode": test_mode, "tern-jar": plain, "tern-aot-cache": cached}
+
+
+def measure(name, command):
+    """Seconds, CPU seconds and resident MiB at the first message. No data is left of an earlier start."""
     require_free(range(PORT, PORT + 5))
     with tempfile.TemporaryDirectory(dir=LOGS.parent) as folder:
-        command = [java(), f"-Djava.io.tmpdir={folder}", *map(str, arguments(Path(folder)))]
-        node = Node(f"start-{name}", command, {"BENCH_PORT": str(PORT)}, lambda: comes_back(first_message))
+        words = list(map(str, command(Path(folder))))
+        node = Node(f"start-{name}", words, {"BENCH_PORT": str(PORT)}, lambda: comes_back(first_message))
         began = time.monotonic()
         try:
             node.launch()
@@ -78,7 +91,7 @@ def spread(values, digits=2):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5, help="each starts every server once (default: 5)")
+    parser.add_argument("--rounds", type=int, default=4, help="each starts every server once (default: 4)")
     parser.add_argument("--jar", type=Path, help="Tern's single jar (default: the newest in dist)")
     parser.add_argument("servers", nargs="*", help=f"of {', '.join(SERVERS)}; the first is the reference (default: all)")
     options = parser.parse_args()

@@ -144,7 +144,7 @@ public final class SnsService implements Service {
         new SnsApi.Ports(
             node.router(), mirror, node.barrier(), this::confirm, matching, node.clock()),
         authorizer.policyChecks(),
-        clusterKey);
+        clusterKey).checked(_ -> signingKeys.needed());
   }
 
   @Override
