@@ -141,10 +141,11 @@ public final class SnsService implements Service {
   @Override
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     return SnsApi.table(
-        new SnsApi.Ports(
-            node.router(), mirror, node.barrier(), this::confirm, matching, node.clock()),
-        authorizer.policyChecks(),
-        clusterKey).checked(_ -> signingKeys.needed());
+            new SnsApi.Ports(
+                node.router(), mirror, node.barrier(), this::confirm, matching, node.clock()),
+            authorizer.policyChecks(),
+            clusterKey)
+        .checked(_ -> signingKeys.needed());
   }
 
   @Override
