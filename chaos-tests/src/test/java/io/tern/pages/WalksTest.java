@@ -45,6 +45,12 @@ class WalksTest {
 
   @Tag("nightly")
   @Test
+  void testMode() throws Exception {
+    walk("testmode");
+  }
+
+  @Tag("nightly")
+  @Test
   void discovery() throws Exception {
     walk("discovery");
   }

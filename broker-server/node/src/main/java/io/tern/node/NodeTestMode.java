@@ -12,7 +12,10 @@ import io.tern.node.partition.Tenant;
 import io.tern.node.testmode.StaysOpen;
 import io.tern.node.testmode.TestClock;
 import io.tern.node.testmode.TestControl;
+import io.tern.state.Command;
 import io.tern.state.Logic;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,10 +51,20 @@ final class NodeTestMode implements Tenant {
   /**
    * In test mode, waits until no first request of a test can meet a node that is still starting.
    */
-  void awaitReady(Supplier<HealthPages.Health> health) throws InterruptedException {
-    while (clock != null && !(health.get().ready() && mirror.cluster().logic() == Logic.newest())) {
+  void awaitReady(Supplier<HealthPages.Health> health) throws IOException, InterruptedException {
+    if (clock == null) {
+      return;
+    }
+    while (!health.get().ready() || mirror.cluster().logic() < Logic.newest()) {
       TimeUnit.MILLISECONDS.sleep(2);
     }
+    // The controller would raise the data partitions only in its next round.
+    NodePorts.await(
+        CompletableFuture.allOf(
+            mirror.cluster().partitions().stream()
+                .filter(partition -> !partition.isCatalogue())
+                .map(partition -> router.send(partition, new Command.AdvanceLogic(Logic.newest())))
+                .toArray(CompletableFuture<?>[]::new)));
   }
 
   /** Makes the control calls, and puts the operations behind their gate; null without the mode. */
