@@ -43,7 +43,7 @@ class DefinitionsTest {
           .returns(200, HttpResponse::statusCode)
           .returns("ready\n", HttpResponse::body);
       assertThat(get(endpoint.resolve("/health?Action=ReceiveMessage")).body())
-          .as("a request for the queue called health")
+          .as("an AWS Query request")
           .contains("<ErrorResponse");
       assertIsTheTemplate(cluster);
       publish(cluster);

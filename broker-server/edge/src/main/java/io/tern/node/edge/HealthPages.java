@@ -32,7 +32,7 @@ public final class HealthPages {
       send(request, 200, "live");
       return true;
     }
-    // With a query, /health is an AWS Query request for the queue of that name.
+    // AWS Query requests may use any path, and they always have a query.
     if (path.equals("/health/ready") || (path.equals("/health") && request.query() == null)) {
       Health health = node.get();
       send(request, health.ready() ? 200 : 503, health.reason());
