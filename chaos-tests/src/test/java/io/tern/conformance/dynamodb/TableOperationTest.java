@@ -164,7 +164,10 @@ class TableOperationTest {
     node.awaitReady();
     assertThat(owner.getItem(r -> r.tableName("secret").key(key("confidential key"))).item())
         .isEqualTo(item);
+    assertRestored(tern, backup, item);
+  }
 
+  private static void assertRestored(Tern tern, String backup, Map<String, AttributeValue> item) {
     try (TernCluster restored =
             TernCluster.start(
                 ClusterSpec.ofNodes("restored-tables", 1)
