@@ -96,6 +96,7 @@ public final class StsApi {
         AssumeRoleWithWebIdentityRequest.class,
         api::assumeRoleWithWebIdentity);
     table.add("GetCallerIdentity", GetCallerIdentityRequest.class, api::getCallerIdentity);
+    table.add("GetSessionToken", GetSessionTokenRequest.class, api::getSessionToken);
     return table;
   }
 
