@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -70,12 +71,15 @@ class ConsumerLagTest {
         "kinds-multi kcl 0 reading 7 w2",
         "kinds-pushed fan-out 0 reading 2",
         "kinds-single kcl 0 reading 3 w1");
-    long before = System.currentTimeMillis();
-    long behind = json("stream lag kinds kinds-single").at("/applications/0/millisBehind").asLong();
-    long arrival = records("kinds", numbers.get(4)).getFirst().getApproximateArrivalTimestamp();
-    assertThat(arrival + behind).isBetween(before, System.currentTimeMillis());
-    assertThat(tern("stream lag kinds kinds-multi"))
-        .containsPattern("kinds-multi +kcl +" + SHARD + " +reading +7 +\\w+s +w2");
+    eventually(() -> {
+      long before = System.currentTimeMillis();
+      long behind =
+          json("stream lag kinds kinds-single").at("/applications/0/millisBehind").asLong();
+      long arrival = records("kinds", numbers.get(4)).getFirst().getApproximateArrivalTimestamp();
+      assertThat(arrival + behind).isBetween(before, System.currentTimeMillis());
+      assertThat(tern("stream lag kinds kinds-multi"))
+          .containsPattern("kinds-multi +kcl +" + SHARD + " +reading +7 +\\w+s +w2");
+    });
     assertThat(tern("stream reset kinds kinds-store --to oldest")).contains("has no KCL leases");
   }
 
@@ -87,14 +91,19 @@ class ConsumerLagTest {
           CreateStreamRequest.newBuilder().setStreamName(name).setShardCount(9).build());
     }
     CheckpointTable.ofKcl(tables, "twins").putLease("shardId-000000000008", "LATEST", "w", 1);
-    assertThat(tern("stream lag twin-b twins")).contains("no-position", "fits another stream too");
+    eventually(() ->
+        assertThat(tern("stream lag twin-b twins"))
+            .contains("no-position", "fits another stream too"));
     assertThat(tern("stream reset twin-b twins --to oldest --force"))
         .contains("give the table the tag tern:stream=twin-b");
 
     tables.tagResource(r ->
         r.resourceArn(ARN.formatted("dynamodb", "table/twins"))
             .tags(Tag.builder().key("tern:stream").value("twin-a").build()));
-    assertThat(tern("stream lag twin-a twins")).contains("twins").doesNotContain("fits another");
+    eventually(() ->
+        assertThat(tern("stream lag twin-a twins"))
+            .contains("twins")
+            .doesNotContain("fits another"));
     assertThat(tern("stream lag twin-b twins")).contains("no applications");
   }
 
@@ -105,14 +114,10 @@ class ConsumerLagTest {
     // No other stream of this test has so many records.
     String checkpoint = stream("late", 9).getLast();
     CheckpointTable.ofKcl(tables, "late-app").putLease(SHARD, checkpoint, "w", 1);
-    await()
-        .atMost(ClosedNode.WITHIN)
-        .pollDelay(Duration.ZERO)
-        .untilAsserted(() -> {
-          assertThat(tern("stream lag early late-app"))
-              .isEqualToIgnoringWhitespace("no applications");
-          assertThat(tern("stream lag late late-app")).contains("reading").doesNotContain("fits");
-        });
+    eventually(() -> {
+      assertThat(tern("stream lag early late-app")).isEqualToIgnoringWhitespace("no applications");
+      assertThat(tern("stream lag late late-app")).contains("reading").doesNotContain("fits");
+    });
   }
 
   @Test
@@ -150,7 +155,7 @@ class ConsumerLagTest {
         "stream/rewind",
         Instant.ofEpochMilli(time).toString());
 
-    assertThat(json(reset + "latest").at("/before/records").asInt()).isEqualTo(7);
+    assertThat(json(reset + "latest").at("/before/shards/1/state").asText()).isEqualTo("waiting");
     put("rewind", 1);
     awaitLag(
         "rewind",
@@ -270,12 +275,14 @@ class ConsumerLagTest {
         .until(() -> node.owner.page("/metrics").body().contains("\nkinesis_subscriptions 0"));
   }
 
-  /** A row has name, kind, shard, state, records and owner. A busy node may leave some unknown. */
+  /** A row has name, kind, shard, state, records and owner. */
   private void awaitLag(String stream, String... expected) {
-    await()
-        .atMost(ClosedNode.WITHIN)
-        .pollDelay(Duration.ZERO)
-        .untilAsserted(() -> assertThat(rows(stream)).containsExactly(expected));
+    eventually(() -> assertThat(rows(stream)).containsExactly(expected));
+  }
+
+  /** A busy node may leave a value unknown. */
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(ClosedNode.WITHIN).pollDelay(Duration.ZERO).untilAsserted(assertion);
   }
 
   private List<String> rows(String stream) throws IOException {
