@@ -31,9 +31,6 @@ final class NodeProcess implements AutoCloseable {
   /** The shell removes the folder after the node, which this JVM cannot do if it is killed. */
   private static final String RUN_AND_CLEAN_UP = "trap : HUP INT TERM; \"$@\"; rm -rf \"$0\"";
 
-  /** A short life favors a quick start over peak speed. */
-  private static final List<String> JVM_FLAGS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
-
   private final Process process;
   private final Deque<String> log = new ArrayDeque<>();
   private final CompletableFuture<String> readyLine = new CompletableFuture<>();
@@ -97,7 +94,7 @@ final class NodeProcess implements AutoCloseable {
     Path folder = Files.createTempDirectory("tern-junit-");
     List<String> command = new ArrayList<>();
     command.addAll(List.of("/bin/sh", "-c", RUN_AND_CLEAN_UP, folder.toString(), java.toString()));
-    command.addAll(JVM_FLAGS);
+    command.add("-Xmx512m");
     command.addAll(List.of("-Djava.io.tmpdir=" + folder, "-jar", copy(jar, folder, "tern.jar")));
     command.addAll(List.of("serve", "--test-mode", "--stop-on-stdin-close"));
     if (resource != null) {
