@@ -1,4 +1,5 @@
 import io.awspring.cloud.kinesis.integration.KinesisHeaders;
+import io.micrometer.observation.ObservationRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Scanner;
 import java.util.function.Consumer;
@@ -22,6 +23,12 @@ public class BinderInstance {
       bridge.send("orders-out-0", input.nextLine());
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  /** The binder needs one, and this program has no Actuator that would provide it. */
+  @Bean
+  ObservationRegistry observations() {
+    return ObservationRegistry.NOOP;
   }
 
   @Bean

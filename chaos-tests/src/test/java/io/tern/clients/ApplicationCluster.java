@@ -69,7 +69,8 @@ final class ApplicationCluster implements AutoCloseable {
    * @param leasePolicy what consumers are allowed beyond TernReceive
    * @param metricsPolicy what KCL and KPL are allowed beyond that
    */
-  ApplicationCluster(String leasePolicy, String metricsPolicy) throws IOException, GeneralSecurityException {
+  ApplicationCluster(String leasePolicy, String metricsPolicy)
+      throws IOException, GeneralSecurityException {
     Path clients = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
     folder = Files.createTempDirectory(clients, "kinesis-applications-");
     tls = TlsFiles.make(folder.resolve("certificates"), 30);
@@ -118,7 +119,7 @@ final class ApplicationCluster implements AutoCloseable {
     Declaration.Builder declared =
         Declaration.newBuilder()
             .addPolicies(Policy.newBuilder().setName("leases").setDocument(leasePolicy))
-.addPolicies(Policy.newBuilder().setName("metrics").setDocument(metricsPolicy));
+            .addPolicies(Policy.newBuilder().setName("metrics").setDocument(metricsPolicy));
     Map.of(
             CONSUMER, List.of("TernReceive", "leases", "metrics"),
             PRODUCER, List.of("TernSend", "metrics"),

@@ -52,7 +52,9 @@ class KinesisApplicationsTest {
         "./mvnw -q -f chaos-tests/src/test/clients/kinesis",
         Map.of("JAVA_HOME", System.getProperty("java.home")),
         BUILD_SECONDS);
-    cluster = new ApplicationCluster(page.block("## Permissions", "json", 1), page.block("## Permissions", "json", 2));
+    cluster =
+        new ApplicationCluster(
+            page.block("## Permissions", "json", 1), page.block("## Permissions", "json", 2));
     kinesis = SdkSettings.kinesis(cluster.endpoint());
   }
 

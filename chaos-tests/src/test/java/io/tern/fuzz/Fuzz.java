@@ -40,6 +40,7 @@ public final class Fuzz {
     KINESIS(input -> KinesisInput.read("application/x-amz-json-1.1", input)),
     CBOR(input -> KinesisInput.read("application/x-amz-cbor-1.1", input)),
     TABLES(TableInput::read),
+    CLOUDWATCH(CloudWatchInput::read),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),
     SEARCH(Fuzz::search),
