@@ -159,7 +159,7 @@ final class TopicDefinitionCodec {
 
   static Command replace(ReplaceSubscription words) {
     return new TopicDefinitionCommand.ReplaceSubscription(
-        new SubscriptionId(words.getSubscription()),
+        new SubscriptionId(Known.all(words).getSubscription()),
         words.getExpectedRevision(),
         CommonCodec.pairs(words.getAttributesList()));
   }
