@@ -19,8 +19,10 @@ public final class KplProducer {
             .setCloudwatchEndpoint(host).setCloudwatchPort(port)
             .setStsEndpoint(host).setStsPort(port)
             .setCaCertFile(caFile);
+    // On a busy machine, many TLS handshakes that time out and start again only slow each other.
+    config.setMaxConnections(2).setConnectTimeout(60_000).setRequestTimeout(60_000);
     KinesisProducer producer =
-        new KinesisProducer(config.setMetricsUploadDelay(2_000).setRecordTtl(300_000));
+        new KinesisProducer(config.setMetricsUploadDelay(10_000).setRecordTtl(300_000));
     try (Scanner input = new Scanner(System.in, StandardCharsets.UTF_8)) {
       List<Future<?>> results = new ArrayList<>();
       while (input.hasNextLine()) {
