@@ -22,7 +22,7 @@ conformance: ## Runs every conformance case with both SDKs, on one node and on t
 	@chaos-tests/src/test/clients/install.sh && .ci/slowest ./mvnw verify -pl chaos-tests -am -Dtern.tests=beside -Dtern.skipOthers -Dtern.everyDeployment=true -Dtern.access=$(or $(ACCESS),open)
 
 fill: ## Fills the memory of one node and of three with everything that clients can make grow: make fill SECONDS=600 HEAP=512m
-	@$(MVN) verify -pl chaos-tests -am -Dtest='MemoryTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m)
+	@$(MVN) verify -pl chaos-tests -am -Dtest='MemoryTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m)
 
 scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
 	@$(MVN) test -pl storage/state-machine -am -Dtest='ScriptTest' -Dsurefire.failIfNoSpecifiedTests=false -Dscripts.rewrite=true

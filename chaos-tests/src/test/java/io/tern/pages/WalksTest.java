@@ -21,6 +21,7 @@ class WalksTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
+  @Tag("nightly")
   void programs() throws Exception {
     walk("programs");
   }
