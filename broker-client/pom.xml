@@ -13,7 +13,5 @@
     <module>bom</module>
     <module>client</module>
     <module>command</module>
-    <module>junit</module>
-    <module>testcontainers</module>
   </modules>
 </project>

@@ -52,9 +52,8 @@ final class Packer {
     Files.createDirectories(folder);
     Files.write(folder.resolve("node.options"), node);
     Files.write(folder.resolve("linux.options"), LINUX_FLAGS);
-    for (String name : List.of("command.options", "test-mode.options")) {
-      Files.write(folder.resolve(name), Files.readAllLines(LAUNCH.resolve(name)));
-    }
+    Files.write(
+        folder.resolve("command.options"), Files.readAllLines(LAUNCH.resolve("command.options")));
   }
 
   private static void launcher(List<Path> jars, Path script) throws IOException {

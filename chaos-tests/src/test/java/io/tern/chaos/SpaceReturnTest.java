@@ -34,7 +34,6 @@ class SpaceReturnTest {
   }
 
   @Test
-  @Tag("nightly")
   void afterASmallPurge() {
     spaceReturns(Way.PURGE, Integer.getInteger(MEGABYTES, 80));
   }

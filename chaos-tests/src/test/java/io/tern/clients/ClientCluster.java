@@ -76,8 +76,7 @@ final class ClientCluster implements AutoCloseable {
     cluster.close();
   }
 
-  /** The node that leads the first data partition. */
-  static NodeProcess leader(TernCluster cluster) {
+  private static NodeProcess leader(TernCluster cluster) {
     return cluster.nodes().stream()
         .flatMap(node -> lastTerm(node).stream())
         .max(Comparator.comparingLong(Term::number))

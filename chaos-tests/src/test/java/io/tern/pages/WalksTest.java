@@ -21,7 +21,6 @@ class WalksTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @Tag("nightly")
   void programs() throws Exception {
     walk("programs");
   }
@@ -42,12 +41,6 @@ class WalksTest {
   @Test
   void extras() throws Exception {
     walk("extras");
-  }
-
-  @Tag("nightly")
-  @Test
-  void testMode() throws Exception {
-    walk("testmode");
   }
 
   @Tag("nightly")

@@ -79,18 +79,13 @@ final class CborWriter extends DocumentWriter {
   @Override
   void blob(ByteString value) {
     head(Cbor.BYTES, value.size());
-    writeOrDefer(value);
-  }
-
-  @Override
-  void blobContent(ByteString value) {
     reserve(value.size());
     value.copyTo(bytes, size);
     size += value.size();
   }
 
   @Override
-  int encodedSize(int blobBytes) {
+  long encodedSize(long blobBytes) {
     return blobBytes;
   }
 

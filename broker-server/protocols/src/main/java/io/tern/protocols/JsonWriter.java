@@ -165,22 +165,17 @@ final class JsonWriter extends DocumentWriter {
 
   @Override
   void blob(ByteString value) {
-    append((byte) '"');
-    writeOrDefer(value);
-    append((byte) '"');
-  }
-
-  @Override
-  void blobContent(ByteString value) {
     if (base64 == null) {
       base64 = new Base64Blocks();
     }
+    append((byte) '"');
     base64.encode(value, this);
+    append((byte) '"');
   }
 
   @Override
-  int encodedSize(int blobBytes) {
-    return Math.ceilDiv(blobBytes, 3) * 4;
+  long encodedSize(long blobBytes) {
+    return blobBytes * 4 / 3;
   }
 
   private void raw(String ascii) {

@@ -84,9 +84,6 @@ final class KinesisProtocol implements StreamingProtocol {
   @Override
   public WireResponse render(Operation operation, Message response, String requestId) {
     DocumentWriter out = writer();
-    if (KinesisRecords.isLarge(response)) {
-      out.deferBlobs(writer());
-    }
     if (operation.hasResult()) {
       out.shape(operation.responsePlan(), response);
     }

@@ -25,7 +25,6 @@ public final class Checkers {
         new StreamRecordsChecker(),
         new StreamLineageChecker(),
         new StreamNotFoundChecker(),
-        new ConditionalWriteChecker(),
         new GapsChecker());
   }
 }

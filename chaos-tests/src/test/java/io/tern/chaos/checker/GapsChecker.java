@@ -71,8 +71,7 @@ public final class GapsChecker implements Checker {
   private static boolean isSend(Operation operation) {
     return operation.call() instanceof Send
         || operation.call() instanceof Publish
-        || operation.call() instanceof Call.PutRecord
-        || operation.call() instanceof Call.TakeLease;
+        || operation.call() instanceof Call.PutRecord;
   }
 
   private static boolean isDefinition(Operation operation) {
@@ -89,9 +88,7 @@ public final class GapsChecker implements Checker {
           Call.PutRecord _,
           Call.GetRecords _,
           Call.ListShards _,
-          Call.Reshard _,
-          Call.ReadLease _,
-          Call.TakeLease _ ->
+          Call.Reshard _ ->
           false;
     };
   }

@@ -40,7 +40,4 @@ public sealed interface Answer {
   }
 
   record Shards(List<ListedShard> shards) implements Answer {}
-
-  /** A lease that does not exist has counter zero and no owner. */
-  record Lease(long counter, @Nullable String owner) implements Answer {}
 }

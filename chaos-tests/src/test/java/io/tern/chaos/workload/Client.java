@@ -16,7 +16,6 @@ final class Client {
   private final RecordingSqs sqs;
   private final RecordingSns sns;
   private final RecordingKinesis kinesis;
-  private final RecordingLeases leases;
   private final RecordingAdministration administration;
   private final ClientCalls calls;
   private final BooleanSupplier stopped;
@@ -28,7 +27,6 @@ final class Client {
     this.sqs = new RecordingSqs(calls);
     this.sns = new RecordingSns(calls);
     this.kinesis = new RecordingKinesis(calls);
-    this.leases = new RecordingLeases(calls);
     this.administration = new RecordingAdministration(calls);
     this.calls = calls;
     this.stopped = stopped;
@@ -48,10 +46,6 @@ final class Client {
 
   RecordingKinesis kinesis() {
     return kinesis;
-  }
-
-  RecordingLeases leases() {
-    return leases;
   }
 
   RecordingAdministration administration() {

@@ -11,9 +11,8 @@ public final class ImportInput {
 
   public static void read(byte[] input) {
     try {
-      ConfigurationFile.parse(
-              TextFile.decode(input), Path.of("no-such-folder"), ReadOptions.DEFAULTS)
-          .ifPresent(source -> source.plan(() -> new Account("000000000000", "us-east-1")));
+      ConfigurationFile.plan(TextFile.decode(input), Path.of("no-such-folder"), "Local")
+          .ifPresent(PlanChecks::check);
     } catch (CharacterCodingException | IllegalArgumentException | CommandFailure refused) {
       // Told with its cause.
     }

@@ -27,8 +27,6 @@ final class AccessFile {
   private static final Set<String> SECTIONS =
       Set.of("accounts", "policies", "groups", "users", "roles", "providers");
 
-  static final String INLINE = "inlinePolicies";
-
   private final Path folder;
   private final Map<String, String> environment;
   private final Declaration.Builder declared = Declaration.newBuilder();
@@ -101,12 +99,11 @@ final class AccessFile {
   }
 
   private void group(String account, String name, @Nullable Object given) {
-    Fields said = Fields.of(given, "group " + name, Set.of("policies", INLINE, "account"));
+    Fields said = Fields.of(given, "group " + name, Set.of("policies", "account"));
     declared.addGroups(
         Group.newBuilder()
             .setName(name)
             .setAccount(said.account(account))
-            .putAllInlinePolicies(said.documents(INLINE))
             .addAllPolicies(said.texts("policies")));
   }
 
@@ -137,7 +134,6 @@ final class AccessFile {
                 "path",
                 "groups",
                 "policies",
-                INLINE,
                 "boundary",
                 "tags",
                 "service",
@@ -152,7 +148,6 @@ final class AccessFile {
             .addAllGroups(said.texts("groups"))
             .addAllPolicies(said.texts("policies"))
             .setBoundary(said.text("boundary"))
-            .putAllInlinePolicies(said.documents(INLINE))
             .setService(said.text("service"))
             .setCallsPerSecond(said.count("callsPerSecond"))
             .setBytesPerSecond(said.number("bytesPerSecond"));
@@ -224,7 +219,6 @@ final class AccessFile {
                 "path",
                 "trust",
                 "policies",
-                INLINE,
                 "boundary",
                 "longestSeconds",
                 "revokedBefore"));
@@ -236,7 +230,6 @@ final class AccessFile {
             .setTrust(trust(name, said.value("trust")))
             .addAllPolicies(said.texts("policies"))
             .setBoundary(said.text("boundary"))
-            .putAllInlinePolicies(said.documents(INLINE))
             .setLongestSeconds(said.count("longestSeconds"))
             .setRevokedBefore(said.number("revokedBefore")));
   }
@@ -339,12 +332,6 @@ final class AccessFile {
 
     Map<String, @Nullable Object> map(String name) {
       return named(all.get(name), name + " of " + where);
-    }
-
-    Map<String, String> documents(String name) {
-      Map<String, String> documents = new LinkedHashMap<>();
-      map(name).forEach((key, given) -> documents.put(key, Documents.json(given)));
-      return documents;
     }
 
     String text(String name) {

@@ -1,6 +1,5 @@
 package io.tern.node.access;
 
-import io.tern.node.secrets.Keyring;
 import java.util.List;
 
 /**
@@ -20,13 +19,4 @@ public record SessionClaims(
     long endsSeconds,
     String sourceIdentity,
     String policy,
-    List<String> policyNames) {
-
-  /**
-   * Whether a rotation of the data key leaves the session valid. It cannot affect a session from
-   * GetSessionToken, which nobody can forge with an old data key.
-   */
-  boolean survivesRotation(Keyring keyring, int generation) {
-    return session.isOfKey() || endsSeconds <= keyring.sessionsEndSeconds(generation);
-  }
-}
+    List<String> policyNames) {}

@@ -6,7 +6,6 @@ import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param arn what the call is about; null unless its service says so
  * @param role null unless the call asks for one
- * @param parameters logged beside the target
  */
 record AuditRecord(
     AuditedCall call,
@@ -24,7 +22,6 @@ record AuditRecord(
     Message request,
     @Nullable String arn,
     @Nullable AssumedRole role,
-    Map<String, String> parameters,
     String requestId,
     @Nullable TernException error)
     implements AuditEvent {
@@ -46,9 +43,7 @@ record AuditRecord(
           error.decidedBy().isEmpty() ? error.code().text() : AuditLog.inLine(error.detail()));
       members.put("decidedBy", error.decidedBy());
     }
-    Map<String, String> asked = new LinkedHashMap<>(parameters);
-    asked.put("target", AuditLog.target(request, arn));
-    members.put("requestParameters", asked);
+    members.put("requestParameters", Map.of("target", AuditLog.target(request, arn)));
     if (role != null) {
       role.addTo(members);
     }

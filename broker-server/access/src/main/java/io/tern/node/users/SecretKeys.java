@@ -18,7 +18,7 @@ public final class SecretKeys {
   }
 
   /** The id of a new user, which no other will have. */
-  public static String userId() {
+  static String userId() {
     return "AIDA" + letters();
   }
 

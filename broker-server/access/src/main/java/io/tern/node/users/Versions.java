@@ -2,8 +2,7 @@ package io.tern.node.users;
 
 import io.tern.node.access.AccessNames;
 import io.tern.node.access.RoleSession;
-import io.tern.state.catalogue.ResourceKey;
-import io.tern.state.catalogue.ResourceKind;
+import io.tern.proto.access.AccessKind;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,9 +10,9 @@ import java.util.stream.Stream;
 /**
  * Marks each role, access key and identity provider so that sessions and console sign-ins can tell
  * it from another of the same name. The marks are in attributes that every release keeps when it
- * changes an object. For {@link AccessApi} and the IAM API.
+ * changes an object. For {@link AccessApi}.
  */
-public final class Versions {
+final class Versions {
   private Versions() {}
 
   /**
@@ -22,22 +21,24 @@ public final class Versions {
    * @param before the stored attributes; empty for a new object
    * @param after the attributes that are about to be stored
    */
-  public static void mark(
-      ResourceKey key, Map<String, String> before, Map<String, String> after, long nowSeconds) {
-    if (key.kind() == ResourceKind.ROLE) {
+  static void mark(
+      DeclaredObject object,
+      Map<String, String> before,
+      Map<String, String> after,
+      long nowSeconds) {
+    if (object.kind() == AccessKind.ROLE) {
       if (before.isEmpty()) {
         after.put(AccessNames.MADE, RoleSession.version(nowSeconds, SecretKeys.letters()));
       }
       after.put(
           AccessNames.ID,
           RoleSession.roleId(
-              key.account(),
+              object.key().account(),
               after.getOrDefault(AccessNames.PATH, "/"),
-              key.name(),
+              object.key().name(),
               after.getOrDefault(AccessNames.MADE, "")));
     }
-    boolean isCredential =
-        key.kind() == ResourceKind.ACCESS_KEY || key.kind() == ResourceKind.IDENTITY_PROVIDER;
+    boolean isCredential = object.kind() == AccessKind.KEY || object.kind() == AccessKind.PROVIDER;
     if (isCredential
         && Stream.of(AccessNames.SECRET, AccessNames.ACCOUNT, AccessNames.USER, AccessNames.ISSUER)
             .anyMatch(name -> !Objects.equals(before.get(name), after.get(name)))) {

@@ -67,14 +67,7 @@ class AuditRecordTest {
 
     assertThat(
             new AuditRecord(
-                    AuditedCall.of(request),
-                    TestCaller.signed(),
-                    request,
-                    null,
-                    null,
-                    Map.of(),
-                    "",
-                    error)
+                    AuditedCall.of(request), TestCaller.signed(), request, null, null, "", error)
                 .members())
         .containsEntry("eventSource", "kinesis.amazonaws.com")
         .containsEntry("eventName", "CreateStream")

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param delivery how notifications reach the world
  * @param security how it is closed to strangers
  * @param electionTimeoutMillis the election timeout while no node is slow
- * @param streams where the records of streams are kept
- * @param testMode whether it is a node for tests, with the control calls
+ * @param streamQuota the disk space that the records of streams may take
  */
 public record TernConfig(
     String nodeId,
@@ -35,10 +34,9 @@ public record TernConfig(
     DeliveryConfig delivery,
     Security security,
     int electionTimeoutMillis,
-    StreamStorage streams,
-    boolean testMode) {
+    StreamQuota streamQuota) {
 
-  /** With the default election timeout and storage for streams, and not in test mode. */
+  /** With the default election timeout and quota for streams. */
   public TernConfig(
       String nodeId,
       List<Member> members,
@@ -64,8 +62,7 @@ public record TernConfig(
         delivery,
         security,
         ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
-        StreamStorage.DEFAULT,
-        false);
+        StreamQuota.parse(StreamQuota.DEFAULT_TEXT));
   }
 
   /**
@@ -121,8 +118,7 @@ public record TernConfig(
         delivery,
         security,
         electionTimeoutMillis,
-        streams,
-        testMode);
+        streamQuota);
   }
 
   /**

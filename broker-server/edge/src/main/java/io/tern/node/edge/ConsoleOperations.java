@@ -28,7 +28,7 @@ final class ConsoleOperations {
               GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
               GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
               GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
-              ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
+              ListStreamStats GetStreamStats ListStreamConsumers
               """,
           ConsoleMode.LOOK,
               """

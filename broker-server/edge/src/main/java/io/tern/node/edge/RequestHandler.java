@@ -22,6 +22,7 @@ import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireProtocol;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.List;
@@ -86,10 +87,10 @@ final class RequestHandler implements Exchange.Handler {
     long started = clock.monotonicNanos();
     CompletableFuture<Origin> came = CompletableFuture.completedFuture(origin);
     CompletableFuture<Read> read =
-        codec.isSlowToRead(request)
-            ? came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
-                .whenCompleteAsync((_, _) -> {}, home)
-            : came.thenCompose(_ -> read(request, origin, home, gone));
+        request.body().length <= ConnectionLimits.EVENT_LOOP_BODY_BYTES
+            ? came.thenCompose(_ -> read(request, origin, home, gone))
+            : came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
+                .whenCompleteAsync((_, _) -> {}, home);
     var _ =
         read.thenAccept(call ->
                 serve(

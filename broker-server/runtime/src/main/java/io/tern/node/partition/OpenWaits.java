@@ -37,10 +37,6 @@ final class OpenWaits {
   /** Ends all waits; from now on they are that long at most. */
   void shorten(long toMillis) {
     longestMillis = toMillis;
-    endAll();
-  }
-
-  void endAll() {
     open.forEach(enough -> enough.complete(null));
   }
 }

@@ -174,11 +174,6 @@ public final class PartitionRouter implements CommandSender {
     waits.shorten(longestMillis);
   }
 
-  /** Answers the polls that wait, with what there is. Later ones wait as usual. */
-  public void endWaits() {
-    waits.endAll();
-  }
-
   private <Q, A> Call<A> asking(
       PartitionId partition,
       LeaderCall<Q, A> call,

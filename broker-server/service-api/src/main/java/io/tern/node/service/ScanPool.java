@@ -4,7 +4,6 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.state.limits.ClusterLimits;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +13,7 @@ import java.util.function.Supplier;
  * The threads on which services read rows from disk, such as the old records of a stream. They are
  * not the threads that serve receives and fan-out, so a slow reader cannot delay a queue.
  */
-public final class ScanPool implements Executor, AutoCloseable {
+public final class ScanPool implements AutoCloseable {
   private static final long IDLE_SECONDS = 60;
 
   private final ThreadPoolExecutor threads =
@@ -34,19 +33,10 @@ public final class ScanPool implements Executor, AutoCloseable {
   /** Runs a read that may block. Fails at once, with a retryable error, when too many wait. */
   public <T> CompletableFuture<T> read(Supplier<T> read) {
     try {
-      return CompletableFuture.supplyAsync(read, this);
-    } catch (RaftFailure full) {
-      return CompletableFuture.failedFuture(full);
-    }
-  }
-
-  /** Throws that error when too many wait. */
-  @Override
-  public void execute(Runnable read) {
-    try {
-      threads.execute(read);
+      return CompletableFuture.supplyAsync(read, threads);
     } catch (RejectedExecutionException full) {
-      throw RaftFailure.unavailable("Too many reads are waiting for the disk of this node");
+      return CompletableFuture.failedFuture(
+          RaftFailure.unavailable("Too many reads are waiting for the disk of this node"));
     }
   }
 

@@ -30,11 +30,6 @@ public final class KinesisService implements Service {
     this.fanOut = new FanOutApi(streams);
   }
 
-  /** For the module that measures how far applications are behind. */
-  public Streams streams() {
-    return streams;
-  }
-
   @Override
   public ServiceWire wire() {
     return wire;
@@ -53,16 +48,12 @@ public final class KinesisService implements Service {
   @Override
   public List<Tenant> tenants() {
     return List.of(
-        streams,
-        streams.tiering(),
-        new Throughput(streams),
-        SubscriptionClaims.tenant(streams.node().clock()));
+        streams, new Throughput(streams), SubscriptionClaims.tenant(streams.node().clock()));
   }
 
   @Override
   public void registerMetrics(NodeMetrics metrics) {
     metrics.gauge(StreamMetric.SUBSCRIPTIONS, fanOut::subscriptions);
-    streams.tiering().registerMetrics(metrics);
   }
 
   @Override

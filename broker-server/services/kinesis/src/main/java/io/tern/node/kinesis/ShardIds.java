@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The ids that clients know shards by. */
-public final class ShardIds {
+final class ShardIds {
   private static final String ZEROS = "shardId-000000000000";
   private static final Pattern ID = Pattern.compile("(?:[^-]*-)?0*([0-9]{1,10})");
 
   private ShardIds() {}
 
-  public static String of(int index) {
+  static String of(int index) {
     String digits = Integer.toString(index);
     return ZEROS.substring(0, ZEROS.length() - digits.length()) + digits;
   }

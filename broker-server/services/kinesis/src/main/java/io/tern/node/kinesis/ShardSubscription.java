@@ -134,7 +134,6 @@ final class ShardSubscription implements EventSource {
       return;
     }
     sentMillis = claim.ageMillis();
-    claim.sentUpTo(feed.nextNumber());
     CompletableFuture<Optional<Message>> waiting = asked;
     if (event.getChildShardsCount() > 0) {
       asked = new CompletableFuture<>();

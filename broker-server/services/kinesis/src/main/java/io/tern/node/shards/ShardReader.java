@@ -13,7 +13,6 @@ import io.tern.proto.streams.StreamState;
 import io.tern.state.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardReader {
   /** More than a segment has, so that one scan finds any time within a segment. */
-  static final int MOST_BLOCKS = (int) (ShardLimits.SEGMENT_BYTES / ShardLimits.BLOCK_BYTES) + 64;
+  private static final int MOST_BLOCKS =
+      (int) (ShardLimits.SEGMENT_BYTES / ShardLimits.BLOCK_BYTES) + 64;
 
   /** Enough for one answer. */
   private static final int USUAL_BLOCKS = 48;
@@ -70,9 +70,6 @@ public final class ShardReader {
     }
     Position from = request.getPosition();
     Blocks blocks = blocks(shard, from);
-    if (!blocks.blocks().isEmpty() && blocks.blocks().getFirst().hasObject()) {
-      return result.setTiered(blocks.blocks().getFirst()).build();
-    }
     List<Extent> taken = new ArrayList<>();
     long bytes = 0;
     long records = 0;
@@ -87,11 +84,7 @@ public final class ShardReader {
       count++;
       join(taken, block);
     }
-    for (Extent extent : taken) {
-      if (!addFrames(result, extent)) {
-        return result.build();
-      }
-    }
+    taken.forEach(extent -> addFrames(result, extent));
     return result.setAtEnd(blocks.reachEnd() && count == blocks.blocks().size()).build();
   }
 
@@ -119,9 +112,7 @@ public final class ShardReader {
     boolean reachEnd = indexed.size() < limit || indexed.getLast().getEndNumber() >= indexedEnd;
     List<Extent> blocks = new ArrayList<>();
     for (Extent block : indexed) {
-      // The segment that was open in that state may have been closed and evicted since.
-      if ((block.getEndNumber() <= indexedEnd || block.hasObject())
-          && block.getLastMillis() >= from.getFromMillis()) {
+      if (block.getEndNumber() <= indexedEnd && block.getLastMillis() >= from.getFromMillis()) {
         blocks.add(block);
       }
     }
@@ -146,11 +137,9 @@ public final class ShardReader {
         : block;
   }
 
-  /** Small blocks of one segment are read with one call. */
+  /** Blocks of one segment are read with one call. */
   private static void join(List<Extent> taken, Extent block) {
-    if (!taken.isEmpty()
-        && taken.getLast().getSegment() == block.getSegment()
-        && taken.getLast().getLength() < ShardLimits.BLOCK_BYTES) {
+    if (!taken.isEmpty() && taken.getLast().getSegment() == block.getSegment()) {
       Extent last = taken.removeLast();
       taken.add(last.toBuilder().setLength(last.getLength() + block.getLength()).build());
     } else {
@@ -158,20 +147,18 @@ public final class ShardReader {
     }
   }
 
-  /** False if the file is gone. It may have been evicted, so the read must not go past it. */
-  private boolean addFrames(ReadResult.Builder result, Extent extent) {
-    Optional<Bytes> read =
-        rows.frames(
+  /** A segment that is gone has expired since its rows were read. */
+  private void addFrames(ReadResult.Builder result, Extent extent) {
+    rows.frames(
             key.segment(extent.getSegment()),
             extent.getOffset(),
-            Math.toIntExact(extent.getLength()));
-    read.ifPresent(frames ->
-        result.addFrames(
-            Frames.newBuilder()
-                .setSegment(extent.getSegment())
-                .setOffset(extent.getOffset())
-                .setContent(UnsafeByteOperations.unsafeWrap(frames.array()))));
-    return read.isPresent();
+            Math.toIntExact(extent.getLength()))
+        .ifPresent(frames ->
+            result.addFrames(
+                Frames.newBuilder()
+                    .setSegment(extent.getSegment())
+                    .setOffset(extent.getOffset())
+                    .setContent(UnsafeByteOperations.unsafeWrap(frames.array()))));
   }
 
   private List<Extent> extents(Bytes from, Bytes to, int limit) {

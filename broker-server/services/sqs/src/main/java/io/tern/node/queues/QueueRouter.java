@@ -157,7 +157,7 @@ public final class QueueRouter {
         .toList();
   }
 
-  /** Ends held polls early with nothing: the node is about to stop, or to be reset. */
+  /** Ends held polls early with nothing: the node is about to stop. */
   public void answerPolls() {
     polls.answerAll();
   }

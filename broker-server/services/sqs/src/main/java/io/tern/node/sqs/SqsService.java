@@ -76,11 +76,6 @@ public final class SqsService implements Service {
   }
 
   @Override
-  public void endWaits() {
-    queues.answerPolls();
-  }
-
-  @Override
   public void stopping() {
     queues.answerPolls();
   }

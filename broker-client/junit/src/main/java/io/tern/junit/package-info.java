@@ -1,5 +1,0 @@
-/** Runs Tern for JUnit tests, without Docker. Start at {@link io.tern.junit.TernTest}. */
-@NullMarked
-package io.tern.junit;
-
-import org.jspecify.annotations.NullMarked;

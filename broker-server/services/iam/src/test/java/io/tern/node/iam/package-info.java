@@ -1,4 +1,0 @@
-@NullMarked
-package io.tern.node.iam;
-
-import org.jspecify.annotations.NullMarked;
