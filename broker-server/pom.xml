@@ -28,6 +28,7 @@
     <module>services/firehose</module>
     <module>services/lambda</module>
     <module>services/webhooks</module>
+    <module>services/links</module>
     <module>admin</module>
     <module>console</module>
     <module>edge</module>

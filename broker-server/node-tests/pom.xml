@@ -119,6 +119,11 @@
       <groupId>io.tern</groupId>
       <artifactId>tern-webhooks</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-links</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -92,6 +92,17 @@
   labels: {severity: warning}
   annotations:
     summary: Event source mapping {{ $labels.mapping }} keeps failing.
+- alert: TernLinkFailing
+  expr: max by (remote, link) (tern_link_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Link {{ $labels.link }} cannot move its messages. They wait in its source.
+- alert: TernLinkLoop
+  expr: max by (remote, link) (tern_link_looping{NODES}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Link {{ $labels.link }} is part of a loop, and holds messages back.
 - alert: TernStreamStuck
   expr: max by (region, account, stream) (kinesis_stream_updating{NODES}) > 0
   for: 10m

@@ -18,6 +18,7 @@ export const SCREENS = [
   ["connector", "#/connectors/firehose/page-view-archive", "text=Destination type"],
   ["topology", "#/topology", "[class^=topo-] a"],
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
+  ["links", "#/links", "text=To create or delete remotes"],
   ["users", "#/access", "text=No users yet"],
   ["check", "#/access/check", "text=Source IP address"],
   ["queues", "#/queues?find=billing", "table[aria-label=Queues] .name >> text=billing-dead"],

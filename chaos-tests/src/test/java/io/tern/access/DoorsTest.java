@@ -11,6 +11,7 @@ import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
+import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
@@ -64,6 +65,8 @@ class DoorsTest {
           OperationTable.console().grpc(),
           "access",
           AccessGrpc.getServiceDescriptor(),
+          "links",
+          LinksGrpc.getServiceDescriptor(),
           "cluster",
           ClusterGrpc.getServiceDescriptor());
 

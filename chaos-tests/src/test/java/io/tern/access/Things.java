@@ -2,6 +2,7 @@ package io.tern.access;
 
 import io.tern.chaos.CheckpointTable;
 import io.tern.proto.kinesis.KinesisGrpc;
+import io.tern.proto.links.LinksGrpc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +98,26 @@ final class Things {
         yield name;
       }
       case "leases" -> leases();
+      case "remote" -> remote();
+      case "link-ends" -> {
+        var _ = fill("{queue} {other-queue}");
+        yield fill("queue: '{name}' remote: '{remote}' remote_queue: '{name}-other'");
+      }
+      case "link" -> {
+        owner.grpc(LinksGrpc.getCreateLinkMethod(), fill("link { kind: PUSH {link-ends} }")).done();
+        yield name;
+      }
       default -> ofTopics(kind);
     };
+  }
+
+  /** The node itself. */
+  private String remote() {
+    String remote =
+        "remote { name: '%s' urls: '%s' access_key_id: '%s' } secret { secret_access_key: '%s' }"
+            .formatted(name, node.address().endpoint(), owner.key(), owner.secret());
+    owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
+    return name;
   }
 
   /** A KCL application that reads the stream. */

@@ -44,6 +44,7 @@ final class LayerRules {
           "expressions",
           "items",
           "cloudwatch",
+          "links",
           "sns",
           "delivery",
           "topics",

@@ -7,7 +7,9 @@ import io.tern.node.sqs.HandleInput;
 import io.tern.node.testmode.Parameters;
 import io.tern.node.webhooks.BucketEvent;
 import io.tern.proto.content.MessageContent;
+import io.tern.protocols.AwsJsonClient;
 import io.tern.protocols.MessageSearch;
+import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
@@ -46,6 +48,7 @@ public final class Fuzz {
     JQ(FirehoseInput::query),
     FIREHOSE(FirehoseInput::read),
     LAMBDA(LambdaInput::read),
+    REMOTES(Fuzz::remotes),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),
     SEARCH(Fuzz::search),
@@ -71,6 +74,7 @@ public final class Fuzz {
 
   private static final WireCodec CODEC =
       new WireCodec(List.of(ServiceWire.sqs(), ServiceWire.sns(), ServiceWire.sts()));
+  private static final OperationTable SQS = OperationTable.sqs();
   private static final List<String> OPERATIONS =
       List.of("SendMessage", "SendMessageBatch", "CreateQueue", "ReceiveMessage", "TagQueue");
   private static final TopicName TOPIC = new TopicName("us-east-1", "000000000000", "t.fifo");
@@ -107,6 +111,19 @@ public final class Fuzz {
     } catch (TernException refused) {
       if (refused.code().httpStatus() >= 500) {
         throw refused;
+      }
+    }
+  }
+
+  /** What a remote answers to a link. */
+  private static void remotes(byte[] input) {
+    var _ = AwsJsonClient.problem(text(input));
+    AwsJsonClient client = new AwsJsonClient(SQS, input.length + 1);
+    for (String operation : List.of("ReceiveMessage", "SendMessageBatch", "GetQueueAttributes")) {
+      try {
+        var _ = client.read(operation, input);
+      } catch (TernException refused) {
+        // That is its way to refuse.
       }
     }
   }

@@ -38,6 +38,8 @@ class MonitoringTest {
           "TernStreamReaderBehind",
           "TernApplicationBehind",
           "TernMappingFailing",
+          "TernLinkFailing",
+          "TernLinkLoop",
           "TernStreamStuck",
           "TernFirehoseFailing",
           "TernDiskSlow",

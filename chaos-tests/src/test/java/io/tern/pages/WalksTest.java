@@ -40,6 +40,12 @@ class WalksTest {
 
   @Tag("nightly")
   @Test
+  void links() throws Exception {
+    walk("links");
+  }
+
+  @Tag("nightly")
+  @Test
   void extras() throws Exception {
     walk("extras");
   }

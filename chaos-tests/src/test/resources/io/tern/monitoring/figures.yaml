@@ -20,6 +20,10 @@ tests:
         values: 0 0 1 0x17
       - series: tern_webhook_rejected_total{job="tern",instance="n1",account="000000000000",webhook="uploads"}
         values: 0 0 1x18
+      - series: tern_link_failing{job="tern",instance="n1",remote="west",link="orders"}
+        values: 1x20
+      - series: tern_link_looping{job="tern",instance="n1",remote="west",link="round"}
+        values: 0 1x20
       - series: tern_segment_damaged_files{job="tern",instance="n1",partition="1"}
         values: 1x20
       - series: tern_index_bytes{job="tern",instance="n1"}
@@ -75,6 +79,20 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: Node n1 cannot use the bucket of tiered storage. Old records may be unreadable, and new ones fill the disk quota.
+      - alertname: TernLinkFailing
+        eval_time: 4m
+      - alertname: TernLinkFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, remote: west, link: orders}
+            exp_annotations:
+              summary: Link orders cannot move its messages. They wait in its source.
+      - alertname: TernLinkLoop
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, remote: west, link: round}
+            exp_annotations:
+              summary: Link round is part of a loop, and holds messages back.
       - alertname: TernSegmentDamaged
         eval_time: 11m
         exp_alerts:

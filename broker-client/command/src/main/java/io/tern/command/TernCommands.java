@@ -107,6 +107,8 @@ public final class TernCommands {
     all.add(ConnectorCommands.firehose(console));
     all.add(ConnectorCommands.mapping(console));
     all.add(ConnectorCommands.webhook(console));
+    all.add(LinkCommands.remote(console));
+    all.add(LinkCommands.link(console));
     all.add(access());
     all.add(user());
     all.add(key());

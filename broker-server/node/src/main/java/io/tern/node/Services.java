@@ -6,12 +6,14 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
+import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.dynamodb.DynamoService;
 import io.tern.node.firehose.FirehoseService;
 import io.tern.node.iam.IamService;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.lambda.LambdaService;
+import io.tern.node.links.Links;
 import io.tern.node.partition.ServiceGate;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.OldestMessages;
@@ -44,6 +46,7 @@ final class Services implements AutoCloseable {
   private final SnsService sns;
   private final Applications applications;
   private final LambdaService lambda;
+  private final Links links;
   private final List<Service> all;
 
   /**
@@ -65,12 +68,14 @@ final class Services implements AutoCloseable {
     NodeAccess access = parts.access();
     KinesisService kinesis = new KinesisService(node);
     FirehoseService firehose = new FirehoseService(node, kinesis);
+    links = new Links(node);
     sns =
         new SnsService(
             node,
             parts.routes(),
             access.deliveries(),
             firehose.deliveryStreams()::write,
+            links::linkSubscribed,
             parts.signingKey(),
             parts.slowWork());
     sqs = new SqsService(node, parts.routes(), parts.oldest(), sns.notifications(), parts.stats());
@@ -120,7 +125,7 @@ final class Services implements AutoCloseable {
   }
 
   List<OperationTable> grpcTables() {
-    return all.stream().filter(Service::servesGrpc).map(Services::table).toList();
+    return Stream.concat(all.stream().filter(Service::servesGrpc).map(Services::table), Stream.of(Links.table())).toList();
   }
 
   ResourceResolvers resolvers() {
@@ -136,7 +141,7 @@ final class Services implements AutoCloseable {
 
   /** Keeps what services store out of a log until every node can read it. */
   ServiceGate gate() {
-    Map<Integer, Logic> levels = new TreeMap<>();
+    Map<Integer, Logic> levels = new TreeMap<>(Map.of(LinkKeys.SERVICE, Logic.LINKS));
     all.forEach(service -> levels.putAll(service.definitionLevels()));
     return new ServiceGate(storages(), levels);
   }
@@ -147,7 +152,7 @@ final class Services implements AutoCloseable {
 
   List<Tenant> tenants() {
     return Stream.concat(
-            all.stream().flatMap(service -> service.tenants().stream()), Stream.of(applications))
+            all.stream().flatMap(service -> service.tenants().stream()), Stream.of(applications, links.tenant()))
         .toList();
   }
 
@@ -156,6 +161,7 @@ final class Services implements AutoCloseable {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
     handlers.and(applications.operations(authorizer));
+    handlers.and(links.start(sqs.queues(), authorizer, clusterKey));
     lambda.sendWith(handlers);
     return handlers.guarded(authorizer::admit).audited(authorizer::auditedArn);
   }
@@ -166,10 +172,12 @@ final class Services implements AutoCloseable {
 
   void stopping() {
     all.forEach(Service::stopping);
+    links.stop();
   }
 
   @Override
   public void close() {
+    links.close();
     all.reversed().forEach(Service::close);
   }
 

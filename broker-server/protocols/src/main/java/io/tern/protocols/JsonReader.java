@@ -45,6 +45,10 @@ final class JsonReader {
    * @param depth how deep objects and lists may be nested, known and unknown members alike
    */
   JsonReader(int depth) {
+    this(depth, Limits.REQUEST_BYTES);
+  }
+
+  JsonReader(int depth, int documentBytes) {
     this.factory =
         JsonFactory.builder()
             .streamReadConstraints(
@@ -52,7 +56,7 @@ final class JsonReader {
                     .maxNestingDepth(depth)
                     .maxTokenCount(Limits.REQUEST_TOKENS)
                     .maxStringLength(Limits.REQUEST_BYTES)
-                    .maxDocumentLength(Limits.REQUEST_BYTES)
+                    .maxDocumentLength(documentBytes)
                     .maxNumberLength(NUMBER_CHARACTERS)
                     .maxNameLength(NAME_CHARACTERS)
                     .build())

@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.ApplyAccessResult;
+import io.tern.proto.links.PutRemoteRequest;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,6 +64,9 @@ final class SecretWarning implements ClientInterceptor {
       public void sendMessage(Q request) {
         if (request instanceof ApplyAccessRequest apply) {
           warnOf(apply.getDeclaration().getKeysList(), next);
+        } else if (request instanceof PutRemoteRequest put
+            && !put.getSecret().getSecretAccessKey().isEmpty()) {
+          warn(next);
         }
         super.sendMessage(request);
       }
@@ -70,7 +74,13 @@ final class SecretWarning implements ClientInterceptor {
   }
 
   private void warnOf(List<AccessKey> keys, Channel node) {
-    if (keys.stream().anyMatch(key -> !key.getSecret().isEmpty()) && !hasWarned.getAndSet(true)) {
+    if (keys.stream().anyMatch(key -> !key.getSecret().isEmpty())) {
+      warn(node);
+    }
+  }
+
+  private void warn(Channel node) {
+    if (!hasWarned.getAndSet(true)) {
       errors.println(
           "tern: the connection to "
               + node.authority()

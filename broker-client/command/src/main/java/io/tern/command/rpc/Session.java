@@ -14,6 +14,7 @@ import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
+import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
@@ -129,6 +130,12 @@ public final class Session implements AutoCloseable {
   /** For who may do what. */
   public AccessGrpc.AccessBlockingStub access() {
     return AccessGrpc.newBlockingStub(forSecrets)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For remotes and links. */
+  public LinksGrpc.LinksBlockingStub links() {
+    return LinksGrpc.newBlockingStub(forSecrets)
         .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 

@@ -15,6 +15,7 @@ import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.limits.Limits;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,7 +84,8 @@ public final class AuditLog {
           List.of(role.sessionName(), role.accessKey(), role.sourceIdentity(), word(subject)));
     }
     StringBuilder line = new StringBuilder(role == null ? CALL : CALL_FOR_ROLE);
-    Map<String, String> fields = IamAuditFields.of(call, request, response);
+    Map<String, String> fields = new LinkedHashMap<>(IamAuditFields.of(call, request, response));
+    fields.putAll(LinkAuditFields.of(request));
     fields.forEach((name, value) -> {
       line.append(' ').append(name).append("={}");
       values.add(value);
@@ -216,10 +218,11 @@ public final class AuditLog {
     if (right.isPresent()) {
       return inLine(right.get().named(request));
     }
+    Message subject = LinkAuditFields.subject(request);
     for (String name : TARGETS) {
-      FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
+      FieldDescriptor field = subject.getDescriptorForType().findFieldByName(name);
       if (field != null) {
-        return inLine(String.valueOf(request.getField(field)));
+        return inLine(String.valueOf(subject.getField(field)));
       }
     }
     return request.getAllFields().keySet().stream()

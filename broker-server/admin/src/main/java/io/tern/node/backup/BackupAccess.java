@@ -2,6 +2,7 @@ package io.tern.node.backup;
 
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.AccessNames;
+import io.tern.node.catalogue.LinkKeys;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
 
@@ -24,7 +25,8 @@ final class BackupAccess {
         && !resource.attributes().containsKey(AccessNames.DISABLED)) {
       activeKeys++;
     }
-    return true;
+    // Without its epoch, every link is paused.
+    return !resource.key().equals(LinkKeys.EPOCH);
   }
 
   AccessMode mode() {

@@ -78,6 +78,14 @@ enum Alert {
       "TernFirehoseFailing",
       Severity.LOOK,
       "Run \"tern firehose describe\" to see the last error, and repair the destination before the records expire."),
+  LINK_FAILING(
+      "TernLinkFailing",
+      Severity.LOOK,
+      "The Links page and \"tern link list\" say why. The messages wait in the link's source."),
+  LINK_LOOP(
+      "TernLinkLoop",
+      Severity.LOOK,
+      "Delete the link that closes the loop, here or in another cluster. Then resume this link."),
   MEMORY_FILLS_UP(
       "TernMemoryFillsUp",
       Severity.LOOK,

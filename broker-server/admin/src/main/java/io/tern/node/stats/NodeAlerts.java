@@ -37,6 +37,8 @@ public final class NodeAlerts {
           MeterName.STREAM_UPDATING,
           MeterName.FIREHOSE_FAILING,
           MeterName.MAPPING_FAILING,
+          MeterName.LINK_FAILING,
+          MeterName.LINK_LOOPING,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
           MeterName.RAFT_FLUSH_P99,
@@ -96,6 +98,7 @@ public final class NodeAlerts {
     addSegments(samples, signs);
     addStreams(samples, signs);
     addMappings(samples, signs);
+    addLinks(samples, signs);
     addSafety(samples, signs);
     addFailures(samples, wallMillis, signs);
     addWebhooks(samples, wallMillis, signs);
@@ -188,6 +191,19 @@ public final class NodeAlerts {
         String about = "mapping " + sample.label("mapping");
         String sentence = "Event source " + about + " keeps failing.";
         signs.add(new Sign(Alert.MAPPING_FAILING.about(about, sentence), 5 * MINUTE));
+      }
+    }
+  }
+
+  private static void addLinks(List<Sample> samples, List<Sign> signs) {
+    for (Sample sample : samples) {
+      String link = sample.label("link");
+      if (sample.name() == MeterName.LINK_FAILING && sample.value() > 0) {
+        String sentence = "Link " + link + " cannot move its messages.";
+        signs.add(new Sign(Alert.LINK_FAILING.about("link " + link, sentence), 5 * MINUTE));
+      } else if (sample.name() == MeterName.LINK_LOOPING && sample.value() > 0) {
+        String sentence = "Link " + link + " is part of a loop, and holds messages back.";
+        signs.add(new Sign(Alert.LINK_LOOP.about("link " + link, sentence), 0));
       }
     }
   }

@@ -81,6 +81,10 @@ public enum MeterName implements MetricName {
   EMPTY_RECEIVES("sqs_number_of_empty_receives", "Receives that returned no messages"),
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
 
+  // Of a link; its other meters are in its service.
+  LINK_FAILING("tern_link_failing", "1 while a link cannot move some or all of its messages"),
+  LINK_LOOPING("tern_link_looping", "1 while a link holds back messages that came round in a loop"),
+
   // Of a stream; its other meters are in its service.
   MAPPING_FAILING(
       "lambda_mapping_failing",

@@ -5,6 +5,7 @@ import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleSessionGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
+import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Operation;
@@ -38,6 +39,7 @@ final class ConsoleOperations {
               ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
               DescribeAccess CheckAccess ListDeniedRequests
               GetShardIterator GetRecords ListTagsForStream
+          ListLinks ListRemotes
               """,
           ConsoleMode.CHANGE,
               """
@@ -47,6 +49,7 @@ final class ConsoleOperations {
               SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
               ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
               IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
+          UpdateLink
               """);
 
   private static final List<Offered> ALL = all();
@@ -79,6 +82,7 @@ final class ConsoleOperations {
                 OperationTable.console(),
                 OperationTable.of(ClusterGrpc.getServiceDescriptor()),
                 OperationTable.of(AccessGrpc.getServiceDescriptor()),
+                OperationTable.of(LinksGrpc.getServiceDescriptor()),
                 OperationTable.sqs(),
                 OperationTable.sns(),
                 OperationTable.of(KinesisGrpc.getServiceDescriptor()),

@@ -11,6 +11,7 @@ import io.tern.proto.firehose.FirehoseProto;
 import io.tern.proto.iam.IamProto;
 import io.tern.proto.kinesis.KinesisProto;
 import io.tern.proto.lambda.LambdaProto;
+import io.tern.proto.links.LinksProto;
 import io.tern.proto.sns.SnsProto;
 import io.tern.proto.sqs.SqsProto;
 import io.tern.proto.sts.StsProto;
@@ -153,6 +154,7 @@ public final class Actions {
             IamProto.getDescriptor(),
             AccessProto.getDescriptor(),
             ClusterProto.getDescriptor(),
+            LinksProto.getDescriptor(),
             CloudWatchProto.getDescriptor(),
             DynamoDbProto.getDescriptor(),
             FirehoseProto.getDescriptor(),

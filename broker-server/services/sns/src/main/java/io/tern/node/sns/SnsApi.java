@@ -31,6 +31,7 @@ public final class SnsApi {
       CatalogueMirror mirror,
       Supplier<CompletableFuture<Void>> barrier,
       ConfirmationSender questions,
+      RemoteQueues remoteQueues,
       Executor matching,
       WallClock clock) {}
 
@@ -52,7 +53,9 @@ public final class SnsApi {
             ports.router(), directory, outgoing, new DirectTopics(directory, catalogue));
     OperationHandlers table = new OperationHandlers(OperationTable.SNS);
     new TopicApi(directory, catalogue, archives, pages, policies).addTo(table);
-    new SubscriptionApi(directory, catalogue, archives, questions, ports.clock()).addTo(table);
+    new SubscriptionApi(
+            directory, catalogue, archives, questions, ports.remoteQueues(), ports.clock())
+        .addTo(table);
     new SubscriptionListApi(directory, pages).addTo(table);
     new ConfirmationApi(directory, catalogue, tokens, questions, ports.clock()).addTo(table);
     new TopicPermissionApi(directory, catalogue, policies).addTo(table);

@@ -71,6 +71,7 @@ public final class SnsService implements Service {
   private final TopicMatcher matcher;
   private final Deliveries deliveries;
   private final SigningKeys signingKeys;
+  private final RemoteQueues remoteQueues;
 
   /**
    * @param permissions says which queues a topic may deliver to
@@ -83,10 +84,12 @@ public final class SnsService implements Service {
       QueueRoutes routes,
       QueuePermissions permissions,
       DeliveryStreamWriter deliveryStreams,
+      RemoteQueues remoteQueues,
       @Nullable SigningKey signingKey,
       Executor slowWork)
       throws IOException {
     this.node = node;
+    this.remoteQueues = remoteQueues;
     this.mirror = node.mirror();
     this.notifications = new Notifications(mirror, baseUrl(node.config()));
     this.metrics = node.metrics().topics();
@@ -145,7 +148,13 @@ public final class SnsService implements Service {
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     return SnsApi.table(
             new SnsApi.Ports(
-                node.router(), mirror, node.barrier(), this::confirm, matching, node.clock()),
+                node.router(),
+                mirror,
+                node.barrier(),
+                this::confirm,
+                remoteQueues,
+                matching,
+                node.clock()),
             authorizer.policyChecks(),
             clusterKey)
         .checked(_ -> signingKeys.needed());

@@ -16,7 +16,6 @@ import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesResult;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
-import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
@@ -49,6 +48,7 @@ final class SubscriptionApi {
   private final CatalogueEdits catalogue;
   private final Archives archives;
   private final ConfirmationRequests questions;
+  private final RemoteQueues remoteQueues;
   private final WallClock clock;
 
   SubscriptionApi(
@@ -56,7 +56,9 @@ final class SubscriptionApi {
       CatalogueEdits catalogue,
       Archives archives,
       ConfirmationRequests questions,
+      RemoteQueues remoteQueues,
       WallClock clock) {
+    this.remoteQueues = remoteQueues;
     this.directory = directory;
     this.catalogue = catalogue;
     this.archives = archives;
@@ -82,6 +84,7 @@ final class SubscriptionApi {
     require(request.hasProtocol(), "protocol");
     return directory
         .freshTopic(caller, name)
+        .thenCompose(topic -> linkIfRemote(caller, topic, request).thenApply(_ -> topic))
         .thenCompose(topic -> {
           Protocol protocol = good(Endpoints.protocol(request.getProtocol()));
           String endpoint =
@@ -112,10 +115,23 @@ final class SubscriptionApi {
         });
   }
 
+  /** First of all, so that the subscription never is without its link. */
+  private CompletableFuture<Void> linkIfRemote(
+      Caller caller, TopicDefinition topic, SubscribeRequest request) {
+    if (good(Endpoints.protocol(request.getProtocol())) != Protocol.SQS || !request.hasEndpoint()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    String queue = good(Endpoints.check(topic.name(), Protocol.SQS, request.getEndpoint()));
+    return remoteQueues.link(caller, topic.name(), queue);
+  }
+
   /** AWS accepts such a subscription too, but here the queue may be one that stayed at AWS. */
   private SubscriptionTaken warnOfMissingQueue(
       TopicDefinition topic, String endpoint, SubscriptionTaken taken) {
-    if (Arn.queue(endpoint).filter(queue -> directory.mirror().find(queue).isEmpty()).isPresent()) {
+    if (directory
+        .subscribedQueue(endpoint)
+        .filter(queue -> directory.mirror().find(queue).isEmpty())
+        .isPresent()) {
       LOG.warn(
           "the subscribed queue is not in this cluster and receives nothing subscription={} queue={}",
           directory.arn(topic, taken.subscription()),
@@ -150,7 +166,8 @@ final class SubscriptionApi {
     if (protocol == Protocol.HTTP || protocol == Protocol.HTTPS) {
       return directory.stored(topic, endpoint);
     }
-    Optional<QueueName> queue = protocol == Protocol.SQS ? Arn.queue(endpoint) : Optional.empty();
+    Optional<QueueName> queue =
+        protocol == Protocol.SQS ? directory.subscribedQueue(endpoint) : Optional.empty();
     if (queue.isEmpty() || directory.subscription(topic, protocol.text(), endpoint).isPresent()) {
       return endpoint;
     }
@@ -165,7 +182,8 @@ final class SubscriptionApi {
    * decides what is delivered.
    */
   private boolean isQueueHere(Caller caller, String endpoint) {
-    return Arn.queue(endpoint)
+    return directory
+        .subscribedQueue(endpoint)
         .filter(queue ->
             queue.account().equals(caller.account()) || directory.mirror().find(queue).isPresent())
         .isPresent();

@@ -2,13 +2,13 @@ package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.topics.ExpectedDelivery;
 import io.tern.proto.console.FilterVerdict;
 import io.tern.proto.console.TestPublishRequest;
 import io.tern.proto.console.TestPublishResult;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
-import io.tern.state.Arn;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
@@ -150,7 +150,7 @@ record TestPublishApi(
     return switch (prospect) {
       case TAKEN -> "";
       case QUEUE_GONE ->
-          Arn.queue(to.endpoint()).filter(sight::isGone).isPresent()
+          SubscribedQueues.of(ports.mirror(), to.endpoint()).filter(sight::isGone).isPresent()
               ? "the queue does not exist"
               : "";
       case FORBIDDEN -> reads(sight, to) ? "the queue's policy does not let the topic send" : "";
@@ -159,7 +159,10 @@ record TestPublishApi(
   }
 
   private boolean reads(VisibleTopics sight, SubscriptionDefinition to) {
-    return Arn.queue(to.endpoint()).flatMap(ports.mirror()::find).filter(sight::reads).isPresent();
+    return SubscribedQueues.of(ports.mirror(), to.endpoint())
+        .flatMap(ports.mirror()::find)
+        .filter(sight::reads)
+        .isPresent();
   }
 
   private static FilterReasons reasons(Collection<FilterPolicy> policies, TopicMessage message) {

@@ -4,6 +4,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.NameLookup;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.OrphanedSubscriptions;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.secrets.EncryptedDefinitions;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
@@ -154,11 +155,16 @@ final class TopicDirectory {
         .findFirst();
   }
 
+  /** See {@link SubscribedQueues#of}. */
+  Optional<QueueName> subscribedQueue(String endpoint) {
+    return SubscribedQueues.of(mirror, endpoint);
+  }
+
   /** The topic's subscription of that queue, however its ARN was written. */
   Optional<SubscriptionDefinition> queueSubscription(TopicDefinition topic, QueueName queue) {
     return withEndpointLike(topic, Arn.of(topic.name().region(), queue))
         .filter(each -> each.protocol().equals(Protocol.SQS.text()))
-        .filter(each -> Arn.queue(each.endpoint()).filter(queue::equals).isPresent())
+        .filter(each -> subscribedQueue(each.endpoint()).filter(queue::equals).isPresent())
         .findFirst();
   }
 

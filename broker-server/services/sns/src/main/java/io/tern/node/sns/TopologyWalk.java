@@ -3,8 +3,8 @@ package io.tern.node.sns;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.api.Caller;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.proto.console.Link;
-import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
@@ -167,7 +167,7 @@ final class TopologyWalk {
   }
 
   private Optional<QueueName> queueOf(SubscriptionDefinition subscription) {
-    return Arn.queue(subscription.endpoint()).filter(sight::isOwn);
+    return SubscribedQueues.of(mirror, subscription.endpoint()).filter(sight::isOwn);
   }
 
   private void delivery(TopicDefinition topic, SubscriptionDefinition subscription) {

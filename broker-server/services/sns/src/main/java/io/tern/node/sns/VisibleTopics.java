@@ -128,7 +128,11 @@ final class VisibleTopics {
             .setProtocol(subscription.protocol())
             .setEndpoint(Endpoints.shown(subscription.endpoint()))
             .setUnconfirmed(subscription.state() == SubscriptionState.PENDING)
-            .setQueueGone(Arn.queue(subscription.endpoint()).filter(this::isGone).isPresent());
+            .setQueueGone(
+                directory
+                    .subscribedQueue(subscription.endpoint())
+                    .filter(this::isGone)
+                    .isPresent());
     if (!readsSubscriptions(topic)) {
       return figures.setDenied(true).build();
     }

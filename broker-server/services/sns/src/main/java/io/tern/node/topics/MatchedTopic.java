@@ -205,6 +205,7 @@ final class MatchedTopic {
         definition.subscription(),
         definition.protocol(),
         SubscriptionAttributes.isRaw(definition.attributes()),
+        definition.endpoint(),
         toQueue ? queueName(definition.endpoint()) : null,
         definition.deliveryQueue(),
         topic.partition(),

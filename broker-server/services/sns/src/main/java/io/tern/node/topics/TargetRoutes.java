@@ -2,6 +2,7 @@ package io.tern.node.topics;
 
 import io.tern.node.access.QueuePermissions;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
@@ -25,7 +26,7 @@ record TargetRoutes(long queueChanges, long rightChanges, List<TargetRoute> byIn
       QueuePermissions rights,
       TopicName topic,
       List<TopicSubscriber> subscribers) {
-    long queueChanges = mirror.queueChanges();
+    long queueChanges = changes(mirror);
     long rightChanges = rights.changes();
     List<TargetRoute> routes = new ArrayList<>(subscribers.size());
     for (TopicSubscriber subscriber : subscribers) {
@@ -35,7 +36,12 @@ record TargetRoutes(long queueChanges, long rightChanges, List<TargetRoute> byIn
   }
 
   boolean areCurrent(CatalogueMirror mirror, QueuePermissions rights) {
-    return queueChanges == mirror.queueChanges() && rightChanges == rights.changes();
+    return queueChanges == changes(mirror) && rightChanges == rights.changes();
+  }
+
+  /** A link changes which queue takes the notifications for its remote queue. */
+  private static long changes(CatalogueMirror mirror) {
+    return mirror.queueChanges() + mirror.resources().serviceChanges();
   }
 
   private static TargetRoute route(
@@ -54,7 +60,10 @@ record TargetRoutes(long queueChanges, long rightChanges, List<TargetRoute> byIn
               null,
               null));
     }
-    QueueDefinition queue = find(mirror, subscriber.queue());
+    QueueDefinition queue =
+        find(
+            mirror,
+            SubscribedQueues.buffer(mirror, subscriber.endpoint()).orElse(subscriber.queue()));
     QueueDefinition named = find(mirror, subscriber.deadLetter());
     QueueDefinition deadLetter = named != null && rights.mayDeliver(topic, named) ? named : null;
     TargetRoute.Way instead =

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A confirmed subscription as {@link TopicMatcher} needs it.
  *
  * @param index its place among the topic's subscribers
+ * @param endpoint as it was subscribed
  * @param queue the caller's queue, null when deliveries wait in a queue of their own
  * @param delivery that queue of their own, null for a caller's queue
  * @param home the partition of that one: the topic's
@@ -20,6 +21,7 @@ record TopicSubscriber(
     SubscriptionId subscription,
     String protocol,
     boolean raw,
+    String endpoint,
     @Nullable QueueName queue,
     @Nullable QueueId delivery,
     PartitionId home,

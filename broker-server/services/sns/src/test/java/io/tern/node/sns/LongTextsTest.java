@@ -227,6 +227,7 @@ class LongTextsTest {
             topics.mirror(),
             () -> CompletableFuture.completedFuture(null),
             (_, _, _) -> {},
+            RemoteQueues.NONE,
             timer,
             WallClock.system());
     return SqsApi.of(

@@ -37,6 +37,7 @@ class SnsApiTest {
               mirror,
               () -> CompletableFuture.completedFuture(null),
               (protocol, endpoint, question) -> {},
+              RemoteQueues.NONE,
               Runnable::run,
               clock);
 

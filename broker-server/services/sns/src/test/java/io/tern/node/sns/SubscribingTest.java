@@ -48,6 +48,7 @@ class SubscribingTest {
           catalogue.edits(),
           new Archives(catalogue.router()),
           questions,
+          RemoteQueues.NONE,
           WallClock.system());
   private final ConfirmationApi confirmations =
       new ConfirmationApi(directory, catalogue.edits(), tokens, questions, WallClock.system());

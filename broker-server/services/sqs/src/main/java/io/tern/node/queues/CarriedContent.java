@@ -62,6 +62,7 @@ final class CarriedContent {
         messages.ofQueue(content).toBuilder()
             .setIdHigh(id.getMostSignificantBits())
             .setIdLow(id.getLeastSignificantBits())
+            .clearFirstSentMillis()
             .build());
   }
 

@@ -55,6 +55,9 @@ final class AttributeSelection {
   }
 
   boolean wantsMessageAttribute(String name) {
+    if (name.equals(LinkedQueues.MARKS)) {
+      return names.contains(name);
+    }
     for (String wanted : names) {
       if (wanted.equals("All") || wanted.equals(".*") || wanted.equals("*")) {
         return true;

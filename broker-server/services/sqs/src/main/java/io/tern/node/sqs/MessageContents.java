@@ -113,7 +113,11 @@ final class MessageContents {
       MessageContent content,
       AttributeSelection selection) {
     put(message, selection, "SenderId", content.getSenderId());
-    put(message, selection, "SentTimestamp", Long.toString(received.stored().sentMillis()));
+    long sentMillis =
+        content.getFirstSentMillis() > 0
+            ? content.getFirstSentMillis()
+            : received.stored().sentMillis();
+    put(message, selection, "SentTimestamp", Long.toString(sentMillis));
     put(
         message,
         selection,

@@ -106,20 +106,41 @@ public final class NewMessages {
     if (trace.isEmpty() && header != null && MessageChecks.isTraceHeader(header)) {
       trace = header;
     }
-    boolean fifo = QueueAttributeViews.isFifo(queue);
     UUID id = RandomIds.next();
+    MessageContent.Builder content =
+        MessageContent.newBuilder()
+            .setSenderId(caller.senderId())
+            .setTraceHeader(caller.trace().header(trace, id));
+    return encoded(queue, turn, parts, id, content);
+  }
+
+  /** The same for a message that a link has pulled, which keeps its id, sender and time. */
+  Command.SendMessage pulled(QueueDefinition queue, QueuePart turn, LinkedQueues.Pulled pulled) {
+    Parts parts = BatchApi.parts(pulled.entry());
+    SendChecks.check(queue, parts, SendChecks.Way.ALONE);
+    MessageContent.Builder content =
+        MessageContent.newBuilder()
+            .setSenderId(pulled.senderId())
+            .setTraceHeader(MessageChecks.traceHeader(parts.systemAttributes()))
+            .setFirstSentMillis(pulled.sentMillis());
+    return encoded(queue, turn, parts, pulled.id(), content).command();
+  }
+
+  /**
+   * @param content says where the message comes from; the rest is added to it
+   */
+  private Message encoded(
+      QueueDefinition queue, QueuePart turn, Parts parts, UUID id, MessageContent.Builder content) {
+    boolean fifo = QueueAttributeViews.isFifo(queue);
     byte[] utf8 = parts.body().getBytes(UTF_8);
     String md5 = digests.ofBody(utf8);
     String deduplicationId = fifo ? deduplicationId(parts, utf8) : "";
-    MessageContent.Builder content =
-        MessageContent.newBuilder()
-            .setIdHigh(id.getMostSignificantBits())
-            .setIdLow(id.getLeastSignificantBits())
-            .setBodyBytes(UnsafeByteOperations.unsafeWrap(utf8))
-            .setBodyMd5(md5)
-            .setSenderId(caller.senderId())
-            .setTraceHeader(caller.trace().header(trace, id))
-            .setDeduplicationId(deduplicationId);
+    content
+        .setIdHigh(id.getMostSignificantBits())
+        .setIdLow(id.getLeastSignificantBits())
+        .setBodyBytes(UnsafeByteOperations.unsafeWrap(utf8))
+        .setBodyMd5(md5)
+        .setDeduplicationId(deduplicationId);
     if (!parts.attributes().isEmpty()) {
       MessageContents.addAttributes(content, new TreeMap<>(parts.attributes()));
     }

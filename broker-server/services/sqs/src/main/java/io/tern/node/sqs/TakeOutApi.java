@@ -9,6 +9,7 @@ import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.queues.QueueRouter;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
@@ -225,7 +226,7 @@ final class TakeOutApi {
         chosen.add(new ChosenMessage(number, group, target));
       } else {
         // A message that lies in the subscribed queue itself was delivered.
-        Arn.queue(subscription.endpoint())
+        SubscribedQueues.of(mirror, subscription.endpoint())
             .filter(subscribed -> !subscribed.equals(queue.name()))
             .ifPresentOrElse(
                 subscribed -> chooseFor(subscribed, "subscribed", number, group),

@@ -1,0 +1,33 @@
+package io.tern.command.link;
+
+import io.tern.command.output.Console;
+import io.tern.command.rpc.ClientOptions;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern link resume}. */
+@CommandLine.Command(
+    name = "resume",
+    description = {
+      "Resumes a link that you or a restore has paused.",
+      "It also lets messages pass that the link has held back because they came round in a loop."
+    },
+    footer = "  tern link resume orders")
+public final class ResumeLink implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Parameters(paramLabel = "LINK", description = "The link's name.")
+  private String name = "";
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public ResumeLink(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    return client.ask(console, session -> PauseLink.update(session, name, false));
+  }
+}

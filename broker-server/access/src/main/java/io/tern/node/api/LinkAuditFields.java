@@ -1,0 +1,54 @@
+package io.tern.node.api;
+
+import com.google.protobuf.Message;
+import io.tern.proto.links.CreateLinkRequest;
+import io.tern.proto.links.Link;
+import io.tern.proto.links.PutRemoteRequest;
+import io.tern.proto.links.Remote;
+import io.tern.proto.links.UpdateLinkRequest;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What the audit log keeps of a change to a remote or a link: where messages go, never a secret.
+ */
+final class LinkAuditFields {
+  private LinkAuditFields() {}
+
+  /** The part of a request that has the name of what it is about. */
+  static Message subject(Message request) {
+    return switch (request) {
+      case PutRemoteRequest put -> put.getRemote();
+      case CreateLinkRequest create -> create.getLink();
+      default -> request;
+    };
+  }
+
+  /** Empty for other requests. */
+  static Map<String, String> of(Message request) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    switch (subject(request)) {
+      case Remote remote -> {
+        // A URL with a password is refused, but refused calls are logged too.
+        fields.put(
+            "urls",
+            remote.getUrlsList().stream()
+                .map(url -> url.contains("@") || url.contains("?") ? "(hidden)" : url)
+                .collect(Collectors.joining(",")));
+        fields.put("accessKeyId", remote.getAccessKeyId());
+        fields.put("queueArns", String.join(",", remote.getQueueArnsList()));
+      }
+      case Link link -> {
+        fields.put("kind", link.getKind().name());
+        fields.put("queue", link.getQueue());
+        fields.put("remote", link.getRemote());
+        fields.put("remoteQueue", link.getRemoteQueue());
+      }
+      case UpdateLinkRequest update -> fields.put("paused", Boolean.toString(update.getPaused()));
+      default -> {}
+    }
+    fields.replaceAll((_, value) -> AuditLog.word(value));
+    return fields;
+  }
+}

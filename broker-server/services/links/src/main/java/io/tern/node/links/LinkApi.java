@@ -1,0 +1,155 @@
+package io.tern.node.links;
+
+import io.tern.node.api.Caller;
+import io.tern.node.api.Replies;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.service.NodeContext;
+import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.links.CreateLinkRequest;
+import io.tern.proto.links.CreateLinkResult;
+import io.tern.proto.links.DeleteLinkRequest;
+import io.tern.proto.links.DeleteLinkResult;
+import io.tern.proto.links.DescribeLinkRequest;
+import io.tern.proto.links.DescribeLinkResult;
+import io.tern.proto.links.Link;
+import io.tern.proto.links.LinkStatus;
+import io.tern.proto.links.ListLinksRequest;
+import io.tern.proto.links.ListLinksResult;
+import io.tern.proto.links.UpdateLinkRequest;
+import io.tern.proto.links.UpdateLinkResult;
+import io.tern.proto.sqs.SqsGrpc;
+import io.tern.protocols.Needs;
+import io.tern.state.Command;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueName;
+import io.tern.state.catalogue.QueueDefinition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The operations on links. They block, on a virtual thread of their own. */
+record LinkApi(
+    NodeContext node,
+    RequestAuthorizer authorizer,
+    LinkDirectory directory,
+    RemoteClients remotes,
+    LinkRunner runner,
+    TopicLinks topics,
+    LinkedQueues queues) {
+
+  CreateLinkResult create(Caller caller, CreateLinkRequest request) {
+    Link link = LinkChecks.link(request.getLink());
+    QueueDefinition queue =
+        node.directory()
+            .fresh(caller, new QueueName(node.directory().ownAccount(), link.getQueue()))
+            .join();
+    if (link.getKind() == Link.Kind.PULL) {
+      authorizer.checkQueue(Needs.of(SqsGrpc.getSendMessageMethod()), caller, queue);
+    } else {
+      authorizer.checkQueue(Needs.of(SqsGrpc.getReceiveMessageMethod()), caller, queue);
+      authorizer.checkQueue(Needs.of(SqsGrpc.getDeleteMessageMethod()), caller, queue);
+    }
+    if (directory.link(link.getName()).isEmpty()) {
+      directory.checkNew(link);
+      try {
+        var _ = new RemoteEnd(remotes.of(link.getRemote()), link.getRemoteQueue()).url();
+      } catch (LinkFailure failure) {
+        throw Replies.invalid("The remote queue cannot be used: " + failure.reason());
+      }
+    }
+    directory.create(caller, link);
+    LinkDefinition created = find(link.getName());
+    settle(created);
+    return CreateLinkResult.newBuilder().setLink(created.link()).build();
+  }
+
+  UpdateLinkResult update(Caller caller, UpdateLinkRequest request) {
+    String epoch = request.getPaused() ? "" : directory.epoch(caller);
+    directory.edit(caller, () -> Optional.of(find(request.getName()).in(epoch).put()));
+    settle(find(request.getName()));
+    return UpdateLinkResult.getDefaultInstance();
+  }
+
+  DeleteLinkResult delete(Caller caller, DeleteLinkRequest request) {
+    directory.upToDate().join();
+    LinkDefinition link = find(request.getName());
+    directory.edit(
+        caller,
+        () -> {
+          LinkChecks.require(
+              !topics.isSubscribed(link.name()),
+              "A topic still delivers to this queue. Delete the subscription first.");
+          return Optional.of(find(link.name()).removal());
+        });
+    settle(link);
+    if (link.link().getKind() == Link.Kind.TOPIC) {
+      node.mirror()
+          .find(link.queue())
+          .filter(buffer -> queues.count(buffer).join() == 0)
+          .ifPresent(
+              buffer ->
+                  directory.edit(caller, () -> Optional.of(new Command.DeleteQueue(buffer.queue()))));
+    }
+    return DeleteLinkResult.getDefaultInstance();
+  }
+
+  DescribeLinkResult describe(DescribeLinkRequest request) {
+    directory.upToDate().join();
+    LinkDefinition link = find(request.getName());
+    DescribeLinkResult answer =
+        node.router().ask(directory.home(link), runner.describe, request).join();
+    return answer.hasStatus() ? answer : answer.toBuilder().setStatus(unknown(link)).build();
+  }
+
+  ListLinksResult list(ListLinksRequest request) {
+    directory.upToDate().join();
+    List<LinkDefinition> links = directory.links();
+    List<CompletableFuture<ListLinksResult>> answers =
+        links.stream()
+            .map(directory::home)
+            .distinct()
+            .map(home -> ask(home, runner.list, request, ListLinksResult.getDefaultInstance()))
+            .toList();
+    Map<Link, LinkStatus> known = new HashMap<>();
+    for (CompletableFuture<ListLinksResult> answer : answers) {
+      answer.join().getLinksList().forEach(status -> known.put(status.getLink(), status));
+    }
+    return ListLinksResult.newBuilder()
+        .addAllLinks(
+            links.stream().map(link -> known.getOrDefault(link.link(), unknown(link))).toList())
+        .build();
+  }
+
+  private LinkStatus unknown(LinkDefinition link) {
+    String remote = link.link().getRemote();
+    return LinkStatus.newBuilder()
+        .setLink(link.link())
+        .setProblem(
+            directory.remote(remote).isEmpty()
+                ? "remote " + remote + " does not exist"
+                : "no node reports on the link at the moment")
+        .build();
+  }
+
+  /** Waits until the change is in force where the link runs. It soon is, also without an answer. */
+  private void settle(LinkDefinition link) {
+    UpdateLinkRequest question = UpdateLinkRequest.newBuilder().setName(link.name()).build();
+    ask(directory.home(link), runner.settle, question, UpdateLinkResult.getDefaultInstance()).join();
+  }
+
+  private <Q, A> CompletableFuture<A> ask(
+      PartitionId partition, LeaderCall<Q, A> call, Q question, A otherwise) {
+    return node.router()
+        .ask(partition, call, question)
+        .exceptionally(_ -> otherwise)
+        .completeOnTimeout(otherwise, LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private LinkDefinition find(String name) {
+    return directory.link(name).orElseThrow(() -> LinkChecks.missing("link", name));
+  }
+}

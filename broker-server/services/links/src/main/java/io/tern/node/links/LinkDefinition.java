@@ -1,0 +1,102 @@
+package io.tern.node.links;
+
+import io.tern.node.catalogue.LinkKeys;
+import io.tern.node.config.RandomIds;
+import io.tern.proto.links.Link;
+import io.tern.state.Arn;
+import io.tern.state.QueueName;
+import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A link as the catalogue stores it.
+ *
+ * @param account of the local queue
+ * @param epoch in which it was created or resumed; empty if an operator has paused it
+ * @param id tells links of the same name apart
+ * @param revision 0 until it is stored
+ */
+record LinkDefinition(Link link, String account, String epoch, long id, long revision) {
+  private static final String KIND = "kind";
+  private static final String REMOTE = "remote";
+  private static final String REMOTE_QUEUE = "remoteQueue";
+  private static final String EPOCH = "epoch";
+  private static final String ID = "id";
+
+  /** A link that is not stored yet. */
+  static LinkDefinition create(Link link, String account, String epoch) {
+    return new LinkDefinition(link, account, epoch, RandomIds.next().getLeastSignificantBits(), 0);
+  }
+
+  /**
+   * @param currentEpoch see {@link LinkKeys#EPOCH}
+   */
+  static LinkDefinition of(ResourceDefinition resource, String currentEpoch) {
+    Map<String, String> stored = resource.attributes();
+    QueueName queue = LinkKeys.localQueue(resource);
+    String epoch = stored.getOrDefault(EPOCH, "");
+    Link link =
+        Link.newBuilder()
+            .setName(LinkKeys.name(resource.key()))
+            .setKind(Link.Kind.valueOf(stored.getOrDefault(KIND, "")))
+            .setQueue(queue.name())
+            .setRemote(stored.getOrDefault(REMOTE, ""))
+            .setRemoteQueue(stored.getOrDefault(REMOTE_QUEUE, ""))
+            .setPaused(epoch.isEmpty() || !epoch.equals(currentEpoch))
+            .build();
+    long id = Long.parseLong(stored.getOrDefault(ID, ""));
+    return new LinkDefinition(link, queue.account(), epoch, id, resource.revision());
+  }
+
+  /** The command that stores it, unless the stored link has changed since it was read. */
+  PutResource put() {
+    SortedMap<String, String> attributes = new TreeMap<>();
+    attributes.put(ID, Long.toString(id));
+    attributes.put(KIND, link.getKind().name());
+    attributes.put(LinkKeys.ACCOUNT, account);
+    attributes.put(LinkKeys.QUEUE, link.getQueue());
+    attributes.put(REMOTE, link.getRemote());
+    attributes.put(REMOTE_QUEUE, link.getRemoteQueue());
+    attributes.put(EPOCH, epoch);
+    return new PutResource(
+        LinkKeys.link(name()), revision, ServiceDefinitions.identified(attributes, id));
+  }
+
+  /** The command that removes it, on the same condition. */
+  PutResource removal() {
+    return new PutResource(LinkKeys.link(name()), revision, ServiceDefinitions.removal(id));
+  }
+
+  LinkDefinition in(String newEpoch) {
+    return new LinkDefinition(link, account, newEpoch, id, revision);
+  }
+
+  String name() {
+    return link.getName();
+  }
+
+  QueueName queue() {
+    return new QueueName(account, link.getQueue());
+  }
+
+  boolean isPull() {
+    return link.getKind() == Link.Kind.PULL;
+  }
+
+  boolean isFifo() {
+    return Arn.isFifo(link.getQueue());
+  }
+
+  boolean isPausedByRestore() {
+    return link.getPaused() && !epoch.isEmpty();
+  }
+
+  /** What messages carry that have crossed it. It changes with every revision. */
+  String mark() {
+    return Long.toUnsignedString(id + revision, Character.MAX_RADIX);
+  }
+}

@@ -1,0 +1,102 @@
+package io.tern.node.links;
+
+import com.google.protobuf.Message;
+import io.tern.node.api.Caller;
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.partition.Tenant;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.NodeContext;
+import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.links.CreateLinkRequest;
+import io.tern.proto.links.DeleteLinkRequest;
+import io.tern.proto.links.DeleteRemoteRequest;
+import io.tern.proto.links.DescribeLinkRequest;
+import io.tern.proto.links.LinksGrpc;
+import io.tern.proto.links.ListLinksRequest;
+import io.tern.proto.links.ListRemotesRequest;
+import io.tern.proto.links.PutRemoteRequest;
+import io.tern.proto.links.UpdateLinkRequest;
+import io.tern.protocols.OperationTable;
+import io.tern.state.Bytes;
+import io.tern.state.TopicName;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/**
+ * Remotes and links, wired together. They have definitions in the catalogue and no other state: a
+ * message is in its source until its target has it.
+ */
+public final class Links implements AutoCloseable {
+  private final NodeContext node;
+  private final LinkDirectory directory;
+  private final RemoteClients remotes;
+  private final LinkRunner runner;
+  private final TopicLinks topics;
+
+  public Links(NodeContext node) {
+    this.node = node;
+    this.directory = new LinkDirectory(node);
+    this.remotes = new RemoteClients(node, directory);
+    this.runner = new LinkRunner(node, directory, remotes);
+    this.topics = new TopicLinks(node, directory);
+  }
+
+  /** The operations, which the gRPC port and the console offer. */
+  public static OperationTable table() {
+    return OperationTable.of(LinksGrpc.getServiceDescriptor());
+  }
+
+  public Tenant tenant() {
+    return runner;
+  }
+
+  /** Starts the links, and returns the handlers of the operations. Called once the cluster exists. */
+  public OperationHandlers start(QueueRouter router, RequestAuthorizer authorizer, Bytes clusterKey) {
+    LinkedQueues queues = new LinkedQueues(router, node.directory(), clusterKey);
+    runner.start(queues);
+    RemoteApi remoteApi = new RemoteApi(node, directory, topics);
+    LinkApi linkApi = new LinkApi(node, authorizer, directory, remotes, runner, topics, queues);
+    OperationHandlers table = new OperationHandlers(OperationTable.TERN);
+    table.add("PutRemote", PutRemoteRequest.class, blocking(remoteApi::put));
+    table.add("DeleteRemote", DeleteRemoteRequest.class, blocking(remoteApi::delete));
+    table.add("ListRemotes", ListRemotesRequest.class, blocking((_, _) -> remoteApi.list()));
+    table.add("CreateLink", CreateLinkRequest.class, blocking(linkApi::create));
+    table.add("UpdateLink", UpdateLinkRequest.class, blocking(linkApi::update));
+    table.add("DeleteLink", DeleteLinkRequest.class, blocking(linkApi::delete));
+    table.add("DescribeLink", DescribeLinkRequest.class, blocking((_, asked) -> linkApi.describe(asked)));
+    table.add("ListLinks", ListLinksRequest.class, blocking((_, asked) -> linkApi.list(asked)));
+    return table;
+  }
+
+  /** For Subscribe: if the queue is a remote's, completes when this node knows its link. */
+  public CompletableFuture<Void> linkSubscribed(Caller caller, TopicName topic, String queueArn) {
+    return topics
+        .remoteOf(topic, queueArn)
+        .map(
+            remote ->
+                caller.bringHome(
+                    CompletableFuture.runAsync(
+                        () -> topics.link(caller, remote, queueArn), Thread::startVirtualThread)))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  /** Stops the links, and gives them a moment to delete what they have moved. */
+  public void stop() {
+    runner.stop().completeOnTimeout(null, LinkLimits.STOP_MILLIS, TimeUnit.MILLISECONDS).join();
+  }
+
+  @Override
+  public void close() {
+    remotes.close();
+  }
+
+  private static <Q extends Message> OperationHandlers.Handler<Q, Message> blocking(
+      BiFunction<Caller, Q, Message> operation) {
+    return (caller, request) ->
+        caller.bringHome(
+            CompletableFuture.supplyAsync(
+                () -> operation.apply(caller, request), Thread::startVirtualThread));
+  }
+}

@@ -1,0 +1,155 @@
+package io.tern.node.links;
+
+import io.tern.node.api.Failures;
+import io.tern.node.api.Replies;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.outbound.Outcome;
+import io.tern.node.queues.ReceivedMessages;
+import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.sqs.Message;
+import io.tern.protocols.TernException;
+import io.tern.state.Command;
+import io.tern.state.QueueName;
+import io.tern.state.Reply;
+import io.tern.state.catalogue.QueueDefinition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** A queue of this cluster as the source or target of a link. It is looked up for every call. */
+final class LocalEnd implements QueueEnd {
+  @FunctionalInterface
+  private interface Call<T> {
+    T run(QueueDefinition queue);
+  }
+
+  private final LinkedQueues queues;
+  private final CatalogueMirror mirror;
+  private final QueueName name;
+  private final Set<CompletableFuture<?>> polls = ConcurrentHashMap.newKeySet();
+
+  LocalEnd(LinkedQueues queues, CatalogueMirror mirror, QueueName name) {
+    this.queues = queues;
+    this.mirror = mirror;
+    this.name = name;
+  }
+
+  @Override
+  public List<Message> receive(int most, int waitSeconds) throws LinkFailure {
+    return call(
+        queue -> {
+          CompletableFuture<ReceivedMessages> poll =
+              queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
+          polls.add(poll);
+          try {
+            return queues.render(queue, poll.join());
+          } finally {
+            polls.remove(poll);
+          }
+        });
+  }
+
+  @Override
+  public List<Outcome> send(List<Parcel> parcels) throws LinkFailure {
+    return call(queue -> store(queue, parcels));
+  }
+
+  private List<Outcome> store(QueueDefinition queue, List<Parcel> parcels) {
+    Map<Integer, Outcome> refusals = new HashMap<>();
+    List<Command.SendMessage> commands = new ArrayList<>();
+    for (int i = 0; i < parcels.size(); i++) {
+      try {
+        commands.add(queues.sending(queue, parcels.get(i).pulled()));
+      } catch (TernException refusal) {
+        refusals.put(i, new Outcome.Refused(0, reason(refusal)));
+      }
+    }
+    Iterator<Reply> replies = execute(queue, commands).iterator();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < parcels.size(); i++) {
+      Outcome refusal = refusals.get(i);
+      outcomes.add(refusal == null ? outcome(replies.next()) : refusal);
+    }
+    return outcomes;
+  }
+
+  private Outcome outcome(Reply reply) {
+    return reply instanceof Reply.MessageAccepted || reply instanceof Reply.MessageRepeated
+        ? new Outcome.Delivered(0, "")
+        : new Outcome.Retry(0, reason(Replies.unexpected(reply)));
+  }
+
+  @Override
+  public List<Message> delete(List<Message> messages) throws LinkFailure {
+    return call(queue -> settle(queue, messages, message -> queues.deleting(queue, message)));
+  }
+
+  @Override
+  public boolean hide(List<Message> messages, int seconds) throws LinkFailure {
+    return call(
+        queue ->
+            settle(queue, messages, message -> queues.hiding(queue, message, seconds)).isEmpty());
+  }
+
+  /** Returns the messages whose receipts were refused. */
+  private List<Message> settle(
+      QueueDefinition queue,
+      List<Message> messages,
+      Function<Message, Command.QueueCommand> command) {
+    List<Command.QueueCommand> commands;
+    try {
+      commands = messages.stream().map(command).toList();
+    } catch (TernException queueWasReplaced) {
+      return messages;
+    }
+    List<Reply> replies = execute(queue, commands);
+    Replies.requireRoom(replies);
+    return IntStream.range(0, messages.size())
+        .filter(i -> !(replies.get(i) instanceof Reply.Done))
+        .mapToObj(messages::get)
+        .toList();
+  }
+
+  @Override
+  public long count() throws LinkFailure {
+    return call(queue -> queues.count(queue).join());
+  }
+
+  @Override
+  public void endPolls() {
+    polls.forEach(poll -> poll.cancel(false));
+  }
+
+  private List<Reply> execute(QueueDefinition queue, List<? extends Command.QueueCommand> commands) {
+    return commands.isEmpty()
+        ? List.of()
+        : queues
+            .execute(queue, commands)
+            .orTimeout(LinkLimits.REQUEST_MILLIS, TimeUnit.MILLISECONDS)
+            .join();
+  }
+
+  private <T> T call(Call<T> call) throws LinkFailure {
+    QueueDefinition queue =
+        mirror
+            .find(name)
+            .orElseThrow(() -> new LinkFailure("queue " + name.name() + " does not exist"));
+    try {
+      return call.run(queue);
+    } catch (RuntimeException failure) {
+      throw new LinkFailure(reason(failure));
+    }
+  }
+
+  private String reason(RuntimeException failure) {
+    return "queue " + name.name() + ": " + Failures.told(failure).getMessage();
+  }
+}

@@ -1,0 +1,227 @@
+package io.tern.node.links;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.sqs.Message;
+import io.tern.state.limits.Limits;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the messages of one link from its source to its target, in lanes that are virtual threads.
+ * An idle link has one lane, which waits for a single message; a busy one has more, with a batch
+ * each. Both queues hold all the state, so a mover may end at any moment, and two may overlap.
+ */
+final class Mover {
+  private static final Logger LOG = LoggerFactory.getLogger(Mover.class);
+
+  private final LinkDefinition definition;
+  private final QueueEnd source;
+  private final QueueEnd target;
+  private final Semaphore batches;
+  private final WallClock clock;
+  private final LinkHealth health;
+  private final Semaphore moreLanes = new Semaphore(LinkLimits.LANES_OF_LINK - 1);
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final Set<CompletableFuture<Void>> transfers = ConcurrentHashMap.newKeySet();
+  private final SequencedSet<UUID> undeleted = new LinkedHashSet<>();
+
+  /**
+   * @param batches shared by the links of one remote
+   */
+  Mover(
+      LinkDefinition definition,
+      QueueEnd source,
+      QueueEnd target,
+      Semaphore batches,
+      WallClock clock) {
+    this.definition = definition;
+    this.source = source;
+    this.target = target;
+    this.batches = batches;
+    this.clock = clock;
+    this.health = new LinkHealth(clock);
+  }
+
+  void start() {
+    Thread.ofVirtual().name("link").start(this::firstLane);
+  }
+
+  /** No send begins after this. The future completes when the batches in hand are settled. */
+  CompletableFuture<Void> stop() {
+    stopped.countDown();
+    source.endPolls();
+    return CompletableFuture.allOf(transfers.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void firstLane() {
+    Backoff backoff = backoff();
+    int most = 1;
+    while (!isStopped()) {
+      boolean isBatch = most > 1 && batches.tryAcquire();
+      try {
+        most = Math.max(1, round(isBatch ? most : 1, backoff));
+      } finally {
+        if (isBatch) {
+          batches.release();
+        }
+      }
+    }
+  }
+
+  /** Adds a lane, which ends as soon as it finds no batch, if the limits allow one. */
+  private void addLane(int firstBatch) {
+    if (!moreLanes.tryAcquire()) {
+      return;
+    }
+    if (!batches.tryAcquire()) {
+      moreLanes.release();
+      return;
+    }
+    Thread.ofVirtual()
+        .name("link")
+        .start(
+            () -> {
+              try {
+                int most = firstBatch;
+                while (most > 1 && !isStopped()) {
+                  most = round(most, backoff());
+                }
+              } finally {
+                health.recovered();
+                batches.release();
+                moreLanes.release();
+              }
+            });
+  }
+
+  /** Receives and moves once. Returns how many messages to ask for next, or 0 if none came. */
+  private int round(int most, Backoff backoff) {
+    try {
+      long beganNanos = clock.monotonicNanos();
+      List<Message> received =
+          source.receive(most, most > 1 ? LinkLimits.BUSY_POLL_SECONDS : LinkLimits.POLL_SECONDS);
+      health.recovered();
+      if (received.isEmpty()) {
+        // A server without long polls must not be asked in a tight loop.
+        if (clock.monotonicNanos() - beganNanos
+            < TimeUnit.MILLISECONDS.toNanos(LinkLimits.FIRST_PAUSE_MILLIS)) {
+          backoff.pause();
+        }
+        return 0;
+      }
+      int next = batchSize(received);
+      if (most > 1 && received.size() == most) {
+        addLane(next);
+      }
+      backoff.reset();
+      if (!transfer(received)) {
+        backoff.pause();
+      }
+      return next;
+    } catch (LinkFailure failure) {
+      health.failed(failure.reason());
+    } catch (RuntimeException bug) {
+      LOG.error("a link failed link={}", definition.name(), bug);
+      health.failed("an internal error; see the node's log");
+    }
+    backoff.pause();
+    return 0;
+  }
+
+  private boolean transfer(List<Message> received) {
+    CompletableFuture<Void> settled = new CompletableFuture<>();
+    transfers.add(settled);
+    try {
+      boolean hasMoved = new Transfer(this, received).run();
+      health.recovered();
+      return hasMoved;
+    } finally {
+      transfers.remove(settled);
+      settled.complete(null);
+    }
+  }
+
+  /** At least two, which tells a busy lane from an idle one. */
+  private static int batchSize(List<Message> last) {
+    int largest = last.stream().mapToInt(Message::getSerializedSize).max().orElseThrow();
+    return Math.clamp(LinkLimits.BATCH_BYTES / largest, 2, Limits.BATCH_ENTRIES);
+  }
+
+  /** Counts the source's messages, also for the status, and blocks. Empty if that fails. */
+  OptionalLong count() {
+    OptionalLong count;
+    try {
+      count = OptionalLong.of(source.count());
+    } catch (LinkFailure failure) {
+      count = OptionalLong.empty();
+    }
+    health.counted(count.orElse(-1));
+    return count;
+  }
+
+  /** The target has the message. Until it is deleted, receiving it again does not send it again. */
+  void moved(Message message) {
+    health.moved();
+    synchronized (undeleted) {
+      undeleted.add(Parcel.key(message));
+      if (undeleted.size() > LinkLimits.UNDELETED_MESSAGES) {
+        undeleted.removeFirst();
+      }
+    }
+  }
+
+  void deleted(Message message) {
+    synchronized (undeleted) {
+      undeleted.remove(Parcel.key(message));
+    }
+  }
+
+  /** One that is received for the first time has come back with the same id, and is a new one. */
+  boolean wasMoved(Message message) {
+    if (message.getAttributesOrDefault("ApproximateReceiveCount", "1").equals("1")) {
+      return false;
+    }
+    synchronized (undeleted) {
+      return undeleted.contains(Parcel.key(message));
+    }
+  }
+
+  Parcel parcel(Message message) {
+    return new Parcel(message, definition.isFifo(), definition.mark(), false);
+  }
+
+  Backoff backoff() {
+    return new Backoff(stopped);
+  }
+
+  boolean isStopped() {
+    return stopped.getCount() == 0;
+  }
+
+  QueueEnd source() {
+    return source;
+  }
+
+  QueueEnd target() {
+    return target;
+  }
+
+  LinkHealth health() {
+    return health;
+  }
+
+  WallClock clock() {
+    return clock;
+  }
+}

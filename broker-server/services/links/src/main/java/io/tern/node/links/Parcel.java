@@ -1,0 +1,110 @@
+package io.tern.node.links;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.sqs.Message;
+import io.tern.proto.sqs.MessageAttributeValue;
+import io.tern.proto.sqs.SendMessageBatchRequestEntry;
+import io.tern.state.limits.Limits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A received message on its way across a link.
+ *
+ * @param mark the link's own
+ * @param isBare whether it is sent without anything optional, because the target refused it
+ */
+record Parcel(Message message, boolean isFifo, String mark, boolean isBare) {
+  private static final String TRACE_HEADER = "AWSTraceHeader";
+
+  /** The same message without the marks, the trace header and a standard queue's group. */
+  Parcel bare() {
+    return new Parcel(message, isFifo, mark, true);
+  }
+
+  /** Whether it has crossed this link before. */
+  boolean isLooping() {
+    return marks().contains(mark);
+  }
+
+  /** Whether it must not be sent before that one, which was received earlier, has arrived. */
+  boolean follows(Parcel earlier) {
+    return isFifo && group().equals(earlier.group());
+  }
+
+  /**
+   * The same for every receive of the message, and for no other message. The sender's deduplication
+   * id would not do: two messages that were sent hours apart may share it, and cross together.
+   */
+  static UUID key(Message message) {
+    String sequenceNumber = message.getAttributesOrDefault("SequenceNumber", "");
+    return UUID.nameUUIDFromBytes((message.getMessageId() + "/" + sequenceNumber).getBytes(UTF_8));
+  }
+
+  /** What is sent to the target. */
+  SendMessageBatchRequestEntry entry(int index) {
+    SendMessageBatchRequestEntry.Builder entry =
+        SendMessageBatchRequestEntry.newBuilder()
+            .setId(Integer.toString(index))
+            .setMessageBody(message.getBody())
+            .putAllMessageAttributes(message.getMessageAttributesMap())
+            .removeMessageAttributes(LinkedQueues.MARKS);
+    if (isFifo) {
+      entry.setMessageDeduplicationId(key(message).toString());
+    }
+    if (!group().isEmpty() && (isFifo || !isBare)) {
+      entry.setMessageGroupId(group());
+    }
+    if (!isBare && entry.getMessageAttributesCount() < Limits.MESSAGE_ATTRIBUTES) {
+      List<String> marks = new ArrayList<>(marks());
+      marks.addFirst(mark);
+      entry.putMessageAttributes(LinkedQueues.MARKS, text(String.join(" ", marks)));
+    }
+    String trace = message.getAttributesOrDefault(TRACE_HEADER, "");
+    if (!isBare && !trace.isEmpty()) {
+      entry.putMessageSystemAttributes(TRACE_HEADER, text(trace));
+    }
+    return entry.build();
+  }
+
+  /** The same for a local queue, which also keeps the id, the sender and the time of sending. */
+  LinkedQueues.Pulled pulled() {
+    String sent = message.getAttributesOrDefault("SentTimestamp", "");
+    String sender = message.getAttributesOrDefault("SenderId", "");
+    return new LinkedQueues.Pulled(
+        entry(0),
+        id(),
+        sender.length() <= LinkLimits.SENDER_CHARACTERS ? sender : "",
+        sent.matches("[0-9]{1,15}") ? Long.parseLong(sent) : 0);
+  }
+
+  private UUID id() {
+    try {
+      return UUID.fromString(message.getMessageId());
+    } catch (IllegalArgumentException otherForm) {
+      return key(message);
+    }
+  }
+
+  private String group() {
+    return message.getAttributesOrDefault("MessageGroupId", "");
+  }
+
+  /** The newest first. */
+  private List<String> marks() {
+    MessageAttributeValue marks = message.getMessageAttributesMap().get(LinkedQueues.MARKS);
+    return marks == null
+        ? List.of()
+        : Arrays.stream(marks.getStringValue().split(" ", LinkLimits.MARKS))
+            .limit(LinkLimits.MARKS - 1)
+            .toList();
+  }
+
+  private static MessageAttributeValue text(String value) {
+    return MessageAttributeValue.newBuilder().setDataType("String").setStringValue(value).build();
+  }
+}

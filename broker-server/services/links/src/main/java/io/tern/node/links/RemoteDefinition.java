@@ -1,0 +1,78 @@
+package io.tern.node.links;
+
+import io.tern.node.catalogue.LinkKeys;
+import io.tern.node.config.DeliveryConfig;
+import io.tern.node.secrets.EncryptedDefinitions;
+import io.tern.node.secrets.Keyring;
+import io.tern.proto.links.Remote;
+import io.tern.proto.links.RemoteSecret;
+import io.tern.state.TopicDefinitionCommand;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ResourceKey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A remote as the catalogue stores it, with its secret decrypted. */
+record RemoteDefinition(Remote settings, RemoteSecret secret) {
+  private static final String URLS = "urls";
+  private static final String REGION = "region";
+  private static final String ACCESS_KEY_ID = "accessKeyId";
+  private static final String QUEUE_ARNS = "queueArns";
+
+  /** All but the secret. */
+  static Remote settings(ResourceDefinition resource) {
+    Map<String, String> stored = resource.attributes();
+    return Remote.newBuilder()
+        .setName(LinkKeys.name(resource.key()))
+        .addAllUrls(stored.getOrDefault(URLS, "").lines().toList())
+        .setRegion(stored.getOrDefault(REGION, ""))
+        .setAccessKeyId(stored.getOrDefault(ACCESS_KEY_ID, ""))
+        .addAllQueueArns(stored.getOrDefault(QUEUE_ARNS, "").lines().toList())
+        .build();
+  }
+
+  static RemoteDefinition of(ResourceDefinition resource, Keyring keyring) {
+    String[] secret = keyring.definitions().decryptSecret(resource).split("\n", 2);
+    return new RemoteDefinition(
+        settings(resource),
+        RemoteSecret.newBuilder().setSecretAccessKey(secret[0]).setSessionToken(secret[1]).build());
+  }
+
+  /** The command that stores it in place of that revision. */
+  TopicDefinitionCommand.PutResource put(long revision, Keyring keyring) {
+    ResourceKey key = LinkKeys.remote(name());
+    SortedMap<String, String> attributes = new TreeMap<>();
+    attributes.put(URLS, String.join("\n", settings.getUrlsList()));
+    attributes.put(REGION, settings.getRegion());
+    attributes.put(ACCESS_KEY_ID, settings.getAccessKeyId());
+    attributes.put(QUEUE_ARNS, String.join("\n", settings.getQueueArnsList()));
+    attributes.put(
+        EncryptedDefinitions.SERVICE_SECRET,
+        keyring
+            .definitions()
+            .encryptSecret(key, secret.getSecretAccessKey() + "\n" + secret.getSessionToken()));
+    return new TopicDefinitionCommand.PutResource(key, revision, attributes);
+  }
+
+  String name() {
+    return settings.getName();
+  }
+
+  /** Empty if requests are not signed. */
+  Optional<DeliveryConfig.Credentials> credentials() {
+    return Optional.of(settings.getAccessKeyId())
+        .filter(id -> !id.isEmpty())
+        .map(
+            id ->
+                new DeliveryConfig.Credentials(
+                    id, secret.getSecretAccessKey(), settings.getRegion(), secret.getSessionToken()));
+  }
+
+  /** Without the secret. */
+  @Override
+  public String toString() {
+    return "RemoteDefinition[" + name() + "]";
+  }
+}

@@ -1,0 +1,122 @@
+package io.tern.node.links;
+
+import io.tern.node.config.WallClock;
+import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.ResourceMeters.Kind;
+import io.tern.node.metrics.ResourceMeters.Reading;
+import io.tern.node.metrics.ResourceMeters.Value;
+import io.tern.proto.links.LinkStatus;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** A link on the node that is responsible for it: its mover, its status and its metrics. */
+final class RunningLink {
+  private static final Logger LOG = LoggerFactory.getLogger(RunningLink.class);
+
+  private final LinkDefinition definition;
+  private final RemoteClient remote;
+  private final Mover mover;
+  private final AtomicBoolean isCounting = new AtomicBoolean();
+  private long nextCountNanos;
+  private long meteredMessages;
+  private LinkStatus.State loggedState = LinkStatus.State.RUNNING;
+
+  /** Starts the link, unless it is paused. */
+  static RunningLink start(
+      LinkDefinition definition, LocalEnd local, RemoteClient remote, WallClock clock) {
+    RemoteEnd far = new RemoteEnd(remote, definition.link().getRemoteQueue());
+    Mover mover =
+        definition.isPull()
+            ? new Mover(definition, far, local, remote.batches(), clock)
+            : new Mover(definition, local, far, remote.batches(), clock);
+    if (!definition.link().getPaused()) {
+      mover.start();
+    }
+    return new RunningLink(definition, remote, mover);
+  }
+
+  private RunningLink(LinkDefinition definition, RemoteClient remote, Mover mover) {
+    this.definition = definition;
+    this.remote = remote;
+    this.mover = mover;
+    this.nextCountNanos = mover.clock().monotonicNanos();
+  }
+
+  LinkDefinition definition() {
+    return definition;
+  }
+
+  RemoteClient remote() {
+    return remote;
+  }
+
+  /** See {@link Mover#stop}. */
+  CompletableFuture<Void> stop() {
+    return mover.stop();
+  }
+
+  LinkStatus status() {
+    LinkStatus.Builder status = mover.health().status().setLink(definition.link());
+    if (definition.link().getPaused()) {
+      status.setState(LinkStatus.State.PAUSED);
+      status.setProblem(definition.isPausedByRestore() ? "the cluster was restored" : "");
+    }
+    return status.build();
+  }
+
+  /** The status with a backlog that is counted now, or with none if that takes too long. */
+  CompletableFuture<LinkStatus> countedStatus() {
+    return CompletableFuture.supplyAsync(mover::count, Thread::startVirtualThread)
+        .completeOnTimeout(OptionalLong.empty(), LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApply(
+            count -> {
+              LinkStatus.Builder status = status().toBuilder().clearBacklog();
+              count.ifPresent(status::setBacklog);
+              return status.build();
+            });
+  }
+
+  /** Logs a change of state, and counts the backlog when that is due. One thread at a time. */
+  void check() {
+    LinkStatus status = status();
+    if (status.getState() != loggedState) {
+      loggedState = status.getState();
+      LOG.atLevel(status.getProblem().isEmpty() ? Level.INFO : Level.WARN)
+          .log(
+              "link state changed link={} state={} problem={}",
+              definition.name(),
+              loggedState,
+              status.getProblem());
+    }
+    long nowNanos = mover.clock().monotonicNanos();
+    if (nowNanos - nextCountNanos >= 0 && isCounting.compareAndSet(false, true)) {
+      nextCountNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(LinkLimits.COUNT_MILLIS);
+      var _ =
+          CompletableFuture.supplyAsync(mover::count, Thread::startVirtualThread)
+              .whenComplete((_, _) -> isCounting.set(false));
+    }
+  }
+
+  /** For the thread that reads the metrics. Links in trouble are the first to get series. */
+  Reading reading() {
+    LinkStatus status = status();
+    long moved = status.getMoved() - meteredMessages;
+    meteredMessages = status.getMoved();
+    boolean isLooping = status.getState() == LinkStatus.State.LOOP;
+    boolean isFailing = !status.getProblem().isEmpty() && !isLooping;
+    return new Reading(
+        List.of(definition.link().getRemote(), definition.name()),
+        status.getProblem().isEmpty() ? status.getBacklog() + moved : Integer.MAX_VALUE,
+        List.of(
+            new Value(LinkMetric.MOVED, Kind.COUNT, (double) moved),
+            new Value(LinkMetric.BACKLOG, Kind.SUM, (double) status.getBacklog()),
+            new Value(MeterName.LINK_FAILING, Kind.MAX, isFailing ? 1 : 0),
+            new Value(MeterName.LINK_LOOPING, Kind.MAX, isLooping ? 1 : 0)));
+  }
+}

@@ -1,0 +1,77 @@
+package io.tern.node.links;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.node.secrets.Keyring;
+import io.tern.proto.links.Link;
+import io.tern.proto.links.Remote;
+import io.tern.proto.links.RemoteSecret;
+import io.tern.proto.sqs.Message;
+import io.tern.state.TopicDefinitionCommand;
+import io.tern.state.catalogue.ResourceDefinition;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the catalogue stores of remotes and links, and what messages carry. None of it may change. */
+class GoldenLinksTest {
+  private static final String ARN = "arn:aws:sqs:eu-west-1:111111111111:orders.fifo";
+
+  @Test
+  void aRemote() {
+    RemoteDefinition remote =
+        new RemoteDefinition(
+            Remote.newBuilder()
+                .setName("far")
+                .addAllUrls(List.of("https://a.example.com", "https://b.example.com"))
+                .setRegion("eu-west-1")
+                .setAccessKeyId("KEY")
+                .addQueueArns(ARN)
+                .build(),
+            RemoteSecret.newBuilder().setSecretAccessKey("secret").setSessionToken("token").build());
+    ResourceDefinition stored = stored(remote.put(0, new Keyring()));
+
+    assertThat(stored.key().name()).isEqualTo("6/remote/far");
+    assertThat(stored.attributes())
+        .isEqualTo(
+            Map.of(
+                "urls", "https://a.example.com\nhttps://b.example.com",
+                "region", "eu-west-1",
+                "accessKeyId", "KEY",
+                "queueArns", ARN,
+                "secret", "0:secret\ntoken"));
+    assertThat(RemoteDefinition.of(stored, new Keyring())).isEqualTo(remote);
+  }
+
+  @Test
+  void aLink() {
+    Link link =
+        Link.newBuilder()
+            .setName(ARN)
+            .setKind(Link.Kind.TOPIC)
+            .setQueue(TopicLinks.bufferName(ARN))
+            .setRemote("far")
+            .setRemoteQueue(ARN)
+            .build();
+    ResourceDefinition stored = stored(new LinkDefinition(link, "000000000000", "one", 70, 0).put());
+
+    assertThat(stored.key().name()).isEqualTo("6/link/" + ARN);
+    assertThat(stored.attributes())
+        .hasToString(
+            "{account=000000000000, epoch=one, id=70, kind=TOPIC, queue=link-orders-abd0090daa42.fifo, remote=far,"
+                + " remoteQueue=" + ARN + ", tern:id=70}");
+    assertThat(LinkDefinition.of(stored, "one").link()).isEqualTo(link);
+    assertThat(LinkDefinition.of(stored, "one").mark()).isEqualTo("1z");
+    assertThat(LinkDefinition.of(stored, "").isPausedByRestore()).isTrue();
+  }
+
+  @Test
+  void aMessagesDeduplicationIdIsTheSameInEveryVersion() {
+    Message message = Message.newBuilder().setMessageId("id").putAttributes("SequenceNumber", "7").build();
+    assertThat(Parcel.key(message)).hasToString("9a39aa8a-f360-38e2-9598-eaea2755c2ab");
+  }
+
+  private static ResourceDefinition stored(TopicDefinitionCommand.PutResource put) {
+    return new ResourceDefinition(put.key(), 1, put.attributes());
+  }
+}

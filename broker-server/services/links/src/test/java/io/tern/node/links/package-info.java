@@ -1,0 +1,4 @@
+@NullMarked
+package io.tern.node.links;
+
+import org.jspecify.annotations.NullMarked;

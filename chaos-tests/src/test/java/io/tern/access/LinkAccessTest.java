@@ -1,0 +1,68 @@
+package io.tern.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tern.proto.links.LinksGrpc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Links in a cluster that requires authentication, with the node as its own remote. */
+@ExtendWith(SharedNode.class)
+class LinkAccessTest {
+  private final ClosedNode node;
+
+  LinkAccessTest(ClosedNode node) {
+    this.node = node;
+  }
+
+  @Test
+  void aLinkSignsWithTheRemotesKeyWhichIsNeverShown() throws IOException {
+    Things things = new Things(node.owner, "link-signed");
+    String target = things.get("other-queue");
+    Visitor sender = node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl"));
+    String remote =
+        "remote { name: 'link-signed' urls: '%s' access_key_id: '%s' } secret { secret_access_key: '%s' }"
+            .formatted(node.address().endpoint(), sender.key(), sender.secret());
+    node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
+    var _ = things.get("filled-queue");
+    assertThat(node.tern("link", "push", "link-signed", "--to", "link-signed", "--remote-queue", "link-signed-other"))
+        .contains("moves messages");
+
+    await().atMost(ClosedNode.WITHIN).untilAsserted(() -> assertThat(node.tern("link", "list")).contains("failing", "AccessDenied"));
+    var _ = node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl", "sqs:SendMessage"));
+    assertThat(node.tern("link", "wait", "link-signed")).isEqualTo("link-signed is empty\n");
+    assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body")).isEqualTo("tea");
+    assertThat(node.tern("link", "delete", "link-signed")).contains("is deleted");
+
+    assertThat(node.logLine("PutRemote", "link-signed")).contains(node.address().endpoint().toString(), sender.key());
+    assertThat(node.logLine("CreateLink", "link-signed")).contains("PUSH", "link-signed-other");
+    assertThat(node.tern("remote", "list") + Files.readString(node.log())).contains(sender.key()).doesNotContain(sender.secret());
+  }
+
+  @Test
+  void onlyTopicsOfTheClustersOwnAccountUseARemote() {
+    String far = "arn:aws:sqs:us-west-2:" + ClosedNode.A + ":link-topic-other";
+    Things own = new Things(node.owner, "link-topic");
+    String target = own.get("other-queue");
+    String remote =
+        "remote { name: 'link-topic' urls: '%s' access_key_id: '%s' queue_arns: '%s' } secret { secret_access_key: '%s' }"
+            .formatted(node.address().endpoint(), node.owner.key(), far, node.owner.secret());
+    node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
+    Things foreign = new Things(node.user(ClosedNode.B, "link-foreign", "*", List.of("*")), "link-topic");
+
+    for (Things each : List.of(own, foreign)) {
+      each.call("sns Subscribe TopicArn={topic} Protocol=sqs Endpoint=" + far).done();
+    }
+    foreign.call("sns Publish TopicArn={topic} Message=foreign").done();
+    own.call("sns Publish TopicArn={topic} Message=own").done();
+
+    Told received = node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target, "WaitTimeSeconds=20", "MaxNumberOfMessages=10");
+    assertThat(received.get("Body")).contains(own.get("topic"));
+    assertThat(received.text()).doesNotContain("foreign");
+    assertThat(node.logLine(foreign.get("topic"), "link-link-topic-other")).isNotEmpty();
+  }
+}
