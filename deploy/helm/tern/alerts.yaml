@@ -144,6 +144,13 @@
   labels: {severity: warning}
   annotations:
     summary: Node {{ or $labels.pod $labels.instance }} cannot use its master key, and would fail to restart.
+- alert: TernBackupOverdue
+  # The age is infinite before the first backup, and so is the maximum without a schedule.
+  expr: min(tern_backup_age_seconds{NODES}) > min(tern_backup_max_age_seconds{NODES})
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: No backup has succeeded within the maximum age that the backup schedule sets.
 - alert: TernCertificateEnds
   expr: tern_certificate_expiry_seconds{NODES} < 7 * 86400
   for: 10m

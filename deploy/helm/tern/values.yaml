@@ -162,6 +162,27 @@ definitions:
   topics: {}
   streams: {}
 
+# A CronJob that backs the cluster up, and deletes old backups. Set either bucket or claim.
+backup:
+  enabled: false
+  # A cron expression, in the time zone of the Kubernetes controller manager.
+  schedule: "17 3 * * *"
+  # How many backups to keep.
+  keep: 7
+  # Read each new backup back and check it, before an old one is deleted.
+  verify: true
+  # The alert TernBackupOverdue fires when the newest backup is older. Set it to the interval plus the time a backup takes.
+  maxAge: 26h
+  # A backup that takes longer is stopped, so that it cannot block the following ones.
+  deadlineSeconds: 21600
+  # The URL of an S3-compatible bucket with a prefix, such as https://s3.eu-west-1.amazonaws.com/my-bucket/tern
+  bucket: ""
+  region: us-east-1
+  # A Secret with the bucket's AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secret: ""
+  # An existing PersistentVolumeClaim. The backups go into a directory that is named after the release.
+  claim: ""
+
 nodeSelector: {}
 tolerations: []
 

@@ -166,6 +166,20 @@ function SettingsDialog({ cluster, zones, may, onClose }) {
   );
 }
 
+// src/screens/cluster/backups.tsx
+function Backups({ status }) {
+  let newest = status?.newest, maxAgeSeconds = status?.maxAgeSeconds ?? 0, overdue = !!newest && maxAgeSeconds > 0 && Date.now() - newest.markMillis > maxAgeSeconds * 1e3;
+  return a(Card, { title: "Backups", children: a(Facts, { children: [
+    a(Fact, { label: "Newest backup", children: a(Status, { severity: newest && !overdue ? "WELL" : "LOOK", children: [
+      newest ? a(Time, { millis: newest.markMillis }) : "None recorded",
+      overdue && ", overdue"
+    ] }) }),
+    newest && a(Fact, { label: "Size", children: bytes(newest.bytes) }),
+    newest && a(Fact, { label: "Verified when taken", children: newest.verified ? "Yes" : "No" }),
+    a(Fact, { label: "Maximum age", children: maxAgeSeconds > 0 ? duration(maxAgeSeconds) : "Not set" })
+  ] }) });
+}
+
 // src/screens/cluster/node.tsx
 var LABELS = { drain: "Drain and stop", add: "Add back", rest: "Remove temporarily", remove: "Remove permanently" }, LEAST_FREE = 0.2, MOST_INDEX = 0.8;
 function actsOf({ node, cluster }) {
@@ -338,6 +352,7 @@ function Cluster() {
           )) }),
           members.length === 1 && a(Notice, { children: "This cluster has one node, so your data is not replicated. With three nodes, the cluster survives the failure of any one." }),
           a(Replicas, { cluster, members }),
+          a(Backups, { status: cluster.backups }),
           a(Security, { members, encrypted: !!poll.data?.encrypted })
         ] }) }),
         cluster && open === "settings" && a(SettingsDialog, { cluster, zones, may, onClose: close }),

@@ -32,6 +32,31 @@ spec:
     {{- include "tern.jobPod" . | nindent 4 }}
 {{- end -}}
 
+{{/* What the specs of all pods that run the command "tern" have in common. */}}
+{{- define "tern.commandPod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+{{ include "tern.podConfinement" . }}
+{{- with .Values.nodeSelector }}
+nodeSelector:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end -}}
+
+{{/* The options with which that command reaches the nodes. With TLS, its pod needs the volume ca. */}}
+{{- define "tern.commandEndpoint" -}}
+{{- if include "tern.clientsCaSecret" . -}}
+- --endpoint={{ include "tern.host" . }}:9328
+- --ca=/etc/tern/ca/ca.crt
+{{- else -}}
+- --endpoint={{ include "tern.name" . }}:9328
+{{- end -}}
+{{- end -}}
+
 {{- define "tern.jobPod" -}}
 {{- $root := .root -}}
 {{- $tls := include "tern.clientsCaSecret" $root -}}
@@ -41,29 +66,14 @@ metadata:
     app.kubernetes.io/component: {{ .name }}
 spec:
   restartPolicy: OnFailure
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  {{- include "tern.podConfinement" $root | nindent 2 }}
-  {{- with $root.Values.nodeSelector }}
-  nodeSelector:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with $root.Values.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "tern.commandPod" $root | nindent 2 }}
   containers:
     - name: {{ .container }}
       {{- include "tern.shortCommand" $root | nindent 6 }}
       args:
         {{- toYaml .command | nindent 8 }}
         - /etc/tern/{{ .name }}/{{ .name }}.yaml
-        {{- if $tls }}
-        - --endpoint={{ include "tern.host" $root }}:9328
-        - --ca=/etc/tern/ca/ca.crt
-        {{- else }}
-        - --endpoint={{ include "tern.name" $root }}:9328
-        {{- end }}
+        {{- include "tern.commandEndpoint" $root | nindent 8 }}
       env:
         {{- range $name, $key := merge (dict "AWS_ACCESS_KEY_ID" "access-key" "AWS_SECRET_ACCESS_KEY" "secret-key") (.variables | default dict) }}
         {{- include "tern.fromRoot" (list $root $name $key) | nindent 8 }}

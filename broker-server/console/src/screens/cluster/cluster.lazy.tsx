@@ -6,6 +6,7 @@ import { Button, Loaded, Notice, Page, Text } from "../../parts";
 import { usePoll } from "../../poll";
 import { useMay } from "../../session";
 import { type NodeAct, NodeDialog, SettingsDialog } from "./acts";
+import { Backups } from "./backups";
 import { NodeCard } from "./node";
 import { Replicas } from "./replicas";
 import { Security } from "./security";
@@ -69,6 +70,7 @@ export function Cluster() {
                 </Notice>
               )}
               <Replicas cluster={cluster} members={members} />
+              <Backups status={cluster.backups} />
               <Security members={members} encrypted={!!poll.data?.encrypted} />
             </>
           )

@@ -29,6 +29,7 @@ class MonitoringTest {
           "TernFault",
           "TernCertificateEnds",
           "TernMasterKeyUnusable",
+          "TernBackupOverdue",
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
           "TernStreamQuotaFillsUp",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.container.Shell;
+import io.tern.conformance.PrintedCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,6 +117,7 @@ class PackagesTest {
         caller.receive("kept");
       });
       assertThat(server.run("systemctl status --full tern")).contains("-Xmx1g", "\"level\"");
+      backUpByTheTimer(server, next(install), caller);
       if (System.getProperty("tern.firstJar") != null) {
         server.run("systemctl stop tern");
         writeByFirstRelease(server, "/var/lib/tern");
@@ -134,6 +136,20 @@ class PackagesTest {
           .contains("/var/lib/tern/node.properties")
           .allMatch(path -> path.startsWith("/var/lib/tern"));
     }
+  }
+
+  /** The timer is off at first, and survives an upgrade once it is on. */
+  private static void backUpByTheTimer(EmptyMachine server, String upgrade, Caller caller)
+      throws IOException {
+    PrintedCommands page = PrintedCommands.of("docs/scheduled-backups.md");
+    server.run("! systemctl is-enabled tern-backup.timer");
+    assertThat(server.run("systemd-analyze verify tern-backup.timer tern-backup.service"))
+        .isEmpty();
+    assertThat(server.run(page.block("## With systemd"))).contains("every file matches");
+    server.run(upgrade + "\nsystemctl is-active tern-backup.timer");
+    caller.awaitReady();
+    server.run("runuser -u tern -- tern cluster backup /var/backups/tern/scheduled --verify");
+    server.run("systemctl disable --now tern-backup.timer; rm -r /var/backups/tern");
   }
 
   /** Names and the published port are others: this machine may have a Tern. */

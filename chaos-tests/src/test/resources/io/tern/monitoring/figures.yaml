@@ -199,6 +199,27 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: A certificate of n1 expires within a week. After that, new connections fail.
+  # No schedule; a schedule that has never succeeded; a backup, which then gets too old.
+  - interval: 1m
+    input_series:
+      - series: tern_backup_age_seconds{job="tern",instance="n1"}
+        values: Infx39 0+60x60
+      - series: tern_backup_max_age_seconds{job="tern",instance="n1"}
+        values: Infx19 1200x80
+    alert_rule_test:
+      - alertname: TernBackupOverdue
+        eval_time: 19m
+      - alertname: TernBackupOverdue
+        eval_time: 35m
+        exp_alerts: &overdue
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: No backup has succeeded within the maximum age that the backup schedule sets.
+      - alertname: TernBackupOverdue
+        eval_time: 60m
+      - alertname: TernBackupOverdue
+        eval_time: 75m
+        exp_alerts: *overdue
   - interval: 1m
     input_series:
       - series: tern_master_key_usable{job="tern",instance="n1"}

@@ -1,8 +1,10 @@
 package io.tern.node;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.cluster.BackupRecord;
 import io.tern.node.cluster.CatalogueListeners;
 import io.tern.node.cluster.ClusterOperations;
+import io.tern.node.cluster.ClusterReport;
 import io.tern.node.cluster.ControllerTask;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
@@ -48,6 +50,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -122,13 +125,17 @@ final class NodeMembers {
             router,
             mirror::cluster,
             refused);
-    this.operations =
-        new ClusterOperations(
-            router,
-            mirror::cluster,
-            new RetryingBarrier(() -> raft.barrier(PartitionId.CATALOGUE), clock));
+    this.operations = operations(raft, mirror, router, clock);
     this.controllers =
         () -> new ControllerTask(mirror::cluster, config.members(), work, router, clock);
+  }
+
+  private static ClusterOperations operations(
+      RaftNode raft, CatalogueMirror mirror, PartitionRouter router, WallClock clock) {
+    RetryingBarrier caughtUp =
+        new RetryingBarrier(() -> raft.barrier(PartitionId.CATALOGUE), clock);
+    BackupRecord backups = new BackupRecord(router, mirror::resource, caughtUp, clock::wallMillis);
+    return new ClusterOperations(router, mirror::cluster, caughtUp, backups);
   }
 
   private static KnownPeer known(String peer, Member self) {
@@ -146,6 +153,7 @@ final class NodeMembers {
     round.put("registering", registration::look);
     PeriodicTask.start(timer, ClusterLimits.LOOK_MILLIS, round);
     reach.show(metrics);
+    operations.backups().show(metrics);
     PeriodicTask.start(
         timer, "checking which nodes are reachable", Limits.METERS_MILLIS, reach::look);
     PeriodicTask.start(timer, "watching the disks", DiskLimits.DISK_WATCH_MILLIS, this::watchDisks);
@@ -208,8 +216,10 @@ final class NodeMembers {
     return orders;
   }
 
-  /** What can be asked of replicas anywhere. */
-  ReplicaWork work() {
-    return work;
+  /** Where a description of the cluster comes from. */
+  ClusterReport.Sources sources(
+      CatalogueMirror mirror, Function<PartitionId, Optional<String>> leader) {
+    return new ClusterReport.Sources(
+        mirror::cluster, work::standing, leader, mirror::queuesIn, operations.backups()::status);
   }
 }

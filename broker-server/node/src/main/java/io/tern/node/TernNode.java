@@ -351,15 +351,12 @@ public final class TernNode {
     ResourceResolvers resolvers = services.resolvers();
     RequestAuthorizer authorizer = access.authorizer(directory, resolvers);
     OperationHandlers operations = services.operations(authorizer, sealingKey);
-    ClusterReport.Sources sources =
-        new ClusterReport.Sources(
-            mirror::cluster, members.work()::standing, leaders::ask, mirror::queuesIn);
     return new GrpcEndpoint.Apis(
         services.grpcTables(),
         operations,
         directory,
         services.sqs().api(),
-        new ClusterReport(config, enrolment.peer(), sources),
+        new ClusterReport(config, enrolment.peer(), members.sources(mirror, leaders::ask)),
         members.operations(),
         keeper,
         new Departures(config.nodeId(), departure, departures),

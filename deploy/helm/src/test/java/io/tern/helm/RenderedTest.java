@@ -102,7 +102,8 @@ class RenderedTest {
   void newerValuesMayBeMissing() throws IOException {
     Path values =
         Files.writeString(
-            scratch.resolve("old.yaml"), "access: null\ntls: null\nencryption: null\n");
+            scratch.resolve("old.yaml"),
+            "access: null\ntls: null\nencryption: null\nbackup: null\n");
     assertThat(Rendered.of(values)).isEqualTo(pods(3));
   }
 

@@ -45,7 +45,8 @@ public enum Logic {
       13, "2026-12-27", "The log may hold delivery streams and the positions of their readers."),
   MAPPINGS(14, "2026-12-27", "The log may hold event source mappings and their positions."),
   WEBHOOKS(15, "2026-12-27", "The log may hold the definitions of webhooks."),
-  LINKS(16, "2026-12-27", "The catalogue may define remotes and links, which every node runs.");
+  LINKS(16, "2026-12-27", "The catalogue may define remotes and links, which every node runs."),
+  BACKUP_RECORD(18, "2026-12-27", "The catalogue may hold the time of the newest backup.");
 
   private final int level;
   private final String since;

@@ -3,15 +3,18 @@ package io.tern.command.cluster;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
+import io.tern.proto.cluster.BackupStatus;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.Node;
 import io.tern.proto.cluster.NodeState;
 import io.tern.proto.cluster.Partition;
 import io.tern.proto.cluster.Replica;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A cluster in tables and as data. For the commands of this package. */
@@ -53,6 +56,7 @@ final class ClusterView {
                         .formatted(replicas.size(), healing, silent)),
                 List.of("moves", moves + " partitions get or lose a replica"),
                 List.of("queues", Long.toString(queues)),
+                List.of("backup", newestBackup().orElse("none recorded")),
                 List.of("asked", cluster.getNodeId() + ", tern " + cluster.getVersion())));
     return new Answer(
         lines,
@@ -67,9 +71,16 @@ final class ClusterView {
             .with("silentReplicas", silent)
             .with("moves", moves)
             .with("queues", queues)
+            .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""))
             .with("logic", cluster.getLogic())
             .with("nodeId", cluster.getNodeId())
             .with("version", cluster.getVersion()));
+  }
+
+  private Optional<String> newestBackup() {
+    return Optional.of(cluster.getBackups())
+        .filter(BackupStatus::hasNewest)
+        .map(backups -> Instant.ofEpochMilli(backups.getNewest().getMarkMillis()).toString());
   }
 
   Answer nodes() {

@@ -1,19 +1,13 @@
 package io.tern.node.backup;
 
-import io.grpc.Status;
 import io.tern.command.output.Answer;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
-import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.proto.cluster.BackupManifest;
+import io.tern.command.values.Seconds;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -33,11 +27,14 @@ import picocli.CommandLine;
     footer = {
       "  tern cluster backup /var/backups/tern/monday",
       "  tern cluster backup /var/backups/tern/tuesday --base /var/backups/tern/monday",
+      "  tern cluster backup /var/backups/tern/monday --verify",
+      "  tern cluster backup /var/backups/tern/daily --keep 7 --verify",
       "",
       "  tern cluster backup https://s3.example.com/my-bucket/tern/monday"
     })
 public final class BackupCommand implements Callable<Integer> {
-  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
+  /** A day, and two hours for the backup itself. */
+  private static final int DEFAULT_MAX_AGE_SECONDS = 26 * 3_600;
 
   private final Console console;
 
@@ -45,7 +42,7 @@ public final class BackupCommand implements Callable<Integer> {
       paramLabel = "PLACE",
       description =
           "A local directory, or the URL of an S3-compatible bucket with a prefix. It must"
-              + " not contain a backup yet.")
+              + " not contain a backup yet, except with --keep or --verify.")
   private String place = "";
 
   @CommandLine.Option(
@@ -57,6 +54,32 @@ public final class BackupCommand implements Callable<Integer> {
               + " earlier one afterwards.")
   private @Nullable String base;
 
+  @CommandLine.Option(
+      names = "--keep",
+      paramLabel = "N",
+      description =
+          "Treats PLACE as a backup set: adds a backup that is named after the time and based on"
+              + " the newest one, and then deletes all but the newest N.")
+  private @Nullable Integer keep;
+
+  @CommandLine.Option(
+      names = "--verify",
+      description =
+          "Reads every byte back and compares it with its checksum. With --keep, it checks the"
+              + " new backup before any is deleted. Without --keep, it takes no backup, and checks"
+              + " the backup or backup set that is in PLACE.")
+  private boolean verify;
+
+  @CommandLine.Option(
+      names = "--max-age",
+      paramLabel = "TIME",
+      converter = Seconds.Converter.class,
+      description =
+          "The cluster raises the alert TernBackupOverdue when its newest backup is older than"
+              + " this. 0 turns the alert off. The default is 26h with --keep. Otherwise the"
+              + " setting stays as it is.")
+  private @Nullable Seconds maxAge;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public BackupCommand(Console console) {
@@ -65,80 +88,50 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    BackupStore target = BackupStore.of(place, System.getenv());
+    checkOptions();
+    if (verify && keep == null) {
+      new Verification(console).run(place, store(place), client.output());
+      return 0;
+    }
+    BackupJob job = new BackupJob(console, client);
+    // First of all, so that the alert also covers a schedule that never succeeds.
+    if (maxAge != null || keep != null) {
+      job.expect(maxAge == null ? DEFAULT_MAX_AGE_SECONDS : maxAge.count());
+    }
+    BackupStore target = store(place);
     if (ManifestFile.isIn(target)) {
       throw CommandFailure.refused(
           "a backup already exists there, see " + target.show(ManifestFile.NAME));
     }
-    SegmentBackup segments =
-        new SegmentBackup(target, base == null ? null : BackupStore.of(base, System.getenv()));
-    BackupRun run = new BackupRun(target, segments, ProgressBar.on(console));
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return client.ask(
-            console,
-            session -> answer(run.attempt(session), run.heldMillis(), segments.reusedBytes()));
-      } catch (BackupInterrupted interrupted) {
-        if (attempt == ClusterLimits.BACKUP_ATTEMPTS) {
-          throw new CommandFailure(
-              Exit.FAILED,
-              "the backup failed after " + attempt + " attempts: " + reason(interrupted));
-        }
-        console.err().println("tern: restarting the backup: " + reason(interrupted));
-      } catch (CommandFailure failure) {
-        // A node that went away a moment ago; at first it is more likely a wrong address.
-        if (failure.exit() != Exit.UNREACHABLE
-            || attempt == 1
-            || attempt == ClusterLimits.BACKUP_ATTEMPTS) {
-          throw target instanceof BucketBackupStore ? withKeyAdvice(failure) : failure;
-        }
-      }
-      RetryPauses.after(attempt);
+    Answer answer =
+        keep == null
+            ? single(job, target)
+            : new ScheduledBackup(console, job, target, verify).run(keep);
+    answer.print(client.output(), console.out());
+    return 0;
+  }
+
+  private Answer single(BackupJob job, BackupStore target) throws IOException {
+    BackupJob.Copy copy = job.copy(target, base == null ? null : store(base), _ -> {});
+    job.complete(target, copy, false);
+    return copy.answer(place, base, Value.fields());
+  }
+
+  private void checkOptions() {
+    if (keep != null && (keep < 1 || keep > ClusterLimits.BACKUPS_KEPT)) {
+      throw CommandFailure.usage(
+          "--keep must be from 1 to " + ClusterLimits.BACKUPS_KEPT + ", not " + keep);
+    }
+    if (keep != null && base != null) {
+      throw CommandFailure.usage("--keep uses the newest backup as the base; leave out --base");
+    }
+    if (verify && keep == null && (base != null || maxAge != null)) {
+      throw CommandFailure.usage(
+          "--verify without --keep only checks existing backups; leave out --base and --max-age");
     }
   }
 
-  /** Without --credentials, the variables that hold the bucket's key sign for the cluster too. */
-  private CommandFailure withKeyAdvice(CommandFailure failure) throws IOException {
-    Status.Code code = Status.fromThrowable(failure).getCode();
-    boolean isRefused =
-        code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
-    return isRefused && client.credentials().accessKey().equals(System.getenv("AWS_ACCESS_KEY_ID"))
-        ? new CommandFailure(
-            failure.exit(),
-            failure.line()
-                + "; the cluster was called with the bucket's key from AWS_ACCESS_KEY_ID: give the"
-                + " cluster's key with --credentials FILE",
-            failure)
-        : failure;
-  }
-
-  private static String reason(BackupInterrupted interrupted) {
-    return String.valueOf(interrupted.getMessage());
-  }
-
-  private static String size(long bytes) {
-    double amount = bytes / 1024.0;
-    int unit = 0;
-    for (; amount >= 1024 && unit < UNITS.size() - 1; unit++) {
-      amount /= 1024;
-    }
-    return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
-  }
-
-  private Answer answer(BackupManifest manifest, long heldMillis, long reusedBytes) {
-    String mark = Instant.ofEpochMilli(manifest.getMarkMillis()).toString();
-    long bytes = BackupRun.bytes(manifest);
-    String reused = base == null ? "" : ", of which " + size(reusedBytes) + " came from " + base;
-    return Answer.of(
-        "backup written to %s: %s in %d partitions%s; it holds every message acknowledged before %s"
-            .formatted(place, size(bytes), manifest.getPartitionsCount(), reused, mark),
-        Value.fields()
-            .with("place", place)
-            .with("mark", mark)
-            .with("markMillis", manifest.getMarkMillis())
-            .with("partitions", manifest.getPartitionsCount())
-            .with("bytes", bytes)
-            .with("reusedBytes", reusedBytes)
-            .with("heldMillis", heldMillis));
+  private static BackupStore store(String place) {
+    return BackupStore.of(place, System.getenv());
   }
 }

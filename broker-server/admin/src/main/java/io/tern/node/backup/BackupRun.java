@@ -28,11 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Backs a cluster up, in as many attempts as it takes: what one of them has copied the next need
  * not copy again. Why the checkpoints of all partitions fit together is in
- * docs/decisions/0044-backup.md. Used by {@link BackupCommand}.
+ * docs/decisions/0044-backup.md. Used by {@link BackupJob}.
  */
 final class BackupRun {
   private static final long MEBIBYTE = 1024 * 1024;
@@ -40,6 +41,7 @@ final class BackupRun {
   private final BackupStore place;
   private final SegmentBackup segments;
   private final ProgressBar progress;
+  private final Consumer<BackupManifest> check;
   private final WallClock clock = WallClock.system();
 
   /** What is in the place, by name there. */
@@ -47,7 +49,15 @@ final class BackupRun {
 
   private long heldMillis;
 
-  BackupRun(BackupStore place, SegmentBackup segments, ProgressBar progress) {
+  /**
+   * @param check sees the checkpoints before they are copied, and may refuse them
+   */
+  BackupRun(
+      BackupStore place,
+      SegmentBackup segments,
+      ProgressBar progress,
+      Consumer<BackupManifest> check) {
+    this.check = check;
     this.place = place;
     this.segments = segments;
     this.progress = progress;
@@ -59,7 +69,7 @@ final class BackupRun {
   }
 
   /**
-   * One attempt, to its end.
+   * One attempt. It copies all files, and leaves writing the manifest to the caller.
    *
    * @throws BackupInterrupted when another may succeed
    */
@@ -81,10 +91,10 @@ final class BackupRun {
       calls.sort(Comparator.comparingInt(PartitionCall::partition));
       BackupManifest taken = take(calls, cluster.getVersion());
       requireAll(session, taken);
+      check.accept(taken);
       BackupManifest manifest = copy(calls, taken);
       removeOthers(manifest);
       segments.removeOthers(manifest);
-      ManifestFile.write(place, manifest);
       return manifest;
     } finally {
       progress.end();

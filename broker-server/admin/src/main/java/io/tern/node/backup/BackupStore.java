@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Where a backup is kept. The commands write to one and read from it, file by file. */
@@ -80,4 +81,13 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
 
   /** Removes a file of that length. */
   void delete(String name, long bytes) throws IOException;
+
+  /** The store for the files below that name. It need not exist yet. */
+  BackupStore child(String name);
+
+  /** The names that begin with the prefix and have files below them, in ascending order. */
+  List<String> children(String prefix) throws IOException;
+
+  /** Removes all files below that name. */
+  void deleteTree(String name) throws IOException;
 }

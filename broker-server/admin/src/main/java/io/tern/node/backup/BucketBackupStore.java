@@ -4,6 +4,7 @@ import io.tern.command.output.CommandFailure;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.BucketFailure;
+import io.tern.node.outbound.BucketListing;
 import io.tern.state.limits.ClusterLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,8 +12,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +27,12 @@ import org.jspecify.annotations.Nullable;
 final class BucketBackupStore implements BackupStore {
   private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(2);
 
+  private final Credentials credentials;
   private final Bucket bucket;
 
-  private BucketBackupStore(Bucket bucket) {
-    this.bucket = bucket;
+  private BucketBackupStore(String url, Credentials credentials) {
+    this.credentials = credentials;
+    this.bucket = new Bucket(url, () -> credentials, ANSWERS_WITHIN, null);
   }
 
   static BucketBackupStore of(String url, Map<String, String> environment) {
@@ -36,7 +42,7 @@ final class BucketBackupStore implements BackupStore {
             key(environment, "AWS_SECRET_ACCESS_KEY"),
             Bucket.regionIn(environment),
             environment.getOrDefault("AWS_SESSION_TOKEN", ""));
-    return new BucketBackupStore(new Bucket(url, () -> credentials, ANSWERS_WITHIN, null));
+    return new BucketBackupStore(url, credentials);
   }
 
   private static String key(Map<String, String> environment, String name) {
@@ -83,6 +89,49 @@ final class BucketBackupStore implements BackupStore {
       String object = name + "/" + piece;
       repeat(() -> bucket.delete(object));
     }
+  }
+
+  @Override
+  public BackupStore child(String name) {
+    return new BucketBackupStore(bucket.url(name), credentials);
+  }
+
+  @Override
+  public List<String> children(String prefix) throws IOException {
+    Set<String> children = new TreeSet<>();
+    eachObject(
+        prefix,
+        object -> {
+          int slash = object.indexOf('/');
+          if (slash > 0) {
+            children.add(object.substring(0, slash));
+          }
+        });
+    return List.copyOf(children);
+  }
+
+  @Override
+  public void deleteTree(String name) throws IOException {
+    eachObject(name + "/", object -> repeat(() -> bucket.delete(object)));
+  }
+
+  private interface Visitor {
+    void visit(String object) throws IOException;
+  }
+
+  private void eachObject(String prefix, Visitor visitor) throws IOException {
+    String next = "";
+    do {
+      String token = next;
+      BucketListing page = answer(() -> bucket.list(prefix, token));
+      for (String object : page.names()) {
+        // A store that ignores the prefix must not cause the deletion of other backups.
+        if (object.startsWith(prefix)) {
+          visitor.visit(object);
+        }
+      }
+      next = page.next();
+    } while (!next.isEmpty());
   }
 
   @Override

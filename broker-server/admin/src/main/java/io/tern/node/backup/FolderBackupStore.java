@@ -1,5 +1,6 @@
 package io.tern.node.backup;
 
+import io.tern.disk.Folders;
 import io.tern.node.config.PrivateFolders;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -9,12 +10,15 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A backup in a folder, which only its owner can read. */
@@ -127,5 +131,30 @@ final class FolderBackupStore implements BackupStore {
   @Override
   public void delete(String name, long bytes) throws IOException {
     Files.deleteIfExists(folder.resolve(name));
+  }
+
+  @Override
+  public BackupStore child(String name) {
+    return new FolderBackupStore(folder.resolve(name));
+  }
+
+  @Override
+  public List<String> children(String prefix) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
+          .map(entry -> String.valueOf(entry.getFileName()))
+          .filter(name -> name.startsWith(prefix))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @Override
+  public void deleteTree(String name) throws IOException {
+    Folders.delete(folder.resolve(name));
   }
 }

@@ -99,6 +99,10 @@ enum Alert {
       "TernMasterKeyUnusable",
       Severity.LOOK,
       "Do not restart the node. Run \"tern encryption status\" to see what is wrong with its master key."),
+  BACKUP_OVERDUE(
+      "TernBackupOverdue",
+      Severity.LOOK,
+      "Read the output of the last scheduled \"tern cluster backup\", and check that its schedule is active."),
   CERTIFICATE_ENDS(
       "TernCertificateEnds",
       Severity.LOOK,

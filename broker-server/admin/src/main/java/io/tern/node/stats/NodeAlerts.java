@@ -45,6 +45,8 @@ public final class NodeAlerts {
           MeterName.RAFT_TERM,
           MeterName.ACCESS_MODE,
           MeterName.MASTER_KEY_USABLE,
+          MeterName.BACKUP_AGE,
+          MeterName.BACKUP_MAX_AGE,
           MeterName.CERTIFICATE_EXPIRY);
 
   static final double LEAST_FREE_DISK = 0.2;
@@ -100,6 +102,7 @@ public final class NodeAlerts {
     addMappings(samples, signs);
     addLinks(samples, signs);
     addSafety(samples, signs);
+    addBackups(samples, signs);
     addFailures(samples, wallMillis, signs);
     addWebhooks(samples, wallMillis, signs);
     addElections(samples, wallMillis, signs);
@@ -232,6 +235,17 @@ public final class NodeAlerts {
       String sentence =
           "Authentication is not required: anyone who can reach the cluster has full access.";
       signs.add(new Sign(Alert.OPEN.about("cluster", sentence), 0));
+    }
+  }
+
+  private static void addBackups(List<Sample> samples, List<Sign> signs) {
+    double age = Sample.values(samples, MeterName.BACKUP_AGE).sum();
+    if (age > Sample.values(samples, MeterName.BACKUP_MAX_AGE).sum()) {
+      String sentence =
+          Double.isInfinite(age)
+              ? "Backups are scheduled, but none has succeeded yet."
+              : "The newest backup is " + TextFormats.span((long) age) + " old.";
+      signs.add(new Sign(Alert.BACKUP_OVERDUE.about("cluster", sentence), 10 * MINUTE));
     }
   }
 

@@ -84,6 +84,10 @@ class AlertTest {
     "MASTER_KEY_USABLE, 0, 0, 600, TernMasterKeyUnusable",
     "MASTER_KEY_USABLE, 0, 0, 595, ''",
     "MASTER_KEY_USABLE, 1, 0, 600, ''",
+    "BACKUP_AGE, 101, 0, 600, TernBackupOverdue",
+    "BACKUP_AGE, Infinity, 0, 600, TernBackupOverdue",
+    "BACKUP_AGE, 101, 0, 595, ''",
+    "BACKUP_AGE, 100, 0, 600, ''",
     "ACCESS_MODE, 1, 0, 0, TernOpen",
     "ACCESS_MODE, 2, 0, 0, ''",
     "DROPPED, 1, 0, 595, TernNotificationsLost",
@@ -101,6 +105,8 @@ class AlertTest {
           Map.of(
                   MeterName.DISK_FREE,
                   MeterName.DISK_SIZE,
+                  MeterName.BACKUP_AGE,
+                  MeterName.BACKUP_MAX_AGE,
                   MeterName.STREAM_QUOTA_USED,
                   MeterName.STREAM_QUOTA)
               .getOrDefault(meter, MeterName.INDEX_LIMIT);

@@ -36,6 +36,7 @@ public final class ClusterOperations {
   private final CommandSender sender;
   private final Supplier<KnownCluster> cluster;
   private final Supplier<CompletableFuture<Void>> caughtUp;
+  private final BackupRecord backups;
 
   /**
    * @param caughtUp ends when this node knows all that the catalogue took before the call
@@ -43,10 +44,16 @@ public final class ClusterOperations {
   public ClusterOperations(
       CommandSender sender,
       Supplier<KnownCluster> cluster,
-      Supplier<CompletableFuture<Void>> caughtUp) {
+      Supplier<CompletableFuture<Void>> caughtUp,
+      BackupRecord backups) {
     this.sender = sender;
     this.cluster = cluster;
     this.caughtUp = caughtUp;
+    this.backups = backups;
+  }
+
+  public BackupRecord backups() {
+    return backups;
   }
 
   public CompletableFuture<RemoveNodeResult> removeNode(RemoveNodeRequest request) {

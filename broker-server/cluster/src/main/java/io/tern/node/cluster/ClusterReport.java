@@ -5,6 +5,7 @@ import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.ReplicaStatus;
+import io.tern.proto.cluster.BackupStatus;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.messaging.LocateResult;
 import io.tern.state.PartitionId;
@@ -40,7 +41,8 @@ public final class ClusterReport {
       Supplier<KnownCluster> cluster,
       Function<PeerId, CompletableFuture<List<ReplicaStatus>>> standing,
       Function<PartitionId, Optional<String>> leader,
-      ToLongFunction<PartitionId> queues) {}
+      ToLongFunction<PartitionId> queues,
+      Supplier<BackupStatus> backups) {}
 
   private final TernConfig config;
   private final PeerId self;
@@ -128,6 +130,7 @@ public final class ClusterReport {
             .setVersion(Version.NUMBER)
             .setLogic(cluster.logic())
             .setSettings(ClusterOperations.settings(cluster.membership().settings()))
+            .setBackups(sources.backups().get())
             .addAllPartitions(partitions.all());
     shown(cluster)
         .forEach((peer, node) ->

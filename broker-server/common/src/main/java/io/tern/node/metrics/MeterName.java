@@ -25,6 +25,10 @@ public enum MeterName implements MetricName {
   DATA_KEY_GENERATION(
       "tern_data_key_generation",
       "Generation of the data key that this node encrypts with; 0 without encryption"),
+  BACKUP_AGE("tern_backup_age_seconds", "Age of the newest backup; infinite if there is none"),
+  BACKUP_MAX_AGE(
+      "tern_backup_max_age_seconds",
+      "Age at which the newest backup is overdue; infinite if backups are not scheduled"),
   QUEUES("tern_queues", "Queues in the cluster"),
   PARTITIONS_DEFINED("tern_partitions_defined", "Partitions, including the catalogue"),
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),

@@ -293,6 +293,11 @@ public final class GrpcEndpoint {
         ClusterGrpc.getDrainNodeMethod(),
         unary,
         (_, _, request) -> apis.departures().drain(request));
+    add(
+        service,
+        ClusterGrpc.getRecordBackupMethod(),
+        unary,
+        (_, _, request) -> changes.backups().record(request));
     service.addMethod(
         ClusterGrpc.getBackUpPartitionMethod(),
         apis.backups().handler(config.nodeId(), ports, streams));

@@ -4,7 +4,8 @@ import io.tern.state.Logic;
 import java.util.Optional;
 
 /**
- * What a resource is: of mobile push and text messages, of access to the cluster, or of a service.
+ * What a resource is: of mobile push and text messages, of access to the cluster, of a service, or
+ * about backups.
  */
 public enum ResourceKind {
   PLATFORM_APPLICATION,
@@ -22,7 +23,9 @@ public enum ResourceKind {
   ACCOUNT,
   CLUSTER_KEY,
   /** See {@link ServiceDefinitions}. */
-  SERVICE_DEFINITION;
+  SERVICE_DEFINITION,
+  /** When the newest backup was taken, and how old it may get. There is at most one. */
+  BACKUP_RECORD;
 
   /** The level of logic from which every node can decode it; empty if every version can. */
   public Optional<Logic> level() {
@@ -44,6 +47,7 @@ public enum ResourceKind {
           CLUSTER_KEY ->
           Optional.of(Logic.ACCESS);
       case SERVICE_DEFINITION -> Optional.of(Logic.SERVICES);
+      case BACKUP_RECORD -> Optional.of(Logic.BACKUP_RECORD);
     };
   }
 
@@ -65,7 +69,8 @@ public enum ResourceKind {
           SMS_ATTRIBUTES,
           OPTED_OUT_NUMBER,
           SANDBOX_NUMBER,
-          SERVICE_DEFINITION ->
+          SERVICE_DEFINITION,
+          BACKUP_RECORD ->
           false;
     };
   }

@@ -134,6 +134,9 @@ public final class ClusterLimits {
   /** Times that a backup begins again because a node went away. */
   public static final int BACKUP_ATTEMPTS = 10;
 
+  /** Backups that one backup set may keep. */
+  public static final int BACKUPS_KEPT = 1_000;
+
   /** Bytes of one object of a backup in a bucket. */
   public static final int BACKUP_PIECE_BYTES = 8 * 1_048_576;
 

@@ -1,0 +1,157 @@
+package io.tern.node.backup;
+
+import io.grpc.Status;
+import io.tern.command.output.Answer;
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Console;
+import io.tern.command.output.Exit;
+import io.tern.command.output.ProgressBar;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.CompletedBackup;
+import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.cluster.RecordBackupRequest;
+import io.tern.state.Logic;
+import io.tern.state.limits.ClusterLimits;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The steps of {@code tern cluster backup} that talk to the cluster. */
+final class BackupJob {
+  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
+
+  /** A backup whose files are all in their place. It still lacks its manifest file. */
+  record Copy(BackupManifest manifest, long heldMillis, long reusedBytes) {
+    /**
+     * The result for the user.
+     *
+     * @param more is added to the fields of the JSON document
+     */
+    Answer answer(String place, @Nullable String base, Value.Fields more) {
+      String mark = Instant.ofEpochMilli(manifest.getMarkMillis()).toString();
+      long bytes = BackupRun.bytes(manifest);
+      String reused = base == null ? "" : ", of which " + size(reusedBytes) + " came from " + base;
+      return Answer.of(
+          "backup written to %s: %s in %d partitions%s; it holds every message acknowledged before %s"
+              .formatted(place, size(bytes), manifest.getPartitionsCount(), reused, mark),
+          more.with("place", place)
+              .with("mark", mark)
+              .with("markMillis", manifest.getMarkMillis())
+              .with("partitions", manifest.getPartitionsCount())
+              .with("bytes", bytes)
+              .with("reusedBytes", reusedBytes)
+              .with("heldMillis", heldMillis));
+    }
+  }
+
+  private final Console console;
+  private final ClientOptions client;
+
+  BackupJob(Console console, ClientOptions client) {
+    this.console = console;
+    this.client = client;
+  }
+
+  /**
+   * Copies the cluster, and starts over when a node goes away.
+   *
+   * @param check sees the checkpoints before they are copied, and may refuse them
+   */
+  Copy copy(BackupStore target, @Nullable BackupStore base, Consumer<BackupManifest> check)
+      throws IOException {
+    SegmentBackup segments = new SegmentBackup(target, base);
+    BackupRun run = new BackupRun(target, segments, ProgressBar.on(console), check);
+    AtomicReference<BackupManifest> copied = new AtomicReference<>();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        var _ =
+            client.run(session -> {
+              copied.set(run.attempt(session));
+              return 0;
+            });
+        return new Copy(
+            Objects.requireNonNull(copied.get()), run.heldMillis(), segments.reusedBytes());
+      } catch (BackupInterrupted interrupted) {
+        String reason = String.valueOf(interrupted.getMessage());
+        if (attempt == ClusterLimits.BACKUP_ATTEMPTS) {
+          throw new CommandFailure(
+              Exit.FAILED, "the backup failed after " + attempt + " attempts: " + reason);
+        }
+        console.err().println("tern: restarting the backup: " + reason);
+      } catch (CommandFailure failure) {
+        // A node that went away a moment ago; at first it is more likely a wrong address.
+        if (failure.exit() != Exit.UNREACHABLE
+            || attempt == 1
+            || attempt == ClusterLimits.BACKUP_ATTEMPTS) {
+          throw target instanceof BucketBackupStore ? withKeyAdvice(failure) : failure;
+        }
+      }
+      RetryPauses.after(attempt);
+    }
+  }
+
+  /** Makes the backup complete, and tells the cluster. */
+  void complete(BackupStore target, Copy copy, boolean verified) throws IOException {
+    ManifestFile.write(target, copy.manifest());
+    CompletedBackup.Builder backup =
+        CompletedBackup.newBuilder()
+            .setMarkMillis(copy.manifest().getMarkMillis())
+            .setBytes(BackupRun.bytes(copy.manifest()))
+            .setVerified(verified);
+    record(RecordBackupRequest.newBuilder().setBackup(backup).build(), "this backup");
+  }
+
+  /** Tells the cluster how old its newest backup may get; 0 for any age. */
+  void expect(int maxAgeSeconds) throws IOException {
+    record(
+        RecordBackupRequest.newBuilder().setMaxAgeSeconds(maxAgeSeconds).build(),
+        "the maximum age of backups");
+  }
+
+  /** Never fails: a cluster that cannot write, perhaps for lack of space, needs its backup most. */
+  private void record(RecordBackupRequest request, String what) throws IOException {
+    try {
+      var _ =
+          client.run(session -> {
+            DescribeClusterRequest describe = DescribeClusterRequest.getDefaultInstance();
+            if (Logic.BACKUP_RECORD.in(session.cluster().describeCluster(describe).getLogic())) {
+              var _ = session.cluster().recordBackup(request);
+            }
+            return 0;
+          });
+    } catch (CommandFailure failure) {
+      console.err().println("tern: the cluster did not record " + what + ": " + failure.line());
+    }
+  }
+
+  /** Without --credentials, the variables that hold the bucket's key sign for the cluster too. */
+  private CommandFailure withKeyAdvice(CommandFailure failure) throws IOException {
+    Status.Code code = Status.fromThrowable(failure).getCode();
+    boolean isRefused =
+        code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
+    return isRefused && client.credentials().accessKey().equals(System.getenv("AWS_ACCESS_KEY_ID"))
+        ? new CommandFailure(
+            failure.exit(),
+            failure.line()
+                + "; the cluster was called with the bucket's key from AWS_ACCESS_KEY_ID: give the"
+                + " cluster's key with --credentials FILE",
+            failure)
+        : failure;
+  }
+
+  static String size(long bytes) {
+    double amount = bytes / 1024.0;
+    int unit = 0;
+    for (; amount >= 1024 && unit < UNITS.size() - 1; unit++) {
+      amount /= 1024;
+    }
+    return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
+  }
+}

@@ -1,0 +1,177 @@
+package io.tern.node.backup;
+
+import io.tern.command.output.CommandFailure;
+import io.tern.node.config.RandomIds;
+import io.tern.proto.cluster.BackupManifest;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The backups of one cluster in one directory or bucket prefix, each under a name that sorts by
+ * time. Each is complete by itself, so deleting one never harms another. Other names are ignored.
+ */
+final class BackupSet {
+  private static final String PREFIX = "backup-";
+
+  /** The random end keeps two runs apart that begin in the same second. */
+  private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{8}T\\d{6}Z)-[0-9a-f]{4}");
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** One backup of the set. */
+  record Member(String name, BackupStore store) {
+    BackupManifest manifest() throws IOException {
+      return ManifestFile.read(store);
+    }
+
+    /** Empty if the backup is incomplete, or its manifest is damaged or of a newer version. */
+    Optional<BackupManifest> usableManifest() throws IOException {
+      try {
+        return Optional.of(manifest());
+      } catch (CommandFailure unusable) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  private final BackupStore place;
+
+  BackupSet(BackupStore place) {
+    this.place = place;
+  }
+
+  /**
+   * The backup that a location stands for: the location itself, or else the newest backup of the
+   * set whose mark is not after that time. A damaged manifest is reported, never skipped.
+   */
+  static BackupStore resolve(BackupStore place, long untilMillis) throws IOException {
+    List<Member> members = membersOf(place);
+    for (Member member : members.reversed()) {
+      if (member.manifest().getMarkMillis() <= untilMillis) {
+        return member.store();
+      }
+    }
+    if (members.isEmpty()) {
+      return place;
+    }
+    throw CommandFailure.refused(
+        "the oldest backup in %s is from %s, which is after %s"
+            .formatted(
+                place.show(""),
+                Instant.ofEpochMilli(members.getFirst().manifest().getMarkMillis()),
+                Instant.ofEpochMilli(untilMillis)));
+  }
+
+  /** The complete backups of a location, oldest first; none if it is a single backup. */
+  static List<Member> membersOf(BackupStore place) throws IOException {
+    if (ManifestFile.isIn(place)) {
+      return List.of();
+    }
+    try {
+      return new BackupSet(place).complete();
+    } catch (CommandFailure unlisted) {
+      throw CommandFailure.refused(
+          "%s is missing, and a backup set cannot be listed there: %s"
+              .formatted(place.show(ManifestFile.NAME), unlisted.line()));
+    }
+  }
+
+  /** Those that have a manifest, oldest first. */
+  List<Member> complete() throws IOException {
+    List<Member> complete = new ArrayList<>();
+    for (String name : names()) {
+      Member member = member(name);
+      if (ManifestFile.isIn(member.store())) {
+        complete.add(member);
+      }
+    }
+    return complete;
+  }
+
+  /** The newest backup that can be the base of another. */
+  Optional<Member> newest() throws IOException {
+    for (String name : names().reversed()) {
+      Member member = member(name);
+      if (member.usableManifest().isPresent()) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The place of the next backup. It sorts last even if the clock was set back. */
+  Member next(long wallMillis) throws IOException {
+    Instant time = Instant.ofEpochMilli(wallMillis);
+    List<String> names = names();
+    if (!names.isEmpty()) {
+      Instant afterLast = timeOf(names.getLast()).orElseThrow().plusSeconds(1);
+      time = time.isBefore(afterLast) ? afterLast : time;
+    }
+    String random = HexFormat.of().toHexDigits((short) RandomIds.next().getLeastSignificantBits());
+    return member(PREFIX + TIME.format(time) + "-" + random);
+  }
+
+  /**
+   * What {@link #keep} did.
+   *
+   * @param kept the usable backups that remain, oldest first
+   */
+  record Retention(List<Member> kept, List<String> deleted) {}
+
+  /**
+   * Deletes whatever is older than that many usable backups. An incomplete one stays until then
+   * too, because another process may still be writing it.
+   */
+  Retention keep(int count) throws IOException {
+    List<Member> kept = new ArrayList<>();
+    List<String> expired = new ArrayList<>();
+    for (String name : names().reversed()) {
+      if (kept.size() == count) {
+        expired.addFirst(name);
+      } else {
+        Member member = member(name);
+        member.usableManifest().ifPresent(_ -> kept.addFirst(member));
+      }
+    }
+    for (String name : expired) {
+      delete(name);
+    }
+    return new Retention(kept, expired);
+  }
+
+  /** The manifest goes first, so that a half-deleted backup is never taken for a complete one. */
+  void delete(String name) throws IOException {
+    place.delete(name + "/" + ManifestFile.NAME, 0);
+    place.deleteTree(name);
+  }
+
+  private Member member(String name) {
+    return new Member(name, place.child(name));
+  }
+
+  private List<String> names() throws IOException {
+    return place.children(PREFIX).stream().filter(name -> timeOf(name).isPresent()).toList();
+  }
+
+  private static Optional<Instant> timeOf(String name) {
+    Matcher parts = NAME.matcher(name);
+    try {
+      return parts.matches()
+          ? Optional.of(TIME.parse(parts.group(1), Instant::from))
+          : Optional.empty();
+    } catch (DateTimeParseException noDate) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.tern.node.cluster;
+
+import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.CommandSender;
+import io.tern.proto.cluster.BackupStatus;
+import io.tern.proto.cluster.CompletedBackup;
+import io.tern.proto.cluster.RecordBackupRequest;
+import io.tern.proto.cluster.RecordBackupResult;
+import io.tern.protocols.TernException;
+import io.tern.state.PartitionId;
+import io.tern.state.Reply;
+import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.ErrorCode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * When the newest backup was taken, and how old it may get. The backup command reports both, and
+ * the catalogue keeps them, so that every node can tell the age, also after a restart.
+ */
+public final class BackupRecord {
+  private static final ResourceKey KEY = new ResourceKey(ResourceKind.BACKUP_RECORD, "", "", "");
+  private static final String MARK = "markMillis";
+  private static final String BYTES = "bytes";
+  private static final String VERIFIED = "verified";
+  private static final String MAX_AGE = "maxAgeSeconds";
+
+  private final CommandSender sender;
+  private final Function<ResourceKey, Optional<ResourceDefinition>> resources;
+  private final Supplier<CompletableFuture<Void>> caughtUp;
+  private final LongSupplier wallMillis;
+
+  /**
+   * @param caughtUp ends when this node knows all that the catalogue took before the call
+   */
+  public BackupRecord(
+      CommandSender sender,
+      Function<ResourceKey, Optional<ResourceDefinition>> resources,
+      Supplier<CompletableFuture<Void>> caughtUp,
+      LongSupplier wallMillis) {
+    this.sender = sender;
+    this.resources = resources;
+    this.caughtUp = caughtUp;
+    this.wallMillis = wallMillis;
+  }
+
+  public BackupStatus status() {
+    Map<String, String> stored = attributes(resources.apply(KEY));
+    BackupStatus.Builder status =
+        BackupStatus.newBuilder()
+            .setMaxAgeSeconds(Integer.parseInt(stored.getOrDefault(MAX_AGE, "0")));
+    if (stored.containsKey(MARK)) {
+      status
+          .getNewestBuilder()
+          .setMarkMillis(Long.parseLong(stored.get(MARK)))
+          .setBytes(Long.parseLong(stored.getOrDefault(BYTES, "0")))
+          .setVerified(Boolean.parseBoolean(stored.get(VERIFIED)));
+    }
+    return status.build();
+  }
+
+  public CompletableFuture<RecordBackupResult> record(RecordBackupRequest request) {
+    CompletedBackup backup = request.getBackup();
+    if (request.getMaxAgeSeconds() < 0 || backup.getMarkMillis() < 0 || backup.getBytes() < 0) {
+      throw new TernException(
+          ErrorCode.INVALID_PARAMETER_VALUE, "The mark, the size or the maximum age is too large.");
+    }
+    return record(request, 1);
+  }
+
+  private CompletableFuture<RecordBackupResult> record(RecordBackupRequest request, int attempt) {
+    return caughtUp
+        .get()
+        .thenCompose(_ -> sender.send(PartitionId.CATALOGUE, command(request)))
+        .thenCompose(reply -> {
+          if (reply instanceof Reply.Rejected rejected) {
+            throw new TernException(rejected.code(), rejected.detail());
+          }
+          if (!(reply instanceof Reply.Outdated)) {
+            return CompletableFuture.completedFuture(RecordBackupResult.getDefaultInstance());
+          }
+          if (attempt == ClusterLimits.BACKUP_ATTEMPTS) {
+            throw new TernException(
+                ErrorCode.THROTTLED, "Too many backups are being recorded at the same time.");
+          }
+          return record(request, attempt + 1);
+        });
+  }
+
+  private PutResource command(RecordBackupRequest request) {
+    Optional<ResourceDefinition> known = resources.apply(KEY);
+    TreeMap<String, String> next = new TreeMap<>(attributes(known));
+    if (request.hasMaxAgeSeconds()) {
+      next.put(MAX_AGE, Integer.toString(request.getMaxAgeSeconds()));
+    }
+    if (request.hasBackup()) {
+      CompletedBackup backup = request.getBackup();
+      // A mark in the future would keep the alert silent.
+      next.put(MARK, Long.toString(Math.min(backup.getMarkMillis(), wallMillis.getAsLong())));
+      next.put(BYTES, Long.toString(backup.getBytes()));
+      next.put(VERIFIED, Boolean.toString(backup.getVerified()));
+    }
+    return new PutResource(KEY, known.map(ResourceDefinition::revision).orElse(0L), next);
+  }
+
+  private static Map<String, String> attributes(Optional<ResourceDefinition> known) {
+    return known.isPresent() ? known.get().attributes() : Map.of();
+  }
+
+  /** With infinity for what is absent, a backup is overdue exactly when the age is the greater. */
+  public void show(NodeMetrics metrics) {
+    metrics.gauge(MeterName.BACKUP_AGE, this::ageSeconds);
+    metrics.gauge(MeterName.BACKUP_MAX_AGE, this::maxAgeSeconds);
+  }
+
+  private double ageSeconds() {
+    BackupStatus status = status();
+    return status.hasNewest()
+        ? Math.max(0, wallMillis.getAsLong() - status.getNewest().getMarkMillis()) / 1_000.0
+        : Double.POSITIVE_INFINITY;
+  }
+
+  private double maxAgeSeconds() {
+    int seconds = status().getMaxAgeSeconds();
+    return seconds == 0 ? Double.POSITIVE_INFINITY : seconds;
+  }
+}

@@ -1,0 +1,59 @@
+package io.tern.helm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The CronJob runs the backup command with the keys and volumes that its destination needs. */
+class BackupCronJobTest {
+  @TempDir private Path scratch = Path.of("");
+
+  private Map<String, Object> pod(String values) throws IOException {
+    Rendered rendered = Rendered.of(Files.writeString(scratch.resolve("values.yaml"), values));
+    assertThat(KubernetesSchemas.problem(rendered.first("CronJob"))).isEmpty();
+    assertThat(rendered.at("CronJob", "spec", "concurrencyPolicy")).isEqualTo("Forbid");
+    return Chart.map(rendered.at("CronJob", "spec", "jobTemplate", "spec", "template", "spec"));
+  }
+
+  private static List<String> ofContainer(Map<String, Object> pod, String list) {
+    Map<String, Object> container = Chart.map(Chart.list(pod.get("containers")).getFirst());
+    return Chart.list(container.get(list)).stream().map(String::valueOf).toList();
+  }
+
+  @Test
+  void theManualsValuesBackUpToABucketWithItsOwnKey() throws IOException {
+    String page = Files.readString(Path.of("..", "..", "docs/scheduled-backups.md"));
+    Map<String, Object> pod = pod(page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
+    assertThat(String.join(" ", ofContainer(pod, "args")))
+        .isEqualTo(
+            "cluster backup https://s3.eu-west-1.amazonaws.com/my-bucket/tern --keep=7"
+                + " --max-age=26h --verify --endpoint=tern:9328");
+    assertThat(ofContainer(pod, "env").toString())
+        .contains("TERN_ROOT_ACCESS_KEY", "TERN_ROOT_SECRET_KEY", "eu-west-1");
+    assertThat(ofContainer(pod, "envFrom"))
+        .containsExactly("{secretRef={name=tern-backup-bucket}}");
+  }
+
+  @Test
+  void aClaimIsMountedAndTlsIsUsed() throws IOException {
+    Map<String, Object> pod =
+        pod(
+            """
+            backup: {enabled: true, claim: mine, keep: 2, verify: false}
+            tls: {clients: required, clientsSecret: certificate}
+            """);
+    assertThat(String.join(" ", ofContainer(pod, "args")))
+        .isEqualTo(
+            "cluster backup /backups/tern --keep=2 --max-age=26h --endpoint=tern.tern.svc:9328"
+                + " --ca=/etc/tern/ca/ca.crt");
+    assertThat(ofContainer(pod, "volumeMounts").toString()).contains("/backups", "/etc/tern/ca");
+    assertThat(String.valueOf(pod.get("volumes")))
+        .contains("claimName=mine", "secretName=certificate");
+  }
+}

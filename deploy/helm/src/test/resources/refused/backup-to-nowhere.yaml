@@ -1,0 +1,2 @@
+# set either backup.bucket or backup.claim
+backup: {enabled: true}
