@@ -30,7 +30,7 @@ make_jar() { mv "$work/jar/tern.jar" "$1"; }
 
 make_tar() {
   mkdir "$work/tar/systemd"
-  install -m 644 $here/tern.service $here/tern-backup.service $here/tern-backup.timer $here/tern.properties "$work/tar/systemd"
+  install -m 644 $here/tern.service $here/tern-backup.service $here/tern-backup.timer $here/tern-log-archive.service $here/tern.properties "$work/tar/systemd"
   mv "$work/tar" "$work/tern-$version"
   case $(tar --version) in
     *GNU*) alike="--sort=name --mtime=@$SOURCE_DATE_EPOCH --owner=0 --group=0" ;;
@@ -49,7 +49,7 @@ make_deb() {
   install -m 644 $here/README.txt "$tree/usr/share/doc/tern"
   echo 'The files named here are in /usr/lib/tern/licences.' |
     cat - "$tree/usr/lib/tern/licences/INDEX.txt" >"$tree/usr/share/doc/tern/copyright"
-  for unit in tern.service tern-backup.service tern-backup.timer; do
+  for unit in tern.service tern-backup.service tern-backup.timer tern-log-archive.service; do
     sed 's,/opt/tern/bin,/usr/bin,' "$here/$unit" >"$tree/lib/systemd/system/$unit"
   done
   install -m 644 $here/tern.properties "$tree/etc/tern"

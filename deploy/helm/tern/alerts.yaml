@@ -151,6 +151,17 @@
   labels: {severity: warning}
   annotations:
     summary: No backup has succeeded within the maximum age that the backup schedule sets.
+- alert: TernLogArchiveBehind
+  expr: min(tern_log_reader_behind_seconds{NODES}) > 60
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: A log archive is more than a minute behind, so the latest changes could not be restored.
+- alert: TernLogArchiveGap
+  expr: max(tern_log_reader_gaps{NODES}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: A log archive has a gap, and the times in it cannot be restored.
 - alert: TernCertificateEnds
   expr: tern_certificate_expiry_seconds{NODES} < 7 * 86400
   for: 10m

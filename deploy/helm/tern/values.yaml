@@ -182,6 +182,8 @@ backup:
   secret: ""
   # An existing PersistentVolumeClaim. The backups go into a directory that is named after the release.
   claim: ""
+  # Also run a pod that archives the logs there, for point-in-time restores. A claim must then be ReadWriteMany.
+  archiveLog: false
 
 nodeSelector: {}
 tolerations: []

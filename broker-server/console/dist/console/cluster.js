@@ -180,6 +180,17 @@ function Backups({ status }) {
   ] }) });
 }
 
+// src/screens/cluster/log-readers.tsx
+var BEHIND_MILLIS = 6e4;
+function LogReaders({ readers }) {
+  return a($, { children: readers.map((reader) => a(Card, { title: "Log archive", children: a(Facts, { children: [
+    a(Fact, { label: "Location", children: a(Text, { children: reader.name }) }),
+    a(Fact, { label: "Complete until", children: a(Status, { severity: reader.behindMillis > BEHIND_MILLIS ? "LOOK" : "WELL", children: reader.markMillis > 0 ? a(Time, { millis: reader.markMillis }) : "Waiting for its first backup" }) }),
+    a(Fact, { label: "Behind by", children: duration(Math.round(reader.behindMillis / 1e3)) }),
+    reader.gapMillis > 0 && a(Fact, { label: "Last gap", children: a(Time, { millis: reader.gapMillis }) })
+  ] }) }, reader.name)) });
+}
+
 // src/screens/cluster/node.tsx
 var LABELS = { drain: "Drain and stop", add: "Add back", rest: "Remove temporarily", remove: "Remove permanently" }, LEAST_FREE = 0.2, MOST_INDEX = 0.8;
 function actsOf({ node, cluster }) {
@@ -353,6 +364,7 @@ function Cluster() {
           members.length === 1 && a(Notice, { children: "This cluster has one node, so your data is not replicated. With three nodes, the cluster survives the failure of any one." }),
           a(Replicas, { cluster, members }),
           a(Backups, { status: cluster.backups }),
+          a(LogReaders, { readers: cluster.logReaders }),
           a(Security, { members, encrypted: !!poll.data?.encrypted })
         ] }) }),
         cluster && open === "settings" && a(SettingsDialog, { cluster, zones, may, onClose: close }),

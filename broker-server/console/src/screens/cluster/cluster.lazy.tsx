@@ -7,6 +7,7 @@ import { usePoll } from "../../poll";
 import { useMay } from "../../session";
 import { type NodeAct, NodeDialog, SettingsDialog } from "./acts";
 import { Backups } from "./backups";
+import { LogReaders } from "./log-readers";
 import { NodeCard } from "./node";
 import { Replicas } from "./replicas";
 import { Security } from "./security";
@@ -71,6 +72,7 @@ export function Cluster() {
               )}
               <Replicas cluster={cluster} members={members} />
               <Backups status={cluster.backups} />
+              <LogReaders readers={cluster.logReaders} />
               <Security members={members} encrypted={!!poll.data?.encrypted} />
             </>
           )

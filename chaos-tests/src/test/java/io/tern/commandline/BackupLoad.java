@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /**
  * Load whose messages keep crossing between partitions and are never deleted: sends to a queue
  * whose messages become dead letters, publishes to a topic with several queues. Knows when each was
- * acknowledged. For {@link BackupTest}.
+ * acknowledged. For the tests of backups.
  */
 final class BackupLoad implements AutoCloseable {
   static final String WORK = "work";
@@ -162,6 +162,27 @@ final class BackupLoad implements AutoCloseable {
     }
     queues.values().forEach(SqsClient::close);
     topics.values().forEach(SnsClient::close);
+  }
+
+  /** Empties the queues: they have these messages, none twice, and no fan-out is half done. */
+  static void assertWhole(URI endpoint, List<String> expected) {
+    Map<String, Integer> sent = drain(endpoint, List.of(WORK, DEAD));
+    assertThat(sent).containsKeys(keys(expected, "sent-"));
+    assertThat(sent.values()).as("none twice").containsOnly(1);
+    List<Map<String, Integer>> copies =
+        SUBSCRIBED.parallelStream().map(queue -> drain(endpoint, List.of(queue))).toList();
+    assertThat(copies.getFirst()).containsKeys(keys(expected, "published-"));
+    assertThat(copies.getFirst().values()).as("no notification twice").containsOnly(1);
+    assertThat(copies).as("the same in every queue").containsOnly(copies.getFirst());
+    System.out.printf(
+        "%d messages expected; found %d sent, and %d published in each queue%n",
+        expected.size(), sent.size(), copies.getFirst().size());
+  }
+
+  static String[] keys(List<String> all, String start) {
+    String[] keys = all.stream().filter(key -> key.startsWith(start)).toArray(String[]::new);
+    assertThat(keys).isNotEmpty();
+    return keys;
   }
 
   /** Takes all messages out of these queues and counts how often each was there. */

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +38,7 @@ class BackupTest {
       expected.addAll(backUpUnderLoad(one, "b", second));
     }
     try (TernCluster three = restored("backup-again", 3, second)) {
-      assertHolds(three.endpoints().getLast(), expected);
+      BackupLoad.assertWhole(three.endpoints().getLast(), expected);
     }
   }
 
@@ -60,7 +58,7 @@ class BackupTest {
       }
     }
     try (TernCluster one = restored("backup-killed", 1, place)) {
-      assertHolds(one.endpoints().getFirst(), expected);
+      BackupLoad.assertWhole(one.endpoints().getFirst(), expected);
     }
   }
 
@@ -95,25 +93,5 @@ class BackupTest {
           };
           new Tern(Map.of()).run(line).done();
         });
-  }
-
-  private static void assertHolds(URI endpoint, List<String> expected) {
-    Map<String, Integer> sent =
-        BackupLoad.drain(endpoint, List.of(BackupLoad.WORK, BackupLoad.DEAD));
-    assertThat(sent).containsKeys(keys(expected, "sent-"));
-    assertThat(sent.values()).as("none twice").containsOnly(1);
-    BackupLoad.SUBSCRIBED.parallelStream()
-        .forEach(queue -> {
-          Map<String, Integer> copies = BackupLoad.drain(endpoint, List.of(queue));
-          assertThat(copies).as(queue).containsKeys(keys(expected, "published-"));
-          assertThat(copies.values()).as("none twice in " + queue).containsOnly(1);
-        });
-  }
-
-  private static String[] keys(List<String> all, String start) {
-    Predicate<String> ofKind = key -> key.startsWith(start);
-    String[] keys = all.stream().filter(ofKind).toArray(String[]::new);
-    assertThat(keys).isNotEmpty();
-    return keys;
   }
 }

@@ -47,19 +47,15 @@ public final class Tern {
       Path out = folder.resolve("out");
       Path err = folder.resolve("err");
       Path in = Files.writeString(folder.resolve("in"), input);
-      List<String> line = new ArrayList<>(List.of(SCRIPT.toString()));
-      line.addAll(List.of(arguments));
-      ProcessBuilder builder =
-          new ProcessBuilder(line)
+      Process process =
+          builder(arguments)
               .redirectInput(in.toFile())
               .redirectOutput(out.toFile())
-              .redirectError(err.toFile());
-      builder.environment().putAll(environment);
-      builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-      Process process = builder.start();
+              .redirectError(err.toFile())
+              .start();
       if (!process.waitFor(endsWithinSeconds, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IllegalStateException(line + " does not end");
+        throw new IllegalStateException(List.of(arguments) + " does not end");
       }
       return new Outcome(process.exitValue(), text(out), text(err));
     } catch (IOException e) {
@@ -68,6 +64,21 @@ public final class Tern {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Starts a command that runs until it is stopped. All that it prints goes into that file. */
+  Process start(Path output, String... arguments) throws IOException {
+    CommandCache.ensure();
+    return builder(arguments).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
+  private ProcessBuilder builder(String... arguments) {
+    List<String> line = new ArrayList<>(List.of(SCRIPT.toString()));
+    line.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(line);
+    builder.environment().putAll(environment);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    return builder;
   }
 
   private static String text(Path file) throws IOException {

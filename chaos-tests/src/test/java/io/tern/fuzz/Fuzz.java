@@ -2,6 +2,7 @@ package io.tern.fuzz;
 
 import io.tern.command.imports.ImportInput;
 import io.tern.disk.RecordInput;
+import io.tern.node.backup.LogObjectFile;
 import io.tern.node.outbound.BucketListing;
 import io.tern.node.sqs.HandleInput;
 import io.tern.node.testmode.Parameters;
@@ -58,6 +59,7 @@ public final class Fuzz {
     RECORDS(RecordInput::read),
     LISTINGS(input -> BucketListing.parse(text(input), "tern/")),
     EVENTS(Fuzz::events),
+    ARCHIVE(LogObjectFile::decode),
     ACCESS(input -> AccessInput.read(text(input)));
 
     @SuppressWarnings("ImmutableEnumChecker") // It has no state.

@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.commandline.Archiver;
 import io.tern.commandline.Tern;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.ConsoleGrpc;
@@ -187,6 +188,39 @@ class TieredStorageTest {
       assertThat(minio.segments()).hasSizeGreaterThan(original.size());
       stream.delete();
       patiently().untilAsserted(() -> assertThat(minio.segments()).isEqualTo(original));
+    }
+  }
+
+  /** The backup has no records; the log has them, and that they moved to the bucket. */
+  @Test
+  void aStreamThatWasDeletedByMistakeIsRestoredToAPointInTime() throws IOException {
+    String[] bucket = minio.create();
+    Tern tern = new Tern(Map.of());
+    String set = folder.resolve("set").toString();
+    ClusterSpec original =
+        ClusterSpec.ofNodes("tiering-archived", 1)
+            .withFlags(bucket)
+            .withFlags("--tier-local-retention=1s");
+    String until;
+    try (TernCluster cluster = TernCluster.start(original);
+        Archiver archiver = new Archiver(tern, cluster, set);
+        NumberedRecords stream = new NumberedRecords(cluster.grpcTargets().getFirst(), 0)) {
+      archiver.awaitNow();
+      stream.create();
+      stream.write(4);
+      awaitEmptyDisks(cluster);
+      until = "--until=" + Instant.ofEpochMilli(archiver.awaitNow());
+      stream.delete();
+      archiver.awaitNow();
+    }
+    try (TernCluster cluster =
+            TernCluster.start(
+                ClusterSpec.ofNodes("tiering-undone", 1).withFlags(bucket),
+                (_, data) -> tern.run("cluster", "restore", set, until, "--data=" + data).done());
+        NumberedRecords stream = new NumberedRecords(cluster.grpcTargets().getFirst(), 4)) {
+      stream.verify();
+      assertThat(metric(cluster.node(0), "tern_tier_downloaded_bytes_total"))
+          .isGreaterThan(4_000_000);
     }
   }
 

@@ -30,6 +30,8 @@ class MonitoringTest {
           "TernCertificateEnds",
           "TernMasterKeyUnusable",
           "TernBackupOverdue",
+          "TernLogArchiveBehind",
+          "TernLogArchiveGap",
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
           "TernStreamQuotaFillsUp",

@@ -143,12 +143,19 @@ class PackagesTest {
       throws IOException {
     PrintedCommands page = PrintedCommands.of("docs/scheduled-backups.md");
     server.run("! systemctl is-enabled tern-backup.timer");
-    assertThat(server.run("systemd-analyze verify tern-backup.timer tern-backup.service"))
+    assertThat(
+            server.run(
+                "systemd-analyze verify tern-backup.timer tern-backup.service tern-log-archive.service"))
         .isEmpty();
     assertThat(server.run(page.block("## With systemd"))).contains("every file matches");
     server.run(upgrade + "\nsystemctl is-active tern-backup.timer");
     caller.awaitReady();
     server.run("runuser -u tern -- tern cluster backup /var/backups/tern/scheduled --verify");
+    server.run("systemctl start tern-log-archive");
+    server.run(
+        "timeout 120 sh -c 'until tern cluster log-readers --output json | grep -q mark; do sleep 1; done'");
+    server.run(
+        "systemctl stop tern-log-archive; tern cluster log-readers --remove /var/backups/tern/scheduled");
     server.run("systemctl disable --now tern-backup.timer; rm -r /var/backups/tern");
   }
 

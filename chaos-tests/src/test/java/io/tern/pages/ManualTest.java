@@ -28,7 +28,7 @@ class ManualTest {
     "rollback, upgrades.md",
     "high availability, concepts.md",
     "replication, concepts.md",
-    "disaster recovery, backup.md",
+    "disaster recovery, disaster-recovery.md",
     "retention, limits.md",
     "quota, limits.md",
     "Prometheus, metrics.md"

@@ -44,6 +44,11 @@ class WalksTest {
     walk("links");
   }
 
+  @Test
+  void recovery() throws Exception {
+    walk("recovery");
+  }
+
   @Tag("nightly")
   @Test
   void extras() throws Exception {

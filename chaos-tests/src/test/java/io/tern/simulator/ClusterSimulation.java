@@ -106,6 +106,10 @@ final class ClusterSimulation {
         : AMPLE_BYTES;
   }
 
+  List<RaftGroup> groups() {
+    return cluster.groups();
+  }
+
   Summary run() {
     cluster.start();
     for (int i = 0; i < CLIENTS; i++) {

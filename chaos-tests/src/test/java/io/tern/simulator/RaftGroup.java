@@ -77,6 +77,11 @@ final class RaftGroup implements CheckedPartition {
     return members;
   }
 
+  /** All that was committed. */
+  List<SimulatedLogs.Slot> slots() {
+    return archive.stream().map(each -> SimulatedLogs.Slot.of(each.logged(), each.hash())).toList();
+  }
+
   int majority() {
     return members.size() / 2 + 1;
   }

@@ -199,6 +199,30 @@ tests:
           - exp_labels: {severity: warning, job: tern, instance: n1}
             exp_annotations:
               summary: A certificate of n1 expires within a week. After that, new connections fail.
+  # The archiver stops after ten minutes, and later begins again with a gap.
+  - interval: 1m
+    input_series:
+      - series: tern_log_reader_behind_seconds{job="tern",instance="n1"}
+        values: 5x9 65+60x9 5x10
+      - series: tern_log_reader_gaps{job="tern",instance="n1"}
+        values: 0x19 1x10
+    alert_rule_test:
+      - alertname: TernLogArchiveBehind
+        eval_time: 12m
+      - alertname: TernLogArchiveBehind
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A log archive is more than a minute behind, so the latest changes could not be restored.
+      - alertname: TernLogArchiveGap
+        eval_time: 17m
+      - alertname: TernLogArchiveGap
+        eval_time: 22m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A log archive has a gap, and the times in it cannot be restored.
   # No schedule; a schedule that has never succeeded; a backup, which then gets too old.
   - interval: 1m
     input_series:

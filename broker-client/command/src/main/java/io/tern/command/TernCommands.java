@@ -23,6 +23,7 @@ import io.tern.command.cluster.DrainNode;
 import io.tern.command.cluster.EncryptionStatus;
 import io.tern.command.cluster.RemoveNode;
 import io.tern.command.cluster.RotateDataKey;
+import io.tern.command.cluster.ShowLogReaders;
 import io.tern.command.cluster.ShowOverview;
 import io.tern.command.imports.ImportCommand;
 import io.tern.command.output.CommandFailure;
@@ -149,6 +150,7 @@ public final class TernCommands {
     leaves.add(Branch.Leaf.of("remove", () -> new RemoveNode(console)));
     leaves.add(Branch.Leaf.of("drain", () -> new DrainNode(console)));
     leaves.add(Branch.Leaf.of("settings", () -> new ChangeSettings(console)));
+    leaves.add(Branch.Leaf.of("log-readers", () -> new ShowLogReaders(console)));
     leaves.addAll(others);
     return new Branch.Group(
         "cluster", "Manages a cluster's nodes, partitions, backups and certificates.", leaves);

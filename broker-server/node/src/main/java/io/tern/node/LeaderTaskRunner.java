@@ -48,6 +48,7 @@ final class LeaderTaskRunner implements TermListener {
   @Override
   public void machineOpened(PartitionId partition, AppliedIndex index, ReplicatedMachine machine) {
     if (partition.isCatalogue()) {
+      mirror.reaches(index.index());
       mirror.opened(machine);
     }
   }
@@ -70,6 +71,7 @@ final class LeaderTaskRunner implements TermListener {
       AppliedEntry entry,
       ReplicatedMachine machine) {
     if (partition.isCatalogue()) {
+      mirror.reaches(index.index());
       mirror.entryApplied(entry);
     }
     Running now = running.get(partition);

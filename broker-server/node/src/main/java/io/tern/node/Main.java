@@ -5,6 +5,7 @@ import io.tern.command.ServeWord;
 import io.tern.command.TernCommands;
 import io.tern.command.output.Console;
 import io.tern.node.backup.BackupCommand;
+import io.tern.node.backup.RescueCommand;
 import io.tern.node.backup.RestoreCommand;
 import io.tern.node.config.OptionSources;
 import io.tern.node.config.WallClock;
@@ -43,7 +44,10 @@ public final class Main {
         List.of(new Branch.Leaf(ServeWord.NAME, () -> serve(services))),
         List.of(
             new Branch.Leaf("backup", () -> new CommandLine(new BackupCommand(console))),
-            new Branch.Leaf("restore", () -> new CommandLine(new RestoreCommand(console))),
+            new Branch.Leaf(
+                "restore", () -> new CommandLine(new RestoreCommand(console, Services.machines()))),
+            new Branch.Leaf(
+                "rescue", () -> new CommandLine(new RescueCommand(console, Services.machines()))),
             new Branch.Leaf(
                 "certificates",
                 () ->

@@ -71,6 +71,7 @@ final class NodeMembers {
   private final CatalogueListeners listeners;
   private final Registration registration;
   private final ClusterOperations operations;
+  private final NodeLogs logs;
   private final Supplier<ControllerTask> controllers;
 
   /**
@@ -126,6 +127,7 @@ final class NodeMembers {
             mirror::cluster,
             refused);
     this.operations = operations(raft, mirror, router, clock);
+    this.logs = NodeLogs.of(raft, mirror, router, clock);
     this.controllers =
         () -> new ControllerTask(mirror::cluster, config.members(), work, router, clock);
   }
@@ -154,6 +156,7 @@ final class NodeMembers {
     PeriodicTask.start(timer, ClusterLimits.LOOK_MILLIS, round);
     reach.show(metrics);
     operations.backups().show(metrics);
+    logs.readers().show(metrics);
     PeriodicTask.start(
         timer, "checking which nodes are reachable", Limits.METERS_MILLIS, reach::look);
     PeriodicTask.start(timer, "watching the disks", DiskLimits.DISK_WATCH_MILLIS, this::watchDisks);
@@ -174,11 +177,17 @@ final class NodeMembers {
     }
   }
 
-  /** Gives the catalogue's term its controller, before it begins. */
+  /** Gives a term its controller or its stamp, before it begins. */
   void join(LeaderTerm term) {
     if (term.partition().isCatalogue()) {
       term.add(controllers.get());
+    } else {
+      term.add(logs.newStamp());
     }
+  }
+
+  NodeLogs logs() {
+    return logs;
   }
 
   /** The peers of the other nodes, without those that have left. */
@@ -220,6 +229,11 @@ final class NodeMembers {
   ClusterReport.Sources sources(
       CatalogueMirror mirror, Function<PartitionId, Optional<String>> leader) {
     return new ClusterReport.Sources(
-        mirror::cluster, work::standing, leader, mirror::queuesIn, operations.backups()::status);
+        mirror::cluster,
+        work::standing,
+        leader,
+        mirror::queuesIn,
+        operations.backups()::status,
+        logs.readers()::all);
   }
 }

@@ -8,9 +8,12 @@ import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.cloudwatch.CloudWatchService;
+import io.tern.node.deliverystreams.DeliveryStreamDirectory;
+import io.tern.node.mappings.StreamMappings;
 import io.tern.node.dynamodb.DynamoService;
 import io.tern.node.firehose.FirehoseService;
 import io.tern.node.iam.IamService;
+import io.tern.node.items.ItemMachine;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.lambda.LambdaService;
 import io.tern.node.links.Links;
@@ -19,8 +22,10 @@ import io.tern.node.partition.Tenant;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.raft.MachineFactory;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
+import io.tern.node.shards.ShardMachine;
 import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.sts.StsService;
@@ -40,8 +45,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The list of services. A new one needs its module in this module's pom.xml, and a line here. */
+/**
+ * The list of services. A new one needs its module in this module's pom.xml, and a line here. If it
+ * stores something, it also needs one in {@link #STORAGES}.
+ */
 final class Services implements AutoCloseable {
+  /** The state of all services, for the commands that replay logs without a node. */
+  private static final List<ServiceStorage<?, ?, ?, ?>> STORAGES =
+      List.of(ShardMachine.STORAGE, ItemMachine.STORAGE, DeliveryStreamDirectory.STORAGE, StreamMappings.STORAGE);
+
   private final SqsService sqs;
   private final SnsService sns;
   private final Applications applications;
@@ -96,12 +108,24 @@ final class Services implements AutoCloseable {
     services.add(lambda);
     services.add(new WebhookService(node, access.webhooks(node)));
     services.add(new CloudWatchService());
+    services.forEach(Services::requireListed);
     for (Service.Factory factory : additional) {
       services.add(factory.create(node));
     }
     all = List.copyOf(services);
     all.forEach(Service::checkLimits);
     all.forEach(service -> service.registerMetrics(node.metrics()));
+  }
+
+  private static void requireListed(Service service) {
+    if (!service.storage().stream().allMatch(STORAGES::contains)) {
+      throw new IllegalStateException(
+          "Services.STORAGES lacks the storage of " + service.getClass().getSimpleName());
+    }
+  }
+
+  static MachineFactory machines() {
+    return MachineFactory.withServices(STORAGES);
   }
 
   List<Service> all() {

@@ -362,6 +362,7 @@ public final class TernNode {
         new Departures(config.nodeId(), departure, departures),
         new BackupCalls(
             router::term, raft::prepareCheckpoint, preparer(), raft::pinCheckpoint, clock),
+        members.logs().feeds(),
         access.authenticator(),
         authorizer,
         access.api(this::caughtUp, router, services.tables(), resolvers));

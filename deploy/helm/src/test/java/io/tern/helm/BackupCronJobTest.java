@@ -41,6 +41,19 @@ class BackupCronJobTest {
   }
 
   @Test
+  void oneMorePodArchivesTheLogInTheSameSet() throws IOException {
+    String values = "backup: {enabled: true, claim: mine, archiveLog: true}\n";
+    Rendered rendered = Rendered.of(Files.writeString(scratch.resolve("values.yaml"), values));
+    assertThat(KubernetesSchemas.problem(rendered.first("Deployment"))).isEmpty();
+    assertThat(Chart.map(rendered.at("Deployment", "spec", "template", "metadata", "labels")))
+        .containsAllEntriesOf(
+            Chart.map(rendered.at("Deployment", "spec", "selector", "matchLabels")));
+    assertThat(
+            ofContainer(Chart.map(rendered.at("Deployment", "spec", "template", "spec")), "args"))
+        .containsExactly("cluster", "backup", "/backups/tern", "--follow", "--endpoint=tern:9328");
+  }
+
+  @Test
   void aClaimIsMountedAndTlsIsUsed() throws IOException {
     Map<String, Object> pod =
         pod(

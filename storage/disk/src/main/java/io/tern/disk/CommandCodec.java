@@ -3,6 +3,7 @@ package io.tern.disk;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import io.tern.proto.log.LogEntry;
 import io.tern.proto.log.LoggedCommand;
 import io.tern.state.Command;
@@ -33,10 +34,16 @@ public final class CommandCodec {
 
   /** The same entry from commands that were encoded one by one, by their callers' threads. */
   public static byte[] encode(EntryTime time, List<byte[]> encodedCommands) {
+    return encode(time, 0, encodedCommands);
+  }
+
+  /** The same with the index of the catalogue that its leader knew; 0 writes none. */
+  public static byte[] encode(EntryTime time, long catalogueIndex, List<byte[]> encodedCommands) {
     LogEntry head =
         LogEntry.newBuilder()
             .setQueueMillis(time.queueMillis())
             .setWallMillis(time.wallMillis())
+            .setCatalogueIndex(catalogueIndex)
             .build();
     int bytes = head.getSerializedSize();
     for (byte[] command : encodedCommands) {
@@ -87,6 +94,22 @@ public final class CommandCodec {
       return new Entry(new EntryTime(words.getQueueMillis(), words.getWallMillis()), commands);
     } catch (IOException e) {
       throw new UnreadableBytes("A log entry of " + bytes + " bytes is damaged.", e);
+    }
+  }
+
+  /** The index of the catalogue in an entry that can be decoded; 0 if it has none. */
+  public static long catalogueIndex(byte[] entry) {
+    CodedInputStream in = CodedInputStream.newInstance(entry);
+    try {
+      for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+        if (WireFormat.getTagFieldNumber(tag) == LogEntry.CATALOGUE_INDEX_FIELD_NUMBER) {
+          return in.readInt64();
+        }
+        var _ = in.skipField(tag);
+      }
+      return 0;
+    } catch (IOException e) {
+      throw new UnreadableBytes("A log entry of " + entry.length + " bytes is damaged.", e);
     }
   }
 

@@ -46,6 +46,10 @@ public enum Logic {
   MAPPINGS(14, "2026-12-27", "The log may hold event source mappings and their positions."),
   WEBHOOKS(15, "2026-12-27", "The log may hold the definitions of webhooks."),
   LINKS(16, "2026-12-27", "The catalogue may define remotes and links, which every node runs."),
+  LOG_READERS(
+      17,
+      "2026-12-27",
+      "The catalogue may hold readers of the logs, and entries carry the catalogue's index."),
   BACKUP_RECORD(18, "2026-12-27", "The catalogue may hold the time of the newest backup.");
 
   private final int level;

@@ -36,7 +36,8 @@ public final class AuditLog {
   private static final Logger DATA = LoggerFactory.getLogger("audit.data");
 
   /** Fields that say what a call is about whose rights name none. */
-  private static final List<String> TARGETS = List.of("name", "node_id", "mode", "role_arn");
+  private static final List<String> TARGETS =
+      List.of("name", "node_id", "mode", "role_arn", "reader");
 
   private static final String CALL = "operation={} target={} caller={} result={} key={}";
   private static final String CALL_FOR_ROLE =

@@ -42,7 +42,7 @@ public final class BackupCommand implements Callable<Integer> {
       paramLabel = "PLACE",
       description =
           "A local directory, or the URL of an S3-compatible bucket with a prefix. It must"
-              + " not contain a backup yet, except with --keep or --verify.")
+              + " not contain a backup yet, except with --keep, --verify or --follow.")
   private String place = "";
 
   @CommandLine.Option(
@@ -80,6 +80,14 @@ public final class BackupCommand implements Callable<Integer> {
               + " setting stays as it is.")
   private @Nullable Seconds maxAge;
 
+  @CommandLine.Option(
+      names = "--follow",
+      description =
+          "Runs until it is stopped, and archives the cluster's logs in the backup set PLACE every"
+              + " five seconds, for 'tern cluster restore --until'. It takes a backup first if the"
+              + " archive needs one.")
+  private boolean follow;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public BackupCommand(Console console) {
@@ -89,6 +97,11 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     checkOptions();
+    if (follow) {
+      BackupStore set = store(place);
+      ManifestFile.requireAbsent(set);
+      return new LogFollower(console, client, set).run();
+    }
     if (verify && keep == null) {
       new Verification(console).run(place, store(place), client.output());
       return 0;
@@ -99,10 +112,7 @@ public final class BackupCommand implements Callable<Integer> {
       job.expect(maxAge == null ? DEFAULT_MAX_AGE_SECONDS : maxAge.count());
     }
     BackupStore target = store(place);
-    if (ManifestFile.isIn(target)) {
-      throw CommandFailure.refused(
-          "a backup already exists there, see " + target.show(ManifestFile.NAME));
-    }
+    ManifestFile.requireAbsent(target);
     Answer answer =
         keep == null
             ? single(job, target)
@@ -118,6 +128,10 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
+    if (follow && (keep != null || verify || base != null || maxAge != null)) {
+      throw CommandFailure.usage(
+          "--follow only archives the log; run --keep, --verify, --base and --max-age separately");
+    }
     if (keep != null && (keep < 1 || keep > ClusterLimits.BACKUPS_KEPT)) {
       throw CommandFailure.usage(
           "--keep must be from 1 to " + ClusterLimits.BACKUPS_KEPT + ", not " + keep);

@@ -88,6 +88,12 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
   /** The names that begin with the prefix and have files below them, in ascending order. */
   List<String> children(String prefix) throws IOException;
 
+  /** The names of the files directly in it, in ascending order. */
+  List<String> files() throws IOException;
+
+  /** Where it is, in one spelling, whatever the working directory. */
+  String location();
+
   /** Removes all files below that name. */
   void deleteTree(String name) throws IOException;
 }

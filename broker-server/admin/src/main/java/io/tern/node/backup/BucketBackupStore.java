@@ -110,6 +110,17 @@ final class BucketBackupStore implements BackupStore {
     return List.copyOf(children);
   }
 
+  /** The pieces of a file are objects below its name. */
+  @Override
+  public List<String> files() throws IOException {
+    return children("");
+  }
+
+  @Override
+  public String location() {
+    return bucket.url("").replaceFirst("/$", "");
+  }
+
   @Override
   public void deleteTree(String name) throws IOException {
     eachObject(name + "/", object -> repeat(() -> bucket.delete(object)));

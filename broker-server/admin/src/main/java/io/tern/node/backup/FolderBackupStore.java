@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,13 +140,27 @@ final class FolderBackupStore implements BackupStore {
   }
 
   @Override
+  public String location() {
+    return folder.toAbsolutePath().normalize().toString();
+  }
+
+  @Override
+  public List<String> files() throws IOException {
+    return names(Files::isRegularFile, "");
+  }
+
+  @Override
   public List<String> children(String prefix) throws IOException {
+    return names(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS), prefix);
+  }
+
+  private List<String> names(Predicate<Path> kind, String prefix) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> entries = Files.list(folder)) {
       return entries
-          .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
+          .filter(kind)
           .map(entry -> String.valueOf(entry.getFileName()))
           .filter(name -> name.startsWith(prefix))
           .sorted()

@@ -39,6 +39,12 @@ final class ManifestFile {
     }
   }
 
+  static void requireAbsent(BackupStore place) throws IOException {
+    if (isIn(place)) {
+      throw CommandFailure.refused("a backup already exists there, see " + place.show(NAME));
+    }
+  }
+
   static void write(BackupStore place, BackupManifest manifest) throws IOException {
     // A comment, so that the format stays the same for older versions.
     String text =

@@ -6,6 +6,8 @@ import io.tern.command.output.ProgressBar;
 import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
+import io.tern.disk.StorageFailure;
+import io.tern.disk.UnreadableBytes;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
 import io.tern.node.raft.RestoredReplica;
@@ -14,15 +16,21 @@ import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ResourceKind;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node's data folder from a backup, partition by partition. Every byte is compared with its
@@ -31,24 +39,36 @@ import java.util.zip.CheckedOutputStream;
 final class Restore {
   private static final long MEBIBYTE = 1024 * 1024;
 
+  /**
+   * What was restored.
+   *
+   * @param markMillis everything that was acknowledged before this time is there
+   */
+  record Result(int partitions, long markMillis) {}
+
   private final BackupStore place;
+  private final @Nullable PointInTime later;
   private final ProgressBar progress;
   private final BackupAccess access = new BackupAccess();
   private long allBytes;
   private long doneBytes;
+  private Result result = new Result(0, 0);
 
-  Restore(BackupStore place, ProgressBar progress) {
+  /**
+   * @param later replays the log after the backup; null to restore the backup as it is
+   */
+  Restore(BackupStore place, @Nullable PointInTime later, ProgressBar progress) {
     this.place = place;
+    this.later = later;
     this.progress = progress;
   }
 
-  /** Returns what the backup was; leaves nothing behind when it fails. */
-  BackupManifest into(Path data, String nodeId) throws IOException {
+  /** Leaves nothing behind when it fails. */
+  Result into(Path data, String nodeId) throws IOException {
     BackupManifest manifest = ManifestFile.read(place);
     allBytes = BackupRun.bytes(manifest);
-    int dataPartitions = manifest.getPartitionsCount() - 1;
-    NodeFolder.restore(data, nodeId, dataPartitions, () -> fill(data, nodeId, manifest));
-    return manifest;
+    NodeFolder.restore(data, nodeId, () -> fill(data, nodeId, manifest));
+    return result;
   }
 
   /** Who could call the cluster of the backup; known after {@link #into}. */
@@ -61,21 +81,23 @@ final class Restore {
     Path incoming = data.resolve("restoring");
     Bytes keyring = Bytes.EMPTY;
     try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL)) {
-      for (BackupCheckpoint partition : manifest.getPartitionsList()) {
-        PrivateFolders.create(incoming);
-        Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
-        for (BackupFile file : partition.getFilesList()) {
-          copy(partition.getPartition(), file, checkpoint);
-          advance(file.getBytes());
-        }
-        PartitionId id = new PartitionId(partition.getPartition());
-        SegmentRestore.into(
-            RestoredReplica.segmentFolder(data, id), place, partition, checkpoint, this::advance);
-        Bytes found = RestoredReplica.make(data, nodeId, id, checkpoint, rocks, access::keeps);
-        keyring = id.isCatalogue() ? found : keyring;
-        delete(incoming);
+      PrivateFolders.create(incoming);
+      PointInTime.State state =
+          new PointInTime.State(download(data, incoming, manifest), manifest.getMarkMillis());
+      if (later != null) {
+        progress.end();
+        state = later.replay(data, incoming, state.checkpoints(), rocks, progress);
       }
-      return new NodeFolder.Restored(keyring, access.mode().text());
+      List<Path> checkpoints = state.checkpoints();
+      for (int number = 0; number < checkpoints.size(); number++) {
+        PartitionId id = new PartitionId(number);
+        Bytes found =
+            RestoredReplica.make(data, nodeId, id, checkpoints.get(number), rocks, this::keeps);
+        keyring = id.isCatalogue() ? found : keyring;
+      }
+      delete(incoming);
+      result = new Result(checkpoints.size(), state.markMillis());
+      return new NodeFolder.Restored(keyring, access.mode().text(), checkpoints.size() - 1);
     } catch (IOException | RuntimeException failure) {
       for (String made : List.of("restoring", "partitions", "raft")) {
         delete(data.resolve(made));
@@ -86,14 +108,36 @@ final class Restore {
     }
   }
 
-  private static RuntimeException inOneLine(Exception failure) throws IOException {
+  /** Puts the segments into their place, and returns the checkpoints by number. */
+  private List<Path> download(Path data, Path incoming, BackupManifest manifest)
+      throws IOException {
+    List<Path> checkpoints = new ArrayList<>();
+    for (BackupCheckpoint partition : manifest.getPartitionsList()) {
+      Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
+      for (BackupFile file : partition.getFilesList()) {
+        copy(partition.getPartition(), file, checkpoint);
+        advance(file.getBytes());
+      }
+      PartitionId id = new PartitionId(partition.getPartition());
+      SegmentRestore.into(
+          RestoredReplica.segmentFolder(data, id), place, partition, checkpoint, this::advance);
+      checkpoints.add(checkpoint);
+    }
+    return checkpoints;
+  }
+
+  /** The log of the new cluster is another one, which no reader of the old one may continue. */
+  private boolean keeps(ResourceDefinition resource) {
+    return resource.key().kind() != ResourceKind.LOG_READER && access.keeps(resource);
+  }
+
+  static RuntimeException inOneLine(Exception failure) throws IOException {
     return switch (failure) {
       case IOException io -> throw io;
-      case DamagedCheckpoint damaged ->
-          new CommandFailure(Exit.FAILED, String.valueOf(damaged.getMessage()), damaged);
+      case UncheckedIOException io -> throw Objects.requireNonNull(io.getCause());
       // A newer version's data says so.
-      case IllegalStateException newer ->
-          new CommandFailure(Exit.FAILED, String.valueOf(newer.getMessage()), newer);
+      case DamagedCheckpoint _, StorageFailure _, UnreadableBytes _, IllegalStateException _ ->
+          new CommandFailure(Exit.FAILED, String.valueOf(failure.getMessage()), failure);
       case RuntimeException other -> other;
       default -> new IllegalStateException(failure);
     };

@@ -1,17 +1,22 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
+import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
+import io.tern.command.output.Exit;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.encryption.DecryptedKeyring;
-import io.tern.proto.cluster.BackupManifest;
+import io.tern.node.raft.MachineFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code tern cluster restore}. */
@@ -26,13 +31,18 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern cluster restore /var/backups/tern/monday --data /var/lib/tern --node-id n1",
+      "",
+      "  tern cluster restore /var/backups/tern/daily --until 2026-03-01T14:00:00Z --data /var/lib/tern",
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Console console;
+  private final MachineFactory machines;
 
   @CommandLine.Parameters(
       paramLabel = "PLACE",
-      description = "The location of the backup: a local directory, or the URL of a bucket.")
+      description =
+          "The location of the backup: a local directory, or the URL of a bucket. Of a backup set,"
+              + " the newest backup is restored.")
   private String place = "";
 
   @CommandLine.Option(
@@ -48,6 +58,14 @@ public final class RestoreCommand implements Callable<Integer> {
   private String nodeId = "n1";
 
   @CommandLine.Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description =
+          "Restores the state at this time, such as 2026-03-01T14:00:00Z, from a backup set with a"
+              + " log archive. Give every node the same time.")
+  private @Nullable String until;
+
+  @CommandLine.Option(
       names = "--output",
       paramLabel = "FORMAT",
       defaultValue = "table",
@@ -55,15 +73,20 @@ public final class RestoreCommand implements Callable<Integer> {
           "The output format: table, or json for a single JSON document (default: table).")
   private OutputFormat output = OutputFormat.TABLE;
 
-  public RestoreCommand(Console console) {
+  public RestoreCommand(Console console, MachineFactory machines) {
     this.console = console;
+    this.machines = machines;
   }
 
   @Override
   public Integer call() throws IOException {
-    Restore restore = new Restore(BackupStore.of(place, System.getenv()), ProgressBar.on(console));
-    BackupManifest manifest = restore.into(data.toAbsolutePath(), nodeId);
-    String mark = Instant.ofEpochMilli(manifest.getMarkMillis()).toString();
+    BackupStore location = BackupStore.of(place, System.getenv());
+    PointInTime later = until == null ? null : PointInTime.find(location, millis(until), machines);
+    BackupStore backup =
+        later == null ? BackupSet.resolve(location, Long.MAX_VALUE) : later.backup();
+    Restore restore = new Restore(backup, later, ProgressBar.on(console));
+    Restore.Result restored = restore.into(data.toAbsolutePath(), nodeId);
+    String mark = Instant.ofEpochMilli(restored.markMillis()).toString();
     String masterKey = DecryptedKeyring.parse(NodeFolder.keyringOf(data)).getMasterKey();
     String needs =
         masterKey.isEmpty()
@@ -71,18 +94,31 @@ public final class RestoreCommand implements Callable<Integer> {
             : "; it is encrypted, and starts only with the master key " + masterKey;
     Answer.of(
             "%s is ready for node %s: %d partitions as of %s%s"
-                .formatted(data, nodeId, manifest.getPartitionsCount(), mark, needs),
+                .formatted(data, nodeId, restored.partitions(), mark, needs),
             Value.fields()
                 .with("data", data.toString())
                 .with("nodeId", nodeId)
                 .with("mark", mark)
                 .withIf(!masterKey.isEmpty(), "masterKey", masterKey)
-                .with("markMillis", manifest.getMarkMillis())
-                .with("partitions", manifest.getPartitionsCount())
+                .with("markMillis", restored.markMillis())
+                .with("partitions", restored.partitions())
                 .with("accessMode", restore.access().mode().text())
                 .with("activeKeys", restore.access().activeKeys()))
         .andLine(restore.access().summary())
         .print(output, console.out());
     return 0;
+  }
+
+  /** There is no "latest" and no age: on each node they would mean another time. */
+  private static long millis(String time) {
+    try {
+      return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException mistake) {
+      throw new CommandFailure(
+          Exit.USAGE,
+          "--until must be a time with its zone, such as 2026-03-01T14:00:00Z;"
+              + " \"tern cluster backup PLACE --verify\" shows which times the archive covers",
+          mistake);
+    }
   }
 }

@@ -128,6 +128,7 @@ final class ScheduledBackup {
                   + " deleted; the URL of a bucket must have the bucket's name in its path")
               .formatted(place.show("")));
     }
+    new LogArchive(place).prune(retention.kept().getFirst().manifest());
     return retention.deleted();
   }
 }

@@ -17,13 +17,14 @@ final class Verification {
   private final Console console;
   private final List<String> lines = new ArrayList<>();
   private final List<Value> results = new ArrayList<>();
+  private final List<Value> runs = new ArrayList<>();
 
   Verification(Console console) {
     this.console = console;
   }
 
   /**
-   * Prints a line for each backup.
+   * Prints a line for each backup, and for each run of the log archive.
    *
    * @throws CommandFailure after that, if one of them is damaged
    */
@@ -43,10 +44,36 @@ final class Verification {
         results.add(result(name, false).with("error", failure.line()));
       }
     }
-    new Answer(lines, Value.fields().with("backups", results)).print(format, console.out());
+    List<LogArchive.Window> windows = new LogArchive(place).windows();
+    int damagedWindows = 0;
+    for (LogArchive.Window window : windows) {
+      damagedWindows += check(window) ? 0 : 1;
+    }
+    new Answer(lines, Value.fields().with("backups", results).with("logArchive", runs))
+        .print(format, console.out());
     if (damaged > 0) {
       throw CommandFailure.refused(
           "%d of %d backups failed the verification".formatted(damaged, members.size()));
+    }
+    if (damagedWindows > 0) {
+      throw CommandFailure.refused("the log archive failed the verification");
+    }
+  }
+
+  private boolean check(LogArchive.Window window) throws IOException {
+    String name = window.run().store().show("");
+    try {
+      window.verify();
+      lines.add(name + " is intact: it can restore " + window.text());
+      runs.add(
+          result(name, true)
+              .with("from", Instant.ofEpochMilli(window.fromMillis()).toString())
+              .with("until", Instant.ofEpochMilli(window.toMillis()).toString()));
+      return true;
+    } catch (CommandFailure failure) {
+      lines.add(failure.line());
+      runs.add(result(name, false).with("error", failure.line()));
+      return false;
     }
   }
 

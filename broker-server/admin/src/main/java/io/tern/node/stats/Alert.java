@@ -103,6 +103,14 @@ enum Alert {
       "TernBackupOverdue",
       Severity.LOOK,
       "Read the output of the last scheduled \"tern cluster backup\", and check that its schedule is active."),
+  LOG_ARCHIVE_BEHIND(
+      "TernLogArchiveBehind",
+      Severity.LOOK,
+      "Run \"tern cluster log-readers\" to see which archive it is, and read the output of its process."),
+  LOG_ARCHIVE_GAP(
+      "TernLogArchiveGap",
+      Severity.LOOK,
+      "The archive begins again with a new backup. Find out why its process was stopped or slow."),
   CERTIFICATE_ENDS(
       "TernCertificateEnds",
       Severity.LOOK,

@@ -45,6 +45,8 @@ public final class NodeAlerts {
           MeterName.RAFT_TERM,
           MeterName.ACCESS_MODE,
           MeterName.MASTER_KEY_USABLE,
+          MeterName.LOG_READER_BEHIND,
+          MeterName.LOG_READER_GAPS,
           MeterName.BACKUP_AGE,
           MeterName.BACKUP_MAX_AGE,
           MeterName.CERTIFICATE_EXPIRY);
@@ -55,6 +57,7 @@ public final class NodeAlerts {
   static final double MOST_ITERATOR_AGE = 0.8;
   static final double MOST_APPLICATION_LAG = 0.5;
   static final double SLOW_FLUSH_SECONDS = 0.5;
+  static final int LOG_ARCHIVE_SECONDS = 60;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
   private static final long MINUTE = 60_000;
@@ -103,6 +106,7 @@ public final class NodeAlerts {
     addLinks(samples, signs);
     addSafety(samples, signs);
     addBackups(samples, signs);
+    addLogArchives(samples, signs);
     addFailures(samples, wallMillis, signs);
     addWebhooks(samples, wallMillis, signs);
     addElections(samples, wallMillis, signs);
@@ -246,6 +250,18 @@ public final class NodeAlerts {
               ? "Backups are scheduled, but none has succeeded yet."
               : "The newest backup is " + TextFormats.span((long) age) + " old.";
       signs.add(new Sign(Alert.BACKUP_OVERDUE.about("cluster", sentence), 10 * MINUTE));
+    }
+  }
+
+  private static void addLogArchives(List<Sample> samples, List<Sign> signs) {
+    double behind = Sample.values(samples, MeterName.LOG_READER_BEHIND).sum();
+    if (behind > LOG_ARCHIVE_SECONDS) {
+      String sentence = "A log archive is " + TextFormats.span((long) behind) + " behind.";
+      signs.add(new Sign(Alert.LOG_ARCHIVE_BEHIND.about("cluster", sentence), 5 * MINUTE));
+    }
+    if (Sample.values(samples, MeterName.LOG_READER_GAPS).sum() > 0) {
+      String sentence = "A log archive has a gap, and the times in it cannot be restored.";
+      signs.add(new Sign(Alert.LOG_ARCHIVE_GAP.about("cluster", sentence), 0));
     }
   }
 

@@ -49,6 +49,7 @@ class AlertTest {
             "tern_raft_flush_p99_seconds{NODES}) > "
                 + NodeAlerts.SLOW_FLUSH_SECONDS
                 + "\n  for: 10m",
+            "behind_seconds{NODES}) > " + NodeAlerts.LOG_ARCHIVE_SECONDS + "\n  for: 5m",
             "tern_raft_term{NODES}[15m])) > " + NodeAlerts.ELECTIONS + "\n",
             "tern_certificate_expiry_seconds{NODES} < " + NodeAlerts.CERTIFICATE_DAYS + " * 86400");
   }
@@ -88,6 +89,9 @@ class AlertTest {
     "BACKUP_AGE, Infinity, 0, 600, TernBackupOverdue",
     "BACKUP_AGE, 101, 0, 595, ''",
     "BACKUP_AGE, 100, 0, 600, ''",
+    "LOG_READER_BEHIND, 61, 0, 300, TernLogArchiveBehind",
+    "LOG_READER_BEHIND, 60, 0, 300, ''",
+    "LOG_READER_GAPS, 1, 0, 0, TernLogArchiveGap",
     "ACCESS_MODE, 1, 0, 0, TernOpen",
     "ACCESS_MODE, 2, 0, 0, ''",
     "DROPPED, 1, 0, 595, TernNotificationsLost",

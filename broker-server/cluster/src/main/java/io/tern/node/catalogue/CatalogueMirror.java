@@ -66,6 +66,8 @@ public final class CatalogueMirror {
   private final ResourceMirror resources = new ResourceMirror();
   private final ClusterMirror cluster = new ClusterMirror();
 
+  private volatile long index;
+
   /** Of the entry that is being applied; only its thread knows it. */
   private long wallMillis;
 
@@ -92,6 +94,16 @@ public final class CatalogueMirror {
       note(change);
     }
     topics.entryEnded();
+  }
+
+  /** Called by the catalogue's apply thread before the mirror shows that entry or checkpoint. */
+  public void reaches(long newIndex) {
+    index = Math.max(0, newIndex);
+  }
+
+  /** The mirror shows nothing of a later entry than this. */
+  public long index() {
+    return index;
   }
 
   /** What seals and opens; it gets its keys from whoever has the master key. */

@@ -7,6 +7,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.proto.cluster.BackupStatus;
 import io.tern.proto.cluster.DescribeClusterResult;
+import io.tern.proto.cluster.LogReader;
 import io.tern.proto.messaging.LocateResult;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
@@ -42,7 +43,8 @@ public final class ClusterReport {
       Function<PeerId, CompletableFuture<List<ReplicaStatus>>> standing,
       Function<PartitionId, Optional<String>> leader,
       ToLongFunction<PartitionId> queues,
-      Supplier<BackupStatus> backups) {}
+      Supplier<BackupStatus> backups,
+      Supplier<List<LogReader>> logReaders) {}
 
   private final TernConfig config;
   private final PeerId self;
@@ -131,6 +133,7 @@ public final class ClusterReport {
             .setLogic(cluster.logic())
             .setSettings(ClusterOperations.settings(cluster.membership().settings()))
             .setBackups(sources.backups().get())
+            .addAllLogReaders(sources.logReaders().get())
             .addAllPartitions(partitions.all());
     shown(cluster)
         .forEach((peer, node) ->

@@ -1,6 +1,7 @@
 package io.tern.node.config;
 
 import io.tern.state.Bytes;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -129,8 +130,7 @@ public final class NodeFolder implements AutoCloseable {
    *
    * @throws IOException with one clear line when the folder is in use already
    */
-  public static void restore(Path folder, String nodeId, int dataPartitions, Filling filling)
-      throws IOException {
+  public static void restore(Path folder, String nodeId, Filling filling) throws IOException {
     try (FileChannel channel = channel(folder);
         FileLock _ = lock(folder, channel)) {
       if (Files.exists(folder.resolve(MARKS))
@@ -144,6 +144,7 @@ public final class NodeFolder implements AutoCloseable {
         protect(folder);
         Restored restored = filling.fill();
         marks.setProperty(BACKUP_ACCESS, restored.access());
+        marks.setProperty(PARTITIONS, Integer.toString(restored.dataPartitions()));
         Bytes keyring = restored.keyring();
         if (keyring.size() > 0) {
           marks.setProperty(KEYRING, Base64.getEncoder().encodeToString(keyring.array()));
@@ -153,7 +154,6 @@ public final class NodeFolder implements AutoCloseable {
         throw failure;
       }
       marks.setProperty("format", FORMAT);
-      marks.setProperty(PARTITIONS, Integer.toString(dataPartitions));
       write(folder, marks);
     }
   }
@@ -170,7 +170,21 @@ public final class NodeFolder implements AutoCloseable {
    * @param keyring that the data is encrypted with; no bytes for none
    * @param access the access mode that the cluster had
    */
-  public record Restored(Bytes keyring, String access) {}
+  public record Restored(Bytes keyring, String access, int dataPartitions) {}
+
+  /** Keeps a node from starting in its folder until the result is closed. Changes nothing there. */
+  public static Closeable keepStopped(Path folder) throws IOException {
+    if (!Files.exists(folder.resolve(MARKS))) {
+      throw new IOException(folder + " is not the data directory of a node: it has no " + MARKS);
+    }
+    Path file = folder.resolve("lock");
+    FileChannel channel = FileChannel.open(Files.exists(file) ? file : folder.resolve(MARKS));
+    if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
+      channel.close();
+      throw new IOException("a node still uses the data directory " + folder + "; stop it first");
+    }
+    return channel;
+  }
 
   private static FileChannel channel(Path folder) throws IOException {
     PrivateFolders.create(folder);

@@ -29,6 +29,10 @@ public enum MeterName implements MetricName {
   BACKUP_MAX_AGE(
       "tern_backup_max_age_seconds",
       "Age at which the newest backup is overdue; infinite if backups are not scheduled"),
+  LOG_READERS("tern_log_readers", "Log archives for which the cluster retains its logs"),
+  LOG_READER_BEHIND(
+      "tern_log_reader_behind_seconds", "How far the slowest log archive is behind; 0 without one"),
+  LOG_READER_GAPS("tern_log_reader_gaps", "Log archives that lost entries within the last hour"),
   QUEUES("tern_queues", "Queues in the cluster"),
   PARTITIONS_DEFINED("tern_partitions_defined", "Partitions, including the catalogue"),
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),

@@ -11,12 +11,14 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.tern.node.access.Authenticator;
 import io.tern.node.api.Caller;
+import io.tern.node.api.EventSource;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.cluster.ClusterOperations;
 import io.tern.node.cluster.ClusterReport;
 import io.tern.node.cluster.Departures;
+import io.tern.node.cluster.LogReaders;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionLimiter;
@@ -29,6 +31,7 @@ import io.tern.node.sqs.SqsApi;
 import io.tern.node.users.AccessApi;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.cluster.FollowLogRequest;
 import io.tern.proto.messaging.GetAccountResult;
 import io.tern.proto.messaging.LocateResult;
 import io.tern.proto.messaging.MessagingGrpc;
@@ -82,6 +85,7 @@ public final class GrpcEndpoint {
       KeyringUpdater keys,
       Departures departures,
       BackupCalls backups,
+      LogFeeds logs,
       Authenticator authenticator,
       RequestAuthorizer authorizer,
       AccessApi access) {}
@@ -301,7 +305,18 @@ public final class GrpcEndpoint {
     service.addMethod(
         ClusterGrpc.getBackUpPartitionMethod(),
         apis.backups().handler(config.nodeId(), ports, streams));
+    addLogFeed(service, unary);
     return service.build();
+  }
+
+  private void addLogFeed(ServerServiceDefinition.Builder service, UnaryServices unary) {
+    LogFeeds logs = apis.logs();
+    UnaryCall.Work<FollowLogRequest, EventSource> follow =
+        (caller, _, request) -> logs.open(caller, request, ports);
+    service.addMethod(ClusterGrpc.getFollowLogMethod(), unary.handler("FollowLog", follow));
+    LogReaders readers = logs.readers();
+    add(service, ClusterGrpc.getRecordLogReaderMethod(), unary, (_, _, r) -> readers.record(r));
+    add(service, ClusterGrpc.getRemoveLogReaderMethod(), unary, (_, _, r) -> readers.remove(r));
   }
 
   private <Q extends Message, A extends Message> void add(

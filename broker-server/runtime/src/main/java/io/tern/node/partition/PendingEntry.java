@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  * own.
  */
 public final class PendingEntry {
-  /** The times and the field tags of an entry, at most. */
+  /** The times, the catalogue's index and the field tags of an entry, at most. */
   static final int HEAD_BYTES = 32;
 
   private final List<WaitingCommands> callers = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
   private final List<byte[]> encoded = new ArrayList<>();
   private int bytes = HEAD_BYTES;
+  private long catalogueIndex;
 
   PendingEntry() {}
 
@@ -56,6 +57,11 @@ public final class PendingEntry {
     return several.replies();
   }
 
+  /** Notes the newest entry of the catalogue that its commands may depend on. */
+  public void madeWith(long catalogueIndex) {
+    this.catalogueIndex = catalogueIndex;
+  }
+
   boolean fits(WaitingCommands more) {
     return commands.size() + more.count() <= Limits.ENTRY_COMMANDS
         && bytes + more.entryBytes() <= Limits.ENTRY_BYTES;
@@ -74,7 +80,7 @@ public final class PendingEntry {
 
   EncodedEntry stamped(EntryTime time) {
     return new EncodedEntry(
-        new Entry(time, commands), Bytes.of(CommandCodec.encode(time, encoded)));
+        new Entry(time, commands), Bytes.of(CommandCodec.encode(time, catalogueIndex, encoded)));
   }
 
   /** Gives each caller its replies, or the failure if the entry was not applied. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Purges the logs of this node's replicas up to the checkpoint before the newest, but for what
- * members that are behind still need. Followers retain the same as the leader, since any of them
- * may lead next. Called by {@link RaftMaintenance}, from one thread.
+ * members that are behind, or readers of the log, still need. Followers retain the same as the
+ * leader, since any of them may lead next. Called by {@link RaftMaintenance}, from one thread.
  */
 final class LogRetention {
   private static final long CATCHING_UP_NANOS =
@@ -40,10 +41,17 @@ final class LogRetention {
   private final DiskProbe disk;
   private final Map<PartitionId, Retained> retained = new HashMap<>();
 
+  private volatile Function<PartitionId, List<Long>> readers = _ -> List.of();
+
   LogRetention(RaftSettings settings, WallClock clock) {
     this.settings = settings;
     this.clock = clock;
     this.disk = new DiskProbe(settings.data());
+  }
+
+  /** From any thread: names the next index that each reader of a partition needs. */
+  void retainFor(Function<PartitionId, List<Long>> nextIndexes) {
+    readers = nextIndexes;
   }
 
   /** Forgets replicas that have left this node. */
@@ -62,6 +70,7 @@ final class LogRetention {
     Map<String, Progress> members =
         progress(division, before == null ? Map.of() : before.members(), unneeded);
     List<Need> needs = needs(members, shelf.transfers(), start);
+    readers.apply(partition).forEach(next -> needs.add(new Need(Math.max(0, next - 1), true)));
     long upTo =
         needs.stream().allMatch(need -> need.index() > unneeded)
             ? unneeded

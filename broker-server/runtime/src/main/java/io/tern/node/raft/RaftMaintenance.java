@@ -43,7 +43,7 @@ final class RaftMaintenance implements AutoCloseable {
 
   private final Map<PartitionId, StuckFollowers> followers = new HashMap<>();
   private final Map<PartitionId, StalledFollowers> stalled = new HashMap<>();
-  private final LogRetention retention;
+  final LogRetention retention;
   private final SegmentRepairs repairs;
   private long rounds;
 

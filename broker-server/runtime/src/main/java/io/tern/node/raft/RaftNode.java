@@ -48,7 +48,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   private final DiskProbe probe;
   private final Healings healings;
   private final HostedReplicas hosted;
-  private final RaftMaintenance caretaker;
+  final RaftMaintenance caretaker;
 
   /**
    * A node with the replicas that its folder holds. Nothing is opened before {@link #start}.

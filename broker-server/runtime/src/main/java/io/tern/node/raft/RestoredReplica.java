@@ -20,11 +20,14 @@ import java.util.function.Predicate;
 public final class RestoredReplica {
   private RestoredReplica() {}
 
+  /** The folder of the replica's database and segments. */
+  public static Path folder(Path data, PartitionId partition) {
+    return RaftSettings.clustered(data).partitionFolder(partition.number());
+  }
+
   /** Where the replica's segment files belong. They must be durable before {@link #make}. */
   public static Path segmentFolder(Path data, PartitionId partition) {
-    return RaftSettings.clustered(data)
-        .partitionFolder(partition.number())
-        .resolve(SegmentStore.FOLDER);
+    return folder(data, partition).resolve(SegmentStore.FOLDER);
   }
 
   /**

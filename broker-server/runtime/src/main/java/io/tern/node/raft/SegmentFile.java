@@ -6,15 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One file of Ratis' segmented log, read by us: the header, then for each entry its length as a
- * varint, the entry, and a CRC32C of both; zeros after the last one. Used by {@link LogRecovery}.
+ * varint, the entry, and a CRC32C of both; zeros after the last one. Used by {@link LogRecovery}
+ * and {@link StoppedReplica}.
  *
  * @param lastIndex what the name of a closed file promises; -1 when it is open
  */
@@ -61,6 +64,11 @@ record SegmentFile(Path path, long firstIndex, long lastIndex) {
 
   /** Reads all of it; a segment is a few megabytes. */
   Finding read(int largestEntryBytes) throws IOException {
+    return read(largestEntryBytes, null);
+  }
+
+  /** The same, and adds the entries that are whole to the list, if there is one. */
+  Finding read(int largestEntryBytes, @Nullable List<LogEntryProto> entries) throws IOException {
     byte[] bytes = Files.readAllBytes(path);
     if (!hasHeader(bytes)) {
       if (bytes.length == 0) {
@@ -93,6 +101,9 @@ record SegmentFile(Path path, long firstIndex, long lastIndex) {
             offset,
             "the entry has the unexpected index " + frame.index(),
             largestEntryBytes);
+      }
+      if (entries != null) {
+        entries.add(LogEntryProto.parser().parseFrom(bytes, frame.entryOffset(), frame.bytes()));
       }
       last = frame.index();
       offset = frame.endOffset();
@@ -131,8 +142,13 @@ record SegmentFile(Path path, long firstIndex, long lastIndex) {
     return -1;
   }
 
-  /** A whole entry: where the next one begins, and its own index. */
-  private record Frame(long index, int endOffset) {}
+  /** A whole entry: its index, and where its content is. */
+  private record Frame(long index, int entryOffset, int bytes) {
+    /** Where the next one begins. */
+    int endOffset() {
+      return entryOffset + bytes + CHECKSUM_BYTES;
+    }
+  }
 
   private static @Nullable Frame frameAt(byte[] bytes, int offset, int largestEntryBytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, bytes.length - offset);
@@ -147,7 +163,7 @@ record SegmentFile(Path path, long firstIndex, long lastIndex) {
       return null;
     }
     long index = index(in);
-    return index < 0 ? null : new Frame(index, end + CHECKSUM_BYTES);
+    return index < 0 ? null : new Frame(index, end - (int) length, (int) length);
   }
 
   /** The index that an entry at this offset would have, or -1 when none begins here. */

@@ -3,8 +3,10 @@ package io.tern.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,29 @@ class LogRetentionTest {
       for (TestNode node : cluster.followers(back)) {
         TestCluster.until(() -> node.firstLogged() > late.applied() + 1);
       }
+    }
+  }
+
+  @Test
+  void aReaderFindsTheEntriesThatItNeedsUntilItHasPassedThem() throws Exception {
+    try (TestCluster cluster = TestCluster.withSmallSegments(folder, 1, 1L << 30).startAll()) {
+      cluster.write(TestNode::installQueue);
+      TestNode node = cluster.leader();
+      long first = node.applied() + 1;
+      AtomicLong next = new AtomicLong(first);
+      CommittedLog log = new CommittedLog(node.raft(), _ -> List.of(next.get()));
+      for (int i = 0; i < 3; i++) {
+        cluster.writeMegabytes(5);
+        cluster.checkpointAll();
+      }
+      while (next.get() <= node.applied()) {
+        next.addAndGet(
+            log.read(TestNode.PARTITION, next.get(), node.applied())
+                .orElseThrow()
+                .getEntriesCount());
+      }
+      TestCluster.until(() -> node.firstLogged() > first);
+      assertThat(log.read(TestNode.PARTITION, first, node.applied())).isEmpty();
     }
   }
 

@@ -63,11 +63,14 @@ final class Definitions {
     changes.add(new QueueDefined(queue));
     List<HandedOver> handed = new ArrayList<>();
     for (int index = 0; index < queue.partitions().size(); index++) {
-      QueuePart part = queue.part(index);
-      QueueSettings settings = RedriveRules.settings(queue, index, target);
-      handed.add(hand(part, new Crossing.InstallQueue(part.queue(), queue.version(), settings)));
+      handed.add(hand(queue.part(index), installation(queue, index, target)));
     }
     return handed;
+  }
+
+  static Crossing installation(QueueDefinition queue, int part, @Nullable QueueDefinition target) {
+    QueueSettings settings = RedriveRules.settings(queue, part, target);
+    return new Crossing.InstallQueue(queue.part(part).queue(), queue.version(), settings);
   }
 
   /** All of it, or a refusal when an outbox has no room. */

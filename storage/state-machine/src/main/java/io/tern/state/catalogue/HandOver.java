@@ -42,6 +42,19 @@ final class HandOver {
     this.topic = topic;
   }
 
+  /** All that the topic's home needs of it and of its subscriptions, without replays. */
+  static List<Crossing> installation(CatalogueView state, TopicDefinition topic) {
+    HandOver all = new HandOver(state, topic);
+    all.define(topic);
+    state.topics().subscriptions(topic.topic()).stream()
+        .filter(subscription -> subscription.state() == SubscriptionState.CONFIRMED)
+        .forEach(all::installQueue);
+    return all.changes.stream()
+        .filter(OutboxAppended.class::isInstance)
+        .map(change -> ((OutboxAppended) change).crossing())
+        .toList();
+  }
+
   /** The topic is new, or its attributes or confirmed subscriptions are others than before. */
   void define(TopicDefinition next) {
     changes.add(new TopicDefined(next));

@@ -25,7 +25,9 @@ public enum ResourceKind {
   /** See {@link ServiceDefinitions}. */
   SERVICE_DEFINITION,
   /** When the newest backup was taken, and how old it may get. There is at most one. */
-  BACKUP_RECORD;
+  BACKUP_RECORD,
+  /** Somebody who follows the logs from outside, and how far they have come. */
+  LOG_READER;
 
   /** The level of logic from which every node can decode it; empty if every version can. */
   public Optional<Logic> level() {
@@ -48,6 +50,7 @@ public enum ResourceKind {
           Optional.of(Logic.ACCESS);
       case SERVICE_DEFINITION -> Optional.of(Logic.SERVICES);
       case BACKUP_RECORD -> Optional.of(Logic.BACKUP_RECORD);
+      case LOG_READER -> Optional.of(Logic.LOG_READERS);
     };
   }
 
@@ -70,7 +73,8 @@ public enum ResourceKind {
           OPTED_OUT_NUMBER,
           SANDBOX_NUMBER,
           SERVICE_DEFINITION,
-          BACKUP_RECORD ->
+          BACKUP_RECORD,
+          LOG_READER ->
           false;
     };
   }

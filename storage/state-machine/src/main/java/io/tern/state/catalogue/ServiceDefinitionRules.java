@@ -94,7 +94,7 @@ final class ServiceDefinitionRules {
         List.of(new Effect.OutboxGrew(home)));
   }
 
-  private static ServiceCrossing crossing(ResourceDefinition definition) {
+  static ServiceCrossing crossing(ResourceDefinition definition) {
     ResourceKey key = definition.key();
     return new ServiceCrossing.Defined(
         ServiceDefinitions.service(key), name(key), definition.revision(), definition.attributes());

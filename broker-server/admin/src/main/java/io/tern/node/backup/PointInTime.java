@@ -1,0 +1,182 @@
+package io.tern.node.backup;
+
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.ProgressBar;
+import io.tern.disk.Folders;
+import io.tern.disk.RocksSettings;
+import io.tern.node.raft.MachineFactory;
+import io.tern.node.raft.RestoredReplica;
+import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.LogBatch;
+import io.tern.proto.cluster.LogObject;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.ClusterLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Brings a backup forward to a given time with the {@link LogArchive}. The result depends only on
+ * the time, not on how far the archive has grown since, so every node of a new cluster gets the
+ * same. Used by {@link Restore}.
+ */
+final class PointInTime {
+  /** The checkpoints of a backup are taken within one hold; twice that allows for clocks. */
+  private static final long BACKUP_SPAN_MILLIS = 2 * ClusterLimits.BACKUP_HOLD_MILLIS;
+
+  /**
+   * The state at that time.
+   *
+   * @param checkpoints by the number of the partition
+   * @param markMillis earlier than the time that was asked for if the nodes' clocks differed
+   */
+  record State(List<Path> checkpoints, long markMillis) {}
+
+  private final long untilMillis;
+  private final MachineFactory machines;
+  private final BackupStore backup;
+  private final LogRun run;
+  private final List<LogRun.Name> objects;
+
+  private PointInTime(
+      long untilMillis,
+      MachineFactory machines,
+      BackupStore backup,
+      LogRun run,
+      List<LogRun.Name> objects) {
+    this.untilMillis = untilMillis;
+    this.machines = machines;
+    this.backup = backup;
+    this.run = run;
+    this.objects = objects;
+  }
+
+  /** Finds the backup and the objects for that time, or says which times can be restored. */
+  static PointInTime find(BackupStore place, long untilMillis, MachineFactory machines)
+      throws IOException {
+    List<LogArchive.Window> windows = new LogArchive(place).windows();
+    for (LogArchive.Window window : windows.reversed()) {
+      if (window.fromMillis() <= untilMillis && untilMillis <= window.toMillis()) {
+        BackupSet.Member base = window.backups().getFirst();
+        for (BackupSet.Member later : window.backups()) {
+          if (later.manifest().getMarkMillis() + BACKUP_SPAN_MILLIS <= untilMillis) {
+            base = later;
+          }
+        }
+        BackupManifest manifest = base.manifest();
+        List<LogRun.Name> objects =
+            window.objects().subList(0, LogRun.firstAt(untilMillis, window.objects()) + 1);
+        int first = window.run().firstAfter(manifest, objects);
+        return new PointInTime(
+            untilMillis,
+            machines,
+            base.store(),
+            window.run(),
+            objects.subList(first, objects.size()));
+      }
+    }
+    throw outside(place, untilMillis, windows);
+  }
+
+  private static CommandFailure outside(
+      BackupStore place, long untilMillis, List<LogArchive.Window> windows) {
+    if (windows.isEmpty()) {
+      return CommandFailure.refused(
+          ("%s has no log archive that continues a backup; --until needs one, as"
+                  + " \"tern cluster backup --follow\" writes it")
+              .formatted(place.show("")));
+    }
+    LogArchive.Window last = windows.getLast();
+    return CommandFailure.refused(
+        "the log archive does not cover %s; it covers %s, and its last object is %s"
+            .formatted(
+                Instant.ofEpochMilli(untilMillis),
+                windows.stream().map(LogArchive.Window::text).collect(Collectors.joining(" and ")),
+                last.run().store().show(last.objects().getLast().text())));
+  }
+
+  /** The backup that the replay begins with. */
+  BackupStore backup() {
+    return backup;
+  }
+
+  /**
+   * Replays the log.
+   *
+   * @param data the new node's folder, which has the backup's segments and gets the later ones
+   * @param work a folder on the same disk
+   * @param checkpoints those of the backup, by the number of the partition
+   */
+  State replay(
+      Path data, Path work, List<Path> checkpoints, RocksSettings rocks, ProgressBar progress)
+      throws IOException {
+    Function<PartitionId, Path> folders = id -> RestoredReplica.folder(data, id);
+    List<PartitionId> tooNew;
+    State state;
+    try (Replay replay =
+        new Replay(new Replay.Scope(untilMillis, true), rocks, machines, folders)) {
+      Map<PartitionId, LogSpool> spools = new HashMap<>();
+      Function<PartitionId, LogSpool> open =
+          id -> {
+            LogSpool spool = new LogSpool(work.resolve("log-" + id.number()));
+            replay.add(
+                id, id.number() < checkpoints.size() ? checkpoints.get(id.number()) : null, spool);
+            requireNotLater(replay.partition(id));
+            return spool;
+          };
+      for (int number = 0; number < checkpoints.size(); number++) {
+        spools.computeIfAbsent(new PartitionId(number), open);
+      }
+      AtomicInteger done = new AtomicInteger();
+      run.readAll(
+          objects,
+          object -> {
+            byPartition(object)
+                .forEach((id, batches) -> {
+                  LogSpool spool = spools.computeIfAbsent(id, open);
+                  if (!replay.partition(id).isStopped()) {
+                    spool.add(batches);
+                  }
+                });
+            replay.advance();
+            progress.show("log objects replayed:", done.incrementAndGet(), objects.size());
+          });
+      state = new State(replay.checkpoints(work.resolve("replayed")), markOf(replay));
+      tooNew = new ArrayList<>(replay.ids());
+      tooNew.removeAll(replay.defined());
+    }
+    for (PartitionId id : tooNew) {
+      Folders.delete(folders.apply(id));
+    }
+    return state;
+  }
+
+  private static Map<PartitionId, List<LogBatch>> byPartition(LogObject object) {
+    return object.getBatchesList().stream()
+        .collect(Collectors.groupingBy(batch -> new PartitionId(batch.getPartition())));
+  }
+
+  /** A backup's checkpoints are a little later than its mark. */
+  private void requireNotLater(ReplayedPartition partition) {
+    long millis = partition.clock().wallMillis();
+    if (millis > untilMillis) {
+      throw CommandFailure.refused(
+          "the backup %s already has an entry of %s; choose a later time"
+              .formatted(backup.show(""), Instant.ofEpochMilli(millis)));
+    }
+  }
+
+  /** An entry still waits if what caused it has a later time, by another node's clock. */
+  private long markOf(Replay replay) {
+    return replay.ids().stream()
+        .mapToLong(id -> replay.partition(id).waitingMillis())
+        .reduce(untilMillis, Math::min);
+  }
+}

@@ -1,0 +1,211 @@
+package io.tern.node.backup;
+
+import io.tern.command.Version;
+import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Exit;
+import io.tern.disk.CheckpointManifest;
+import io.tern.disk.RocksBudget;
+import io.tern.disk.RocksSettings;
+import io.tern.disk.Segment;
+import io.tern.disk.SegmentDamaged;
+import io.tern.disk.SegmentReader;
+import io.tern.disk.SegmentRows;
+import io.tern.node.raft.MachineFactory;
+import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.StoppedReplica;
+import io.tern.proto.cluster.BackupCheckpoint;
+import io.tern.proto.cluster.BackupFile;
+import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.BackupSegment;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.ClusterLimits;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes an ordinary backup of the folders of stopped nodes, which it only reads. Used by {@link
+ * RescueCommand}.
+ */
+final class Rescue {
+  /**
+   * What became of one partition.
+   *
+   * @param data the folder that it came from; null if none has it
+   * @param lastMillis the time of its last entry
+   * @param damage the damaged files of that replica
+   */
+  record Report(
+      int partition,
+      @Nullable Path data,
+      long lastMillis,
+      Map<CrossingRepair.Finding, Long> findings,
+      List<String> damage) {}
+
+  record Result(BackupManifest manifest, List<Report> partitions) {}
+
+  private record Source(Path data, StoppedReplica replica) {}
+
+  /** The order in which Raft would elect them. */
+  private static final Comparator<Source> BY_LOG =
+      Comparator.<Source>comparingLong(source -> source.replica().last().term())
+          .thenComparingLong(source -> source.replica().last().index());
+
+  private final BackupStore place;
+  private final Path work;
+  private final MachineFactory machines;
+  private final Map<PartitionId, Source> sources = new TreeMap<>();
+
+  /**
+   * @param work an empty folder with room for a copy of the data
+   */
+  Rescue(BackupStore place, Path work, MachineFactory machines) {
+    this.place = place;
+    this.work = work;
+    this.machines = machines;
+  }
+
+  Result of(List<Path> folders) throws IOException {
+    for (Path data : folders) {
+      look(data);
+    }
+    if (!sources.containsKey(PartitionId.CATALOGUE)) {
+      throw CommandFailure.refused(
+          "no usable copy of partition 0, which defines all queues, topics and streams, is in "
+              + String.join(" or ", folders.stream().map(Path::toString).toList()));
+    }
+    List<Report> reports = new ArrayList<>();
+    List<Path> checkpoints;
+    try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL);
+        Replay replay =
+            new Replay(new Replay.Scope(Long.MAX_VALUE, false), rocks, machines, this::folder)) {
+      CrossingRepair repair = new CrossingRepair(replay, open(replay));
+      repair.run();
+      replay.defined().forEach(id -> reports.add(report(id, replay, repair)));
+      checkpoints = replay.checkpoints(work.resolve("replayed"));
+    }
+    long markMillis =
+        reports.stream().mapToLong(Report::lastMillis).filter(time -> time > 0).min().orElse(0);
+    BackupManifest.Builder manifest =
+        BackupManifest.newBuilder().setMarkMillis(markMillis).setVersion(Version.NUMBER);
+    for (Report report : reports) {
+      manifest.addPartitions(upload(report, checkpoints.get(report.partition())));
+    }
+    ManifestFile.write(place, manifest.build());
+    return new Result(manifest.build(), reports);
+  }
+
+  private void look(Path data) throws IOException {
+    for (int number = 0; number <= ClusterLimits.PARTITIONS; number++) {
+      PartitionId id = new PartitionId(number);
+      Optional<StoppedReplica> replica = StoppedReplica.in(data, id);
+      if (replica.isPresent()) {
+        sources.merge(
+            id,
+            new Source(data, replica.get()),
+            (known, other) -> BY_LOG.compare(other, known) > 0 ? other : known);
+      }
+    }
+  }
+
+  /** Returns where each log ends. A replay cuts segments back and appends, so it gets copies. */
+  private Map<PartitionId, Long> open(Replay replay) throws IOException {
+    Map<PartitionId, Long> lastIndexes = new TreeMap<>();
+    for (Map.Entry<PartitionId, Source> each : sources.entrySet()) {
+      PartitionId id = each.getKey();
+      StoppedReplica replica = each.getValue().replica();
+      for (Segment segment : replica.checkpoint().map(SegmentRows::of).orElse(List.of())) {
+        Path original = segmentFile(each.getValue().data(), id, segment);
+        Path copy = segmentFile(work, id, segment);
+        // One that is missing does no harm if the log deletes it.
+        if (Files.exists(original)) {
+          Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+          Files.copy(original, copy);
+        }
+      }
+      replay.add(id, replica.checkpoint().orElse(null), replica::nextBatch);
+      lastIndexes.put(id, replica.last().index());
+    }
+    return lastIndexes;
+  }
+
+  private Path folder(PartitionId id) {
+    return RestoredReplica.folder(work, id);
+  }
+
+  private static Path segmentFile(Path data, PartitionId id, Segment segment) {
+    return RestoredReplica.segmentFolder(data, id).resolve(segment.path());
+  }
+
+  private Report report(PartitionId id, Replay replay, CrossingRepair repair) {
+    Source source = sources.get(id);
+    return source == null
+        ? new Report(id.number(), null, 0, Map.of(), List.of())
+        : new Report(
+            id.number(),
+            source.data(),
+            replay.partition(id).clock().wallMillis(),
+            repair.findings(id),
+            source.replica().damage());
+  }
+
+  private BackupCheckpoint upload(Report report, Path checkpoint) throws IOException {
+    CheckpointManifest manifest = CheckpointManifest.read(checkpoint);
+    BackupCheckpoint.Builder partition =
+        BackupCheckpoint.newBuilder()
+            .setPartition(report.partition())
+            .setTerm(manifest.applied().term())
+            .setIndex(manifest.applied().index())
+            .setMarkMillis(report.lastMillis());
+    for (CheckpointManifest.FileMark file : manifest.filesWithManifest(checkpoint)) {
+      upload(checkpoint.resolve(file.name()), BackupRun.name(report.partition(), file.name()));
+      partition.addFiles(
+          BackupFile.newBuilder()
+              .setName(file.name())
+              .setBytes(file.bytes())
+              .setDigest(file.digest()));
+    }
+    for (Segment segment : SegmentRows.of(checkpoint)) {
+      partition.addSegments(upload(report, segment));
+    }
+    return partition.setSegmentCount(partition.getSegmentsCount()).build();
+  }
+
+  private BackupSegment upload(Report report, Segment segment) throws IOException {
+    PartitionId id = new PartitionId(report.partition());
+    Path file = segmentFile(work, id, segment);
+    try {
+      SegmentReader.verify(file, segment, _ -> {});
+    } catch (SegmentDamaged damaged) {
+      Path original = segmentFile(Objects.requireNonNullElse(report.data(), work), id, segment);
+      throw new CommandFailure(
+          Exit.FAILED,
+          original
+              + " is damaged; replace it with the file of another node or of a restored backup",
+          damaged);
+    }
+    upload(file, SegmentPart.of(id.number(), segment.path(), 0, segment.length()).name());
+    return BackupSegment.newBuilder()
+        .setPath(segment.path())
+        .setBytes(segment.length())
+        .setDigest(HexFormat.of().formatHex(segment.digest().array()))
+        .addPartEnds(segment.length())
+        .build();
+  }
+
+  private void upload(Path file, String name) throws IOException {
+    try (OutputStream out = place.create(name)) {
+      Files.copy(file, out);
+    }
+  }
+}
