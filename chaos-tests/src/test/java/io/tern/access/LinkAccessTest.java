@@ -29,18 +29,34 @@ class LinkAccessTest {
             .formatted(node.address().endpoint(), sender.key(), sender.secret());
     node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
     var _ = things.get("filled-queue");
-    assertThat(node.tern("link", "push", "link-signed", "--to", "link-signed", "--remote-queue", "link-signed-other"))
+    assertThat(
+            node.tern(
+                "link",
+                "push",
+                "link-signed",
+                "--to",
+                "link-signed",
+                "--remote-queue",
+                "link-signed-other"))
         .contains("moves messages");
 
-    await().atMost(ClosedNode.WITHIN).untilAsserted(() -> assertThat(node.tern("link", "list")).contains("failing", "AccessDenied"));
-    var _ = node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl", "sqs:SendMessage"));
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .untilAsserted(
+            () -> assertThat(node.tern("link", "list")).contains("failing", "AccessDenied"));
+    var _ =
+        node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl", "sqs:SendMessage"));
     assertThat(node.tern("link", "wait", "link-signed")).isEqualTo("link-signed is empty\n");
-    assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body")).isEqualTo("tea");
+    assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body"))
+        .isEqualTo("tea");
     assertThat(node.tern("link", "delete", "link-signed")).contains("is deleted");
 
-    assertThat(node.logLine("PutRemote", "link-signed")).contains(node.address().endpoint().toString(), sender.key());
+    assertThat(node.logLine("PutRemote", "link-signed"))
+        .contains(node.address().endpoint().toString(), sender.key());
     assertThat(node.logLine("CreateLink", "link-signed")).contains("PUSH", "link-signed-other");
-    assertThat(node.tern("remote", "list") + Files.readString(node.log())).contains(sender.key()).doesNotContain(sender.secret());
+    assertThat(node.tern("remote", "list") + Files.readString(node.log()))
+        .contains(sender.key())
+        .doesNotContain(sender.secret());
   }
 
   @Test
@@ -52,7 +68,8 @@ class LinkAccessTest {
         "remote { name: 'link-topic' urls: '%s' access_key_id: '%s' queue_arns: '%s' } secret { secret_access_key: '%s' }"
             .formatted(node.address().endpoint(), node.owner.key(), far, node.owner.secret());
     node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
-    Things foreign = new Things(node.user(ClosedNode.B, "link-foreign", "*", List.of("*")), "link-topic");
+    Things foreign =
+        new Things(node.user(ClosedNode.B, "link-foreign", "*", List.of("*")), "link-topic");
 
     for (Things each : List.of(own, foreign)) {
       each.call("sns Subscribe TopicArn={topic} Protocol=sqs Endpoint=" + far).done();
@@ -60,7 +77,12 @@ class LinkAccessTest {
     foreign.call("sns Publish TopicArn={topic} Message=foreign").done();
     own.call("sns Publish TopicArn={topic} Message=own").done();
 
-    Told received = node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target, "WaitTimeSeconds=20", "MaxNumberOfMessages=10");
+    Told received =
+        node.owner.call(
+            "sqs ReceiveMessage",
+            "QueueUrl=" + target,
+            "WaitTimeSeconds=20",
+            "MaxNumberOfMessages=10");
     assertThat(received.get("Body")).contains(own.get("topic"));
     assertThat(received.text()).doesNotContain("foreign");
     assertThat(node.logLine(foreign.get("topic"), "link-link-topic-other")).isNotEmpty();

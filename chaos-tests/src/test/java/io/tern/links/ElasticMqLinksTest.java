@@ -8,6 +8,7 @@ import io.tern.chaos.FreePorts;
 import io.tern.chaos.SdkClient;
 import io.tern.conformance.PrintedCommands;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,10 @@ class ElasticMqLinksTest {
           "cups",
           MessageAttributeValue.builder().dataType("Number").stringValue("2").build(),
           "seal",
-          MessageAttributeValue.builder().dataType("Binary").binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1})).build());
+          MessageAttributeValue.builder()
+              .dataType("Binary")
+              .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1}))
+              .build());
 
   @Test
   void messagesCrossInBothDirections() throws Exception {
@@ -60,7 +64,9 @@ class ElasticMqLinksTest {
       String subscribed = Site.queue(elastic, "news", Map.of());
       String topic = tern.topic("news", Site.FAR + "news");
       tern.sns().publish(r -> r.topicArn(topic).message("tea"));
-      assertThat(Site.take(elastic, subscribed, 1)).extracting(Message::body).containsExactly("tea");
+      assertThat(Site.take(elastic, subscribed, 1))
+          .extracting(Message::body)
+          .containsExactly("tea");
     } finally {
       server.destroyForcibly().waitFor();
     }
@@ -68,19 +74,20 @@ class ElasticMqLinksTest {
 
   private static void cross(SqsClient from, String source, SqsClient to, String target) {
     boolean isFifo = source.endsWith(".fifo");
-    List<String> bodies = IntStream.range(0, MESSAGES).mapToObj(i -> "<\"thé\" " + i + ">").toList();
+    List<String> bodies =
+        IntStream.range(0, MESSAGES).mapToObj(i -> "<\"thé\" " + i + ">").toList();
     for (String body : bodies) {
-      from.sendMessage(
-          r ->
-              r.queueUrl(source)
-                  .messageBody(body)
-                  .messageAttributes(ATTRIBUTES)
-                  .messageGroupId(isFifo ? "g" : null)
-                  .messageDeduplicationId(isFifo ? UUID.randomUUID().toString() : null));
+      from.sendMessage(r ->
+          r.queueUrl(source)
+              .messageBody(body)
+              .messageAttributes(ATTRIBUTES)
+              .messageGroupId(isFifo ? "g" : null)
+              .messageDeduplicationId(isFifo ? UUID.randomUUID().toString() : null));
     }
     List<Message> arrived = Site.take(to, target, MESSAGES);
     assertThat(arrived).extracting(Message::body).hasSameElementsAs(bodies);
-    assertThat(arrived).allSatisfy(each -> assertThat(each.messageAttributes()).containsAllEntriesOf(ATTRIBUTES));
+    assertThat(arrived)
+        .allSatisfy(each -> assertThat(each.messageAttributes()).containsAllEntriesOf(ATTRIBUTES));
     if (isFifo) {
       assertThat(arrived).extracting(Message::body).isEqualTo(bodies);
     }

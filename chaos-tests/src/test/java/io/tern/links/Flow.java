@@ -47,16 +47,17 @@ final class Flow {
     return numbers -> {
       List<SendMessageBatchRequestEntry> entries =
           numbers.stream()
-              .map(
-                  number ->
-                      SendMessageBatchRequestEntry.builder()
-                          .id("m" + number)
-                          .messageBody(body(number))
-                          .messageGroupId(isFifo ? group(number) : null)
-                          .messageDeduplicationId(isFifo ? "m" + number : null)
-                          .build())
+              .map(number ->
+                  SendMessageBatchRequestEntry.builder()
+                      .id("m" + number)
+                      .messageBody(body(number))
+                      .messageGroupId(isFifo ? group(number) : null)
+                      .messageDeduplicationId(isFifo ? "m" + number : null)
+                      .build())
               .toList();
-      return site.anySqs(sqs -> sqs.sendMessageBatch(r -> r.queueUrl(url).entries(entries))).failed().isEmpty();
+      return site.anySqs(sqs -> sqs.sendMessageBatch(r -> r.queueUrl(url).entries(entries)))
+          .failed()
+          .isEmpty();
     };
   }
 
@@ -65,16 +66,16 @@ final class Flow {
     return numbers -> {
       List<PublishBatchRequestEntry> entries =
           numbers.stream()
-              .map(
-                  number ->
-                      PublishBatchRequestEntry.builder()
-                          .id("m" + number)
-                          .message(body(number))
-                          .messageGroupId(isFifo ? group(number) : null)
-                          .messageDeduplicationId(isFifo ? "m" + number : null)
-                          .build())
+              .map(number ->
+                  PublishBatchRequestEntry.builder()
+                      .id("m" + number)
+                      .message(body(number))
+                      .messageGroupId(isFifo ? group(number) : null)
+                      .messageDeduplicationId(isFifo ? "m" + number : null)
+                      .build())
               .toList();
-      return site.anySns(sns -> sns.publishBatch(r -> r.topicArn(arn).publishBatchRequestEntries(entries)))
+      return site.anySns(
+              sns -> sns.publishBatch(r -> r.topicArn(arn).publishBatchRequestEntries(entries)))
           .failed()
           .isEmpty();
     };
@@ -135,7 +136,9 @@ final class Flow {
     Map<String, Integer> newest = new HashMap<>();
     for (int number : bySequenceNumber.values()) {
       Integer before = newest.put(group(number), number);
-      assertThat(number).as("the next of its group on " + link).isEqualTo(before == null ? number % GROUPS : before + GROUPS);
+      assertThat(number)
+          .as("the next of its group on " + link)
+          .isEqualTo(before == null ? number % GROUPS : before + GROUPS);
     }
     System.out.printf(
         "%s: %d sent, %d arrived, %d more %s%n",

@@ -80,7 +80,11 @@ class LinkFaultsTest {
     flows.add(new Flow(push, Flow.toQueue(near, near.queue(push)), far, far.queue(push)));
     String subscribed = far.queue(topic);
     flows.add(
-        new Flow(Site.FAR + topic, Flow.toTopic(near, near.topic(topic, Site.FAR + topic)), far, subscribed));
+        new Flow(
+            Site.FAR + topic,
+            Flow.toTopic(near, near.topic(topic, Site.FAR + topic)),
+            far,
+            subscribed));
     near.tern("link pull " + pull + " --from far").done();
     near.tern("link push " + push + " --to far").done();
     farQueues.addAll(List.of(far.queue(pull), far.queue(push), subscribed));
@@ -98,7 +102,10 @@ class LinkFaultsTest {
     int turn = fault / 3;
     switch (fault % 3) {
       case 0 -> {
-        String queue = near.status(flows.get(flows.size() - 1 - turn % flows.size()).link).path("queue").asText();
+        String queue =
+            near.status(flows.get(flows.size() - 1 - turn % flows.size()).link)
+                .path("queue")
+                .asText();
         kill(near.leader(queue));
       }
       case 1 -> kill(far.leader(farQueues.get(farQueues.size() - 1 - turn % farQueues.size())));
@@ -118,6 +125,8 @@ class LinkFaultsTest {
   }
 
   private List<CompletableFuture<Void>> forEachFlow(Executor threads, Consumer<Flow> work) {
-    return flows.stream().map(flow -> CompletableFuture.runAsync(() -> work.accept(flow), threads)).toList();
+    return flows.stream()
+        .map(flow -> CompletableFuture.runAsync(() -> work.accept(flow), threads))
+        .toList();
   }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("nightly")
 class LinkOutageTest {
-  private static final Duration OUTAGE = Duration.ofSeconds(Integer.getInteger("tern.links.outageSeconds", 45));
+  private static final Duration OUTAGE =
+      Duration.ofSeconds(Integer.getInteger("tern.links.outageSeconds", 45));
   private static final Duration DRAINS_WITHIN = Duration.ofMinutes(30);
   private static final String LOCAL = "arn:aws:sqs:us-east-1:000000000000:";
 
@@ -53,9 +54,11 @@ class LinkOutageTest {
       long heapBefore = ServerMemory.of(near.cluster.node(0)).liveHeapBytes();
       line.silence();
       load("during the outage", OUTAGE, push, topic, local);
-      assertThat(near.awaitState("push", "failing").path("problem").asText()).contains("remote far");
+      assertThat(near.awaitState("push", "failing").path("problem").asText())
+          .contains("remote far");
       long heapAfter = ServerMemory.of(near.cluster.node(0)).liveHeapBytes();
-      System.out.printf("live heap: %d MiB before, %d MiB after%n", heapBefore >> 20, heapAfter >> 20);
+      System.out.printf(
+          "live heap: %d MiB before, %d MiB after%n", heapBefore >> 20, heapAfter >> 20);
       assertThat(heapAfter - heapBefore).isLessThan(MOST_HEAP_GROWTH);
 
       line.repair();

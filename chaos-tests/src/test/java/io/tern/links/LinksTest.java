@@ -51,18 +51,22 @@ class LinksTest {
     String source = far.queue("kept");
     String target = near.queue("kept");
     far.sqs()
-        .sendMessage(
-            r ->
-                r.queueUrl(source)
-                    .messageBody("thé \"☕\"\n")
-                    .messageGroupId("ann")
-                    .messageAttributes(attributes(3))
-                    .messageSystemAttributesWithStrings(
-                        Map.of(
-                            "AWSTraceHeader",
-                            MessageSystemAttributeValue.builder().dataType("String").stringValue(TRACE).build())));
+        .sendMessage(r ->
+            r.queueUrl(source)
+                .messageBody("thé \"☕\"\n")
+                .messageGroupId("ann")
+                .messageAttributes(attributes(3))
+                .messageSystemAttributesWithStrings(
+                    Map.of(
+                        "AWSTraceHeader",
+                        MessageSystemAttributeValue.builder()
+                            .dataType("String")
+                            .stringValue(TRACE)
+                            .build())));
     Message sent = Site.receive(far.sqs(), source).getFirst();
-    far.sqs().changeMessageVisibility(r -> r.queueUrl(source).receiptHandle(sent.receiptHandle()).visibilityTimeout(0));
+    far.sqs()
+        .changeMessageVisibility(
+            r -> r.queueUrl(source).receiptHandle(sent.receiptHandle()).visibilityTimeout(0));
 
     assertThat(near.tern("link pull kept --from far").done().out())
         .isEqualTo("link \"kept\" moves messages from far/kept to kept\n");
@@ -75,7 +79,10 @@ class LinksTest {
         .isEqualTo(sent);
     assertThat(pulled.messageAttributes()).isEqualTo(attributes(3));
     for (String name : List.of("SentTimestamp", "SenderId", "MessageGroupId", "AWSTraceHeader")) {
-      assertThat(pulled.attributesAsStrings().get(name)).as(name).isNotNull().isEqualTo(sent.attributesAsStrings().get(name));
+      assertThat(pulled.attributesAsStrings().get(name))
+          .as(name)
+          .isNotNull()
+          .isEqualTo(sent.attributesAsStrings().get(name));
     }
     assertThat(near.tern("link wait kept").done().out()).isEqualTo("far/kept is empty\n");
     awaitMetric("tern_link_moved_messages_total{link=\"kept\",remote=\"far\"} 1.0");
@@ -87,7 +94,8 @@ class LinksTest {
     String between = far.queue("full");
     String target = near.queue("full-again");
     String largest = "\"".repeat(1_048_576);
-    near.sqs().sendMessage(r -> r.queueUrl(source).messageBody("ten").messageAttributes(attributes(10)));
+    near.sqs()
+        .sendMessage(r -> r.queueUrl(source).messageBody("ten").messageAttributes(attributes(10)));
     for (int i = 0; i < 3; i++) {
       near.sqs().sendMessage(r -> r.queueUrl(source).messageBody(largest));
     }
@@ -108,12 +116,15 @@ class LinksTest {
     send(near, source, "b", "b1", "b2");
     near.tern("link push picky.fifo --to far").done();
 
-    assertThat(near.awaitState("picky.fifo", "rejecting").path("problem").asText()).contains("shorter than 1024 bytes");
+    assertThat(near.awaitState("picky.fifo", "rejecting").path("problem").asText())
+        .contains("shorter than 1024 bytes");
     assertThat(bodies(far, target, 3)).containsExactlyInAnyOrder("a1", "b1", "b2");
     refused(near.tern("link wait picky.fifo --for 0s"), "the link's state is rejecting");
     awaitMetric("tern_link_failing{link=\"picky.fifo\",remote=\"far\"} 1.0");
 
-    far.sqs().setQueueAttributes(r -> r.queueUrl(target).attributesWithStrings(Map.of("MaximumMessageSize", "4096")));
+    far.sqs()
+        .setQueueAttributes(
+            r -> r.queueUrl(target).attributesWithStrings(Map.of("MaximumMessageSize", "4096")));
     assertThat(bodies(far, target, 2)).containsExactly("x".repeat(2_000), "a3");
   }
 
@@ -164,12 +175,20 @@ class LinksTest {
     String local = near.queue("subscribed");
     String arn = Site.FAR + "subscribed";
     String topic = near.topic("both", LOCAL + "subscribed");
-    String subscription = near.sns().subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(arn)).subscriptionArn();
+    String subscription =
+        near.sns()
+            .subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(arn))
+            .subscriptionArn();
     near.sns().publish(r -> r.topicArn(topic).message("tea"));
 
     assertThat(bodies(near, local, 1)).containsExactly("tea");
-    assertThat(bodies(far, remote, 1)).singleElement().asString().contains("\"Notification\"", topic, "tea");
-    assertThat(near.tern("subscription list --topic both").done().out()).contains(arn).doesNotContain("not in this cluster");
+    assertThat(bodies(far, remote, 1))
+        .singleElement()
+        .asString()
+        .contains("\"Notification\"", topic, "tea");
+    assertThat(near.tern("subscription list --topic both").done().out())
+        .contains(arn)
+        .doesNotContain("not in this cluster");
 
     String buffer = near.status(arn).path("queue").asText();
     refused(near.tern("link delete " + arn), "A topic still delivers to this queue.");
@@ -199,14 +218,18 @@ class LinksTest {
     tern.run("cluster", "backup", backup).done();
     near.tern("link pause paused").done();
     far.sqs().sendMessage(r -> r.queueUrl(source).messageBody("tea"));
-    refused(near.tern("link wait paused --for 0s"), "still has 1 messages; the link's state is paused");
+    refused(
+        near.tern("link wait paused --for 0s"), "still has 1 messages; the link's state is paused");
 
     try (Site copy =
         new Site(
             TernCluster.start(
                 ClusterSpec.ofNodes("links-restored", 1).deliversToLoopback(),
-                (id, data) -> tern.run("cluster", "restore", backup, "--data=" + data, "--node-id", id).done()))) {
-      assertThat(copy.awaitState("paused", "paused").path("problem").asText()).isEqualTo("the cluster was restored");
+                (id, data) ->
+                    tern.run("cluster", "restore", backup, "--data=" + data, "--node-id", id)
+                        .done()))) {
+      assertThat(copy.awaitState("paused", "paused").path("problem").asText())
+          .isEqualTo("the cluster was restored");
       copy.tern("link resume paused").done();
       assertThat(bodies(copy, target, 1)).containsExactly("tea");
     }
@@ -231,11 +254,15 @@ class LinksTest {
     refused(near.tern("link pull wrong --from far"), "QueueDoesNotExist");
     refused(near.tern("link pull absent --from far"), "does not exist");
     var _ = linked("wrong");
-    refused(near.tern("link pull wrong --from far"), "A link named wrong already exists with other settings.");
+    refused(
+        near.tern("link pull wrong --from far"),
+        "A link named wrong already exists with other settings.");
     refused(near.tern("link pull wrong --from far --name back"), "would form a loop with wrong.");
     refused(near.tern("link pause absent"), "There is no link absent.");
     refused(near.tern("remote delete far"), "uses the remote");
-    refused(near.tern("remote set own " + farUrl + " --queues " + LOCAL + "*"), "names queues of this cluster");
+    refused(
+        near.tern("remote set own " + farUrl + " --queues " + LOCAL + "*"),
+        "names queues of this cluster");
   }
 
   @Test
@@ -244,7 +271,9 @@ class LinksTest {
       var _ = strict.queue("guarded");
       var _ = far.queue("guarded");
       strict.tern("remote set far " + farUrl).done();
-      refused(strict.tern("link push guarded --to far"), "is not public and not allowed here; see --delivery-allow");
+      refused(
+          strict.tern("link push guarded --to far"),
+          "is not public and not allowed here; see --delivery-allow");
     }
   }
 
@@ -256,7 +285,9 @@ class LinksTest {
   }
 
   private void awaitMetric(String line) {
-    await().atMost(Site.WITHIN).untilAsserted(() -> assertThat(near.cluster.node(0).metrics()).contains(line));
+    await()
+        .atMost(Site.WITHIN)
+        .untilAsserted(() -> assertThat(near.cluster.node(0).metrics()).contains(line));
   }
 
   private static void refused(Outcome outcome, String cause) {
@@ -267,8 +298,11 @@ class LinksTest {
   private static void send(Site site, String url, String group, String... bodies) {
     for (String body : bodies) {
       site.sqs()
-          .sendMessage(
-              r -> r.queueUrl(url).messageBody(body).messageGroupId(group).messageDeduplicationId(UUID.randomUUID().toString()));
+          .sendMessage(r ->
+              r.queueUrl(url)
+                  .messageBody(body)
+                  .messageGroupId(group)
+                  .messageDeduplicationId(UUID.randomUUID().toString()));
     }
   }
 
@@ -282,6 +316,10 @@ class LinksTest {
         .collect(
             Collectors.toMap(
                 i -> "a" + i,
-                i -> MessageAttributeValue.builder().dataType("Number.cups").stringValue("" + i).build()));
+                i ->
+                    MessageAttributeValue.builder()
+                        .dataType("Number.cups")
+                        .stringValue("" + i)
+                        .build()));
   }
 }

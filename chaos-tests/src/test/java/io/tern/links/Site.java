@@ -102,16 +102,16 @@ final class Site implements AutoCloseable {
 
   /** Creates a topic that delivers raw messages to these queues, and returns its ARN. */
   String topic(String name, String... queueArns) {
-    Map<String, String> attributes = name.endsWith(".fifo") ? Map.of("FifoTopic", "true") : Map.of();
+    Map<String, String> attributes =
+        name.endsWith(".fifo") ? Map.of("FifoTopic", "true") : Map.of();
     String topic = sns().createTopic(r -> r.name(name).attributes(attributes)).topicArn();
     for (String queue : queueArns) {
       sns()
-          .subscribe(
-              r ->
-                  r.topicArn(topic)
-                      .protocol("sqs")
-                      .endpoint(queue)
-                      .attributes(Map.of("RawMessageDelivery", "true")));
+          .subscribe(r ->
+              r.topicArn(topic)
+                  .protocol("sqs")
+                  .endpoint(queue)
+                  .attributes(Map.of("RawMessageDelivery", "true")));
     }
     return topic;
   }
@@ -122,7 +122,10 @@ final class Site implements AutoCloseable {
     StringWriter err = new StringWriter();
     Console console =
         new Console(
-            new PrintWriter(out, true), new PrintWriter(err, true), InputStream.nullInputStream(), () -> false);
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            InputStream.nullInputStream(),
+            () -> false);
     String line = words + " --endpoint " + String.join(",", cluster.grpcTargets());
     int exit = new TernCommands(console, List.of(), List.of()).execute(line.split(" +", -1));
     return new Outcome(exit, out.toString(), err.toString());
@@ -148,7 +151,9 @@ final class Site implements AutoCloseable {
   /** The node that leads a queue's partition. */
   NodeProcess leader(String queueUrl) {
     ManagedChannel channel =
-        Grpc.newChannelBuilder(cluster.grpcTargets().getFirst(), InsecureChannelCredentials.create()).build();
+        Grpc.newChannelBuilder(
+                cluster.grpcTargets().getFirst(), InsecureChannelCredentials.create())
+            .build();
     try {
       LocateRequest request = LocateRequest.newBuilder().setQueueUrl(queueUrl).build();
       return cluster.leader(() -> MessagingGrpc.newBlockingStub(channel).locate(request));
@@ -179,13 +184,12 @@ final class Site implements AutoCloseable {
 
   static List<Message> receive(SqsClient client, String queueUrl) {
     return client
-        .receiveMessage(
-            r ->
-                r.queueUrl(queueUrl)
-                    .maxNumberOfMessages(10)
-                    .waitTimeSeconds(1)
-                    .messageAttributeNames("All")
-                    .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
+        .receiveMessage(r ->
+            r.queueUrl(queueUrl)
+                .maxNumberOfMessages(10)
+                .waitTimeSeconds(1)
+                .messageAttributeNames("All")
+                .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
         .messages();
   }
 
@@ -193,12 +197,11 @@ final class Site implements AutoCloseable {
   static int delete(SqsClient client, String queueUrl, List<Message> messages) {
     List<DeleteMessageBatchRequestEntry> entries =
         IntStream.range(0, messages.size())
-            .mapToObj(
-                i ->
-                    DeleteMessageBatchRequestEntry.builder()
-                        .id("m" + i)
-                        .receiptHandle(messages.get(i).receiptHandle())
-                        .build())
+            .mapToObj(i ->
+                DeleteMessageBatchRequestEntry.builder()
+                    .id("m" + i)
+                    .receiptHandle(messages.get(i).receiptHandle())
+                    .build())
             .toList();
     if (!entries.isEmpty()) {
       client.deleteMessageBatch(r -> r.queueUrl(queueUrl).entries(entries));
@@ -209,9 +212,12 @@ final class Site implements AutoCloseable {
   /** The messages that are visible or in flight. */
   static int count(SqsClient client, String queueUrl) {
     Map<QueueAttributeName, String> counts =
-        client.getQueueAttributes(r -> r.queueUrl(queueUrl).attributeNames(QueueAttributeName.ALL)).attributes();
+        client
+            .getQueueAttributes(r -> r.queueUrl(queueUrl).attributeNames(QueueAttributeName.ALL))
+            .attributes();
     return Integer.parseInt(counts.get(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES))
-        + Integer.parseInt(counts.get(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE));
+        + Integer.parseInt(
+            counts.get(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE));
   }
 
   @Override

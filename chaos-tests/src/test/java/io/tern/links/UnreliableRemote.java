@@ -23,7 +23,8 @@ final class UnreliableRemote implements AutoCloseable {
 
   private final URI real;
   private final HttpServer server;
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final AtomicInteger sends = new AtomicInteger();
   private final AtomicInteger deletes = new AtomicInteger();
 
@@ -45,7 +46,8 @@ final class UnreliableRemote implements AutoCloseable {
     ObjectNode response;
     if (target.endsWith("SendMessageBatch") && sends.incrementAndGet() % 2 == 1) {
       JsonNode first = request.withArray("Entries").remove(0);
-      response = request.path("Entries").isEmpty() ? JSON.createObjectNode() : forward(target, request);
+      response =
+          request.path("Entries").isEmpty() ? JSON.createObjectNode() : forward(target, request);
       fail(response, first, false, "InternalError");
     } else if (target.endsWith("DeleteMessageBatch") && deletes.incrementAndGet() == 1) {
       response = JSON.createObjectNode();
@@ -79,7 +81,9 @@ final class UnreliableRemote implements AutoCloseable {
             .header("Content-Type", "application/x-amz-json-1.0")
             .POST(HttpRequest.BodyPublishers.ofString(request.toString()))
             .build();
-    return (ObjectNode) JSON.readTree(http.sendAsync(forwarded, HttpResponse.BodyHandlers.ofString()).join().body());
+    return (ObjectNode)
+        JSON.readTree(
+            http.sendAsync(forwarded, HttpResponse.BodyHandlers.ofString()).join().body());
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.tern.node.applications.Applications;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
-import io.tern.node.mappings.StreamMappings;
 import io.tern.node.dynamodb.DynamoService;
 import io.tern.node.firehose.FirehoseService;
 import io.tern.node.iam.IamService;
@@ -17,6 +16,7 @@ import io.tern.node.items.ItemMachine;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.lambda.LambdaService;
 import io.tern.node.links.Links;
+import io.tern.node.mappings.StreamMappings;
 import io.tern.node.partition.ServiceGate;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.OldestMessages;
@@ -52,7 +52,11 @@ import org.jspecify.annotations.Nullable;
 final class Services implements AutoCloseable {
   /** The state of all services, for the commands that replay logs without a node. */
   private static final List<ServiceStorage<?, ?, ?, ?>> STORAGES =
-      List.of(ShardMachine.STORAGE, ItemMachine.STORAGE, DeliveryStreamDirectory.STORAGE, StreamMappings.STORAGE);
+      List.of(
+          ShardMachine.STORAGE,
+          ItemMachine.STORAGE,
+          DeliveryStreamDirectory.STORAGE,
+          StreamMappings.STORAGE);
 
   private final SqsService sqs;
   private final SnsService sns;
@@ -149,7 +153,9 @@ final class Services implements AutoCloseable {
   }
 
   List<OperationTable> grpcTables() {
-    return Stream.concat(all.stream().filter(Service::servesGrpc).map(Services::table), Stream.of(Links.table())).toList();
+    return Stream.concat(
+            all.stream().filter(Service::servesGrpc).map(Services::table), Stream.of(Links.table()))
+        .toList();
   }
 
   ResourceResolvers resolvers() {
@@ -176,7 +182,8 @@ final class Services implements AutoCloseable {
 
   List<Tenant> tenants() {
     return Stream.concat(
-            all.stream().flatMap(service -> service.tenants().stream()), Stream.of(applications, links.tenant()))
+            all.stream().flatMap(service -> service.tenants().stream()),
+            Stream.of(applications, links.tenant()))
         .toList();
   }
 

@@ -35,21 +35,21 @@ final class ConsoleOperations {
               """,
           ConsoleMode.LOOK,
               """
-              BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
-              ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
-              DescribeAccess CheckAccess ListDeniedRequests
-              GetShardIterator GetRecords ListTagsForStream
-          ListLinks ListRemotes
+                  BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
+                  ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
+                  DescribeAccess CheckAccess ListDeniedRequests
+                  GetShardIterator GetRecords ListTagsForStream
+              ListLinks ListRemotes
               """,
           ConsoleMode.CHANGE,
               """
-              CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
-              SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
-              SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
-              SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
-              ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
-              IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
-          UpdateLink
+                  CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
+                  SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
+                  SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
+                  SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
+                  ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
+                  IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
+              UpdateLink
               """);
 
   private static final List<Offered> ALL = all();

@@ -3,7 +3,9 @@ package io.tern.node.links;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The pauses of one lane between attempts. Each is twice the last, and ends when the link stops. */
+/**
+ * The pauses of one lane between attempts. Each is twice the last, and ends when the link stops.
+ */
 final class Backoff {
   private final CountDownLatch stopped;
   private long nextMillis = LinkLimits.FIRST_PAUSE_MILLIS;

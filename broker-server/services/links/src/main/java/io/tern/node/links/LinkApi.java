@@ -90,9 +90,8 @@ record LinkApi(
       node.mirror()
           .find(link.queue())
           .filter(buffer -> queues.count(buffer).join() == 0)
-          .ifPresent(
-              buffer ->
-                  directory.edit(caller, () -> Optional.of(new Command.DeleteQueue(buffer.queue()))));
+          .ifPresent(buffer ->
+              directory.edit(caller, () -> Optional.of(new Command.DeleteQueue(buffer.queue()))));
     }
     return DeleteLinkResult.getDefaultInstance();
   }
@@ -138,7 +137,8 @@ record LinkApi(
   /** Waits until the change is in force where the link runs. It soon is, also without an answer. */
   private void settle(LinkDefinition link) {
     UpdateLinkRequest question = UpdateLinkRequest.newBuilder().setName(link.name()).build();
-    ask(directory.home(link), runner.settle, question, UpdateLinkResult.getDefaultInstance()).join();
+    ask(directory.home(link), runner.settle, question, UpdateLinkResult.getDefaultInstance())
+        .join();
   }
 
   private <Q, A> CompletableFuture<A> ask(

@@ -22,7 +22,8 @@ final class LinkChecks {
   private static final Pattern KEY_ID = Pattern.compile("[\\w+=@.-]{1,128}");
   private static final Pattern PRINTABLE = Pattern.compile("[!-~]*");
   private static final Pattern QUEUE_ARNS =
-      Pattern.compile("arn:aws[a-z-]{0,32}:sqs:[\\w-]{1,64}:[\\w-]{1,64}:([\\w.-]{1,80}|[\\w.-]{0,80}\\*)");
+      Pattern.compile(
+          "arn:aws[a-z-]{0,32}:sqs:[\\w-]{1,64}:[\\w-]{1,64}:([\\w.-]{1,80}|[\\w.-]{0,80}\\*)");
 
   private LinkChecks() {}
 
@@ -37,7 +38,9 @@ final class LinkChecks {
     credentials(remote.getAccessKeyId(), secret);
     require(
         remote.getQueueArnsCount() <= LinkLimits.QUEUE_ARNS_OF_REMOTE,
-        "A remote has at most " + LinkLimits.QUEUE_ARNS_OF_REMOTE + " queue ARNs; use a * to name many.");
+        "A remote has at most "
+            + LinkLimits.QUEUE_ARNS_OF_REMOTE
+            + " queue ARNs; use a * to name many.");
     require(
         remote.getQueueArnsList().stream().allMatch(QUEUE_ARNS.asMatchPredicate()),
         "A queue ARN has the form arn:aws:sqs:REGION:ACCOUNT:NAME, and only the name may end in *.");
@@ -96,7 +99,8 @@ final class LinkChecks {
         given.getKind() == Link.Kind.PULL || given.getKind() == Link.Kind.PUSH,
         "The kind of the link must be PULL or PUSH. Subscribe creates the links of topics.");
     require(!given.getPaused(), "A link cannot be created paused.");
-    require(QUEUE.matcher(given.getQueue()).matches(), "The local queue must be given by its name.");
+    require(
+        QUEUE.matcher(given.getQueue()).matches(), "The local queue must be given by its name.");
     Link link =
         given.toBuilder()
             .setName(given.getName().isEmpty() ? given.getQueue() : given.getName())
@@ -122,10 +126,13 @@ final class LinkChecks {
     others.forEach(other -> bySource.put(source(other), other));
     Link rival = bySource.get(source(link));
     if (rival != null) {
-      throw Replies.invalid("Link " + rival.getName() + " already takes the messages of that queue.");
+      throw Replies.invalid(
+          "Link " + rival.getName() + " already takes the messages of that queue.");
     }
     List<String> path = new ArrayList<>();
-    for (Link next = bySource.remove(target(link)); next != null; next = bySource.remove(target(next))) {
+    for (Link next = bySource.remove(target(link));
+        next != null;
+        next = bySource.remove(target(next))) {
       path.add(next.getName());
       require(
           !target(next).equals(source(link)),
@@ -154,7 +161,8 @@ final class LinkChecks {
 
   private static void limit(int others, int most, String of) {
     if (others >= most) {
-      throw new TernException(ErrorCode.OVER_LIMIT, "A cluster has at most " + most + " " + of + ".");
+      throw new TernException(
+          ErrorCode.OVER_LIMIT, "A cluster has at most " + most + " " + of + ".");
     }
   }
 

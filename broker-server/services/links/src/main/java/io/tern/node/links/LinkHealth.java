@@ -61,7 +61,9 @@ final class LinkHealth {
       status.setBacklog(backlog);
     }
     if (!failures.isEmpty()) {
-      return status.setState(LinkStatus.State.FAILING).setProblem(failures.values().iterator().next());
+      return status
+          .setState(LinkStatus.State.FAILING)
+          .setProblem(failures.values().iterator().next());
     }
     if (looping != null && isRecent(looping)) {
       return status.setState(LinkStatus.State.LOOP).setProblem(looping.reason());

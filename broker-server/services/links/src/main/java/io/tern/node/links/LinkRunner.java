@@ -65,10 +65,9 @@ final class LinkRunner implements Tenant {
           Codec.of(UpdateLinkResult.parser()),
           (_, request, _) ->
               followCatalogue()
-                  .thenCompose(
-                      _ ->
-                          stopping.getOrDefault(
-                              request.getName(), CompletableFuture.completedFuture(null)))
+                  .thenCompose(_ ->
+                      stopping.getOrDefault(
+                          request.getName(), CompletableFuture.completedFuture(null)))
                   .thenApply(_ -> UpdateLinkResult.getDefaultInstance()));
 
   LinkRunner(NodeContext node, LinkDirectory directory, RemoteClients remotes) {
@@ -109,9 +108,8 @@ final class LinkRunner implements Tenant {
     if (isUsed && isChecking.compareAndSet(false, true)) {
       var _ =
           CompletableFuture.supplyAsync(this::check, Thread::startVirtualThread)
-              .thenCompose(
-                  isIncomplete ->
-                      isIncomplete ? followCatalogue() : CompletableFuture.completedFuture(null))
+              .thenCompose(isIncomplete ->
+                  isIncomplete ? followCatalogue() : CompletableFuture.completedFuture(null))
               .whenComplete((_, _) -> isChecking.set(false));
     }
   }
@@ -120,14 +118,13 @@ final class LinkRunner implements Tenant {
   private synchronized boolean check() {
     Map<String, LinkDefinition> wanted = new HashMap<>();
     led().forEach(link -> wanted.put(link.name(), link));
-    running.forEach(
-        (name, link) -> {
-          if (link.definition().equals(wanted.get(name)) && remotes.isCurrent(link.remote())) {
-            link.check();
-          } else {
-            stop(name);
-          }
-        });
+    running.forEach((name, link) -> {
+      if (link.definition().equals(wanted.get(name)) && remotes.isCurrent(link.remote())) {
+        link.check();
+      } else {
+        stop(name);
+      }
+    });
     remotes.closeUnused();
     return queues != null && !running.keySet().containsAll(wanted.keySet());
   }

@@ -52,8 +52,11 @@ public final class Links implements AutoCloseable {
     return runner;
   }
 
-  /** Starts the links, and returns the handlers of the operations. Called once the cluster exists. */
-  public OperationHandlers start(QueueRouter router, RequestAuthorizer authorizer, Bytes clusterKey) {
+  /**
+   * Starts the links, and returns the handlers of the operations. Called once the cluster exists.
+   */
+  public OperationHandlers start(
+      QueueRouter router, RequestAuthorizer authorizer, Bytes clusterKey) {
     LinkedQueues queues = new LinkedQueues(router, node.directory(), clusterKey);
     runner.start(queues);
     RemoteApi remoteApi = new RemoteApi(node, directory, topics);
@@ -65,7 +68,8 @@ public final class Links implements AutoCloseable {
     table.add("CreateLink", CreateLinkRequest.class, blocking(linkApi::create));
     table.add("UpdateLink", UpdateLinkRequest.class, blocking(linkApi::update));
     table.add("DeleteLink", DeleteLinkRequest.class, blocking(linkApi::delete));
-    table.add("DescribeLink", DescribeLinkRequest.class, blocking((_, asked) -> linkApi.describe(asked)));
+    table.add(
+        "DescribeLink", DescribeLinkRequest.class, blocking((_, asked) -> linkApi.describe(asked)));
     table.add("ListLinks", ListLinksRequest.class, blocking((_, asked) -> linkApi.list(asked)));
     return table;
   }
@@ -74,11 +78,10 @@ public final class Links implements AutoCloseable {
   public CompletableFuture<Void> linkSubscribed(Caller caller, TopicName topic, String queueArn) {
     return topics
         .remoteOf(topic, queueArn)
-        .map(
-            remote ->
-                caller.bringHome(
-                    CompletableFuture.runAsync(
-                        () -> topics.link(caller, remote, queueArn), Thread::startVirtualThread)))
+        .map(remote ->
+            caller.bringHome(
+                CompletableFuture.runAsync(
+                    () -> topics.link(caller, remote, queueArn), Thread::startVirtualThread)))
         .orElseGet(() -> CompletableFuture.completedFuture(null));
   }
 

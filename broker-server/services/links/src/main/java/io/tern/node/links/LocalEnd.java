@@ -44,17 +44,16 @@ final class LocalEnd implements QueueEnd {
 
   @Override
   public List<Message> receive(int most, int waitSeconds) throws LinkFailure {
-    return call(
-        queue -> {
-          CompletableFuture<ReceivedMessages> poll =
-              queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
-          polls.add(poll);
-          try {
-            return queues.render(queue, poll.join());
-          } finally {
-            polls.remove(poll);
-          }
-        });
+    return call(queue -> {
+      CompletableFuture<ReceivedMessages> poll =
+          queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
+      polls.add(poll);
+      try {
+        return queues.render(queue, poll.join());
+      } finally {
+        polls.remove(poll);
+      }
+    });
   }
 
   @Override
@@ -94,9 +93,8 @@ final class LocalEnd implements QueueEnd {
 
   @Override
   public boolean hide(List<Message> messages, int seconds) throws LinkFailure {
-    return call(
-        queue ->
-            settle(queue, messages, message -> queues.hiding(queue, message, seconds)).isEmpty());
+    return call(queue ->
+        settle(queue, messages, message -> queues.hiding(queue, message, seconds)).isEmpty());
   }
 
   /** Returns the messages whose receipts were refused. */
@@ -128,7 +126,8 @@ final class LocalEnd implements QueueEnd {
     polls.forEach(poll -> poll.cancel(false));
   }
 
-  private List<Reply> execute(QueueDefinition queue, List<? extends Command.QueueCommand> commands) {
+  private List<Reply> execute(
+      QueueDefinition queue, List<? extends Command.QueueCommand> commands) {
     return commands.isEmpty()
         ? List.of()
         : queues

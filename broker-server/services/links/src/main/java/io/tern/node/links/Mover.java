@@ -90,19 +90,18 @@ final class Mover {
     }
     Thread.ofVirtual()
         .name("link")
-        .start(
-            () -> {
-              try {
-                int most = firstBatch;
-                while (most > 1 && !isStopped()) {
-                  most = round(most, backoff());
-                }
-              } finally {
-                health.recovered();
-                batches.release();
-                moreLanes.release();
-              }
-            });
+        .start(() -> {
+          try {
+            int most = firstBatch;
+            while (most > 1 && !isStopped()) {
+              most = round(most, backoff());
+            }
+          } finally {
+            health.recovered();
+            batches.release();
+            moreLanes.release();
+          }
+        });
   }
 
   /** Receives and moves once. Returns how many messages to ask for next, or 0 if none came. */

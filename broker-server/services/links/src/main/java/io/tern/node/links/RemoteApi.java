@@ -55,7 +55,8 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
   private void checkNotLocal(String queueArns) {
     Arn arn = Arn.split(queueArns).orElseThrow();
     LinkChecks.require(
-        !arn.region().equals(node.directory().region()) || !node.directory().isAccount(arn.account()),
+        !arn.region().equals(node.directory().region())
+            || !node.directory().isAccount(arn.account()),
         queueArns
             + " names queues of this cluster. Subscribe a local queue and give it a push link instead.");
   }

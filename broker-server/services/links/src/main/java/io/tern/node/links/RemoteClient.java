@@ -63,7 +63,8 @@ final class RemoteClient {
     }
     return switch (answer) {
       case WebExchange.Answered answered -> result.cast(read(action, answered));
-      case WebExchange.Unanswered(String reason) -> throw new LinkFailure(problem(action, reason));
+      case WebExchange.Unanswered(String reason, _) ->
+          throw new LinkFailure(problem(action, reason));
       case WebExchange.Forbidden(String reason) ->
           throw new LinkFailure(problem(action, reason + "; see --delivery-allow"));
     };
@@ -74,7 +75,8 @@ final class RemoteClient {
     String token = remote.secret().getSessionToken();
     String line =
         "remote %s: %s: %s"
-            .formatted(remote.name(), action, token.isEmpty() ? reason : reason.replace(token, "****"));
+            .formatted(
+                remote.name(), action, token.isEmpty() ? reason : reason.replace(token, "****"));
     return line.substring(0, Math.min(line.length(), LinkLimits.PROBLEM_CHARACTERS))
         .replaceAll("[\\p{Cc}\\s]+", " ");
   }

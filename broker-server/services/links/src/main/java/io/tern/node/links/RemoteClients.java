@@ -37,7 +37,8 @@ final class RemoteClients implements AutoCloseable {
       RemoteDefinition remote = RemoteDefinition.of(stored, node.mirror().keyring());
       Egress egress =
           before == null
-              ? Egress.open(node.vertx(), node.config().delivery(), LinkLimits.CONNECTIONS_TO_REMOTE)
+              ? Egress.open(
+                  node.vertx(), node.config().delivery(), LinkLimits.CONNECTIONS_TO_REMOTE)
               : before.egress();
       RemoteClient client = new RemoteClient(remote, egress, node.clock().real());
       known.put(name, new Known(egress, stored, client));

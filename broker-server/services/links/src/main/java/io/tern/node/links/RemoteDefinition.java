@@ -64,10 +64,9 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
   Optional<DeliveryConfig.Credentials> credentials() {
     return Optional.of(settings.getAccessKeyId())
         .filter(id -> !id.isEmpty())
-        .map(
-            id ->
-                new DeliveryConfig.Credentials(
-                    id, secret.getSecretAccessKey(), settings.getRegion(), secret.getSessionToken()));
+        .map(id ->
+            new DeliveryConfig.Credentials(
+                id, secret.getSecretAccessKey(), settings.getRegion(), secret.getSessionToken()));
   }
 
   /** Without the secret. */

@@ -74,22 +74,28 @@ final class RemoteEnd implements QueueEnd {
             .build();
     List<Message> messages =
         client.call("ReceiveMessage", request, ReceiveMessageResult.class).getMessagesList();
-    if (messages.size() > most || messages.stream().anyMatch(each -> each.getMessageId().isEmpty())) {
+    if (messages.size() > most
+        || messages.stream().anyMatch(each -> each.getMessageId().isEmpty())) {
       throw new LinkFailure(
-          client.problem("ReceiveMessage", "the response has too many messages, or one without an id"));
+          client.problem(
+              "ReceiveMessage", "the response has too many messages, or one without an id"));
     }
     return messages;
   }
 
   @Override
   public List<Outcome> send(List<Parcel> parcels) throws LinkFailure {
-    SendMessageBatchRequest.Builder request = SendMessageBatchRequest.newBuilder().setQueueUrl(url());
+    SendMessageBatchRequest.Builder request =
+        SendMessageBatchRequest.newBuilder().setQueueUrl(url());
     for (Parcel parcel : parcels) {
       request.addEntries(parcel.entry(request.getEntriesCount()));
     }
-    SendMessageBatchResult result = client.call(SEND, request.build(), SendMessageBatchResult.class);
+    SendMessageBatchResult result =
+        client.call(SEND, request.build(), SendMessageBatchResult.class);
     Map<String, Outcome> outcomes = new HashMap<>();
-    result.getSuccessfulList().forEach(sent -> outcomes.put(sent.getId(), new Outcome.Delivered(0, "")));
+    result
+        .getSuccessfulList()
+        .forEach(sent -> outcomes.put(sent.getId(), new Outcome.Delivered(0, "")));
     for (BatchResultErrorEntry error : result.getFailedList()) {
       String reason = reason(SEND, error);
       outcomes.put(
@@ -139,12 +145,16 @@ final class RemoteEnd implements QueueEnd {
   @Override
   public long count() throws LinkFailure {
     GetQueueAttributesRequest request =
-        GetQueueAttributesRequest.newBuilder().setQueueUrl(url()).addAllAttributeNames(COUNTS).build();
+        GetQueueAttributesRequest.newBuilder()
+            .setQueueUrl(url())
+            .addAllAttributeNames(COUNTS)
+            .build();
     GetQueueAttributesResult result =
         client.call("GetQueueAttributes", request, GetQueueAttributesResult.class);
     long count = 0;
     for (String name : COUNTS) {
-      String number = result.getAttributesOrDefault(name, name.equals(COUNTS.getFirst()) ? "" : "0");
+      String number =
+          result.getAttributesOrDefault(name, name.equals(COUNTS.getFirst()) ? "" : "0");
       if (!number.matches("[0-9]{1,15}")) {
         throw new LinkFailure(client.problem("GetQueueAttributes", "the response has no " + name));
       }
@@ -155,7 +165,8 @@ final class RemoteEnd implements QueueEnd {
 
   /** The messages whose receipts were refused for good. */
   private List<Message> refused(
-      String action, List<Message> messages, List<BatchResultErrorEntry> errors) throws LinkFailure {
+      String action, List<Message> messages, List<BatchResultErrorEntry> errors)
+      throws LinkFailure {
     Set<String> ids = new HashSet<>();
     for (BatchResultErrorEntry error : errors) {
       if (isTemporary(error)) {

@@ -74,12 +74,11 @@ final class RunningLink {
   CompletableFuture<LinkStatus> countedStatus() {
     return CompletableFuture.supplyAsync(mover::count, Thread::startVirtualThread)
         .completeOnTimeout(OptionalLong.empty(), LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-        .thenApply(
-            count -> {
-              LinkStatus.Builder status = status().toBuilder().clearBacklog();
-              count.ifPresent(status::setBacklog);
-              return status.build();
-            });
+        .thenApply(count -> {
+          LinkStatus.Builder status = status().toBuilder().clearBacklog();
+          count.ifPresent(status::setBacklog);
+          return status.build();
+        });
   }
 
   /** Logs a change of state, and counts the backlog when that is due. One thread at a time. */

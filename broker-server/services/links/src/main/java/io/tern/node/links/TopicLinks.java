@@ -43,9 +43,8 @@ final class TopicLinks {
       return Optional.empty();
     }
     return directory.remotes().stream()
-        .filter(
-            remote ->
-                remote.getQueueArnsList().stream().anyMatch(each -> LinkChecks.covers(each, queueArn)))
+        .filter(remote ->
+            remote.getQueueArnsList().stream().anyMatch(each -> LinkChecks.covers(each, queueArn)))
         .map(Remote::getName)
         .findFirst();
   }
@@ -81,12 +80,14 @@ final class TopicLinks {
         .subscriptions()
         .all()
         .filter(each -> each.state() == SubscriptionState.CONFIRMED)
-        .filter(
-            each ->
-                remote.getQueueArnsList().stream().anyMatch(arns -> LinkChecks.covers(arns, each.endpoint())))
-        .filter(
-            each ->
-                mirror.topic(each.topic()).flatMap(topic -> remoteOf(topic.name(), each.endpoint())).isPresent())
+        .filter(each ->
+            remote.getQueueArnsList().stream()
+                .anyMatch(arns -> LinkChecks.covers(arns, each.endpoint())))
+        .filter(each ->
+            mirror
+                .topic(each.topic())
+                .flatMap(topic -> remoteOf(topic.name(), each.endpoint()))
+                .isPresent())
         .map(SubscriptionDefinition::endpoint)
         .distinct()
         .forEach(queueArn -> link(caller, remote.getName(), queueArn));
@@ -124,10 +125,11 @@ final class TopicLinks {
   /** A cluster with strict deliveries asks for a policy also within one account. */
   private static String policy(QueueName buffer) {
     return """
-      {"Version":"2012-10-17","Statement":[{"Effect":"Allow",\
-      "Principal":{"Service":"sns.amazonaws.com"},"Action":"sqs:SendMessage",\
-      "Resource":"arn:*:sqs:*:%1$s:%2$s",\
-      "Condition":{"StringEquals":{"aws:SourceAccount":"%1$s"}}}]}"""
+    {"Version":"2012-10-17","Statement":[{"Effect":"Allow",\
+    "Principal":{"Service":"sns.amazonaws.com"},"Action":"sqs:SendMessage",\
+    "Resource":"arn:*:sqs:*:%1$s:%2$s",\
+    "Condition":{"StringEquals":{"aws:SourceAccount":"%1$s"}}}]}\
+    """
         .formatted(buffer.account(), buffer.name());
   }
 }

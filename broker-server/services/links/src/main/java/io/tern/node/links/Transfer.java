@@ -136,7 +136,8 @@ final class Transfer {
       return true;
     }
     deleteArrived();
-    boolean isHeld = hide(waiting.stream().map(Parcel::message).toList(), LinkLimits.HIDDEN_SECONDS);
+    boolean isHeld =
+        hide(waiting.stream().map(Parcel::message).toList(), LinkLimits.HIDDEN_SECONDS);
     hiddenNanos = link.clock().monotonicNanos();
     return isHeld;
   }

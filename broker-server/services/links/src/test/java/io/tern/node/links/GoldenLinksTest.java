@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the catalogue stores of remotes and links, and what messages carry. None of it may change. */
+/**
+ * What the catalogue stores of remotes and links, and what messages carry. None of it may change.
+ */
 class GoldenLinksTest {
   private static final String ARN = "arn:aws:sqs:eu-west-1:111111111111:orders.fifo";
 
@@ -28,7 +30,10 @@ class GoldenLinksTest {
                 .setAccessKeyId("KEY")
                 .addQueueArns(ARN)
                 .build(),
-            RemoteSecret.newBuilder().setSecretAccessKey("secret").setSessionToken("token").build());
+            RemoteSecret.newBuilder()
+                .setSecretAccessKey("secret")
+                .setSessionToken("token")
+                .build());
     ResourceDefinition stored = stored(remote.put(0, new Keyring()));
 
     assertThat(stored.key().name()).isEqualTo("6/remote/far");
@@ -53,13 +58,16 @@ class GoldenLinksTest {
             .setRemote("far")
             .setRemoteQueue(ARN)
             .build();
-    ResourceDefinition stored = stored(new LinkDefinition(link, "000000000000", "one", 70, 0).put());
+    ResourceDefinition stored =
+        stored(new LinkDefinition(link, "000000000000", "one", 70, 0).put());
 
     assertThat(stored.key().name()).isEqualTo("6/link/" + ARN);
     assertThat(stored.attributes())
         .hasToString(
             "{account=000000000000, epoch=one, id=70, kind=TOPIC, queue=link-orders-abd0090daa42.fifo, remote=far,"
-                + " remoteQueue=" + ARN + ", tern:id=70}");
+                + " remoteQueue="
+                + ARN
+                + ", tern:id=70}");
     assertThat(LinkDefinition.of(stored, "one").link()).isEqualTo(link);
     assertThat(LinkDefinition.of(stored, "one").mark()).isEqualTo("1z");
     assertThat(LinkDefinition.of(stored, "").isPausedByRestore()).isTrue();
@@ -67,7 +75,8 @@ class GoldenLinksTest {
 
   @Test
   void aMessagesDeduplicationIdIsTheSameInEveryVersion() {
-    Message message = Message.newBuilder().setMessageId("id").putAttributes("SequenceNumber", "7").build();
+    Message message =
+        Message.newBuilder().setMessageId("id").putAttributes("SequenceNumber", "7").build();
     assertThat(Parcel.key(message)).hasToString("9a39aa8a-f360-38e2-9598-eaea2755c2ab");
   }
 

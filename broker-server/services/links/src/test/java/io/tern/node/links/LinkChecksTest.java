@@ -60,13 +60,17 @@ class LinkChecksTest {
     "PUSH, q.fifo, q, or both standard"
   })
   void aLink(Link.Kind kind, String queue, String remoteQueue, String cause) {
-    assertThatThrownBy(() -> LinkChecks.link(link(kind, queue, remoteQueue))).hasMessageContaining(cause);
+    assertThatThrownBy(() -> LinkChecks.link(link(kind, queue, remoteQueue)))
+        .hasMessageContaining(cause);
   }
 
   @Test
   void linksMayJoinButNeitherForkNorLoop() {
     List<Link> chain =
-        List.of(link(Link.Kind.PUSH, "a", "x"), link(Link.Kind.PULL, "b", "x"), link(Link.Kind.PUSH, "b", "y"));
+        List.of(
+            link(Link.Kind.PUSH, "a", "x"),
+            link(Link.Kind.PULL, "b", "x"),
+            link(Link.Kind.PUSH, "b", "y"));
     LinkChecks.amongLinks(link(Link.Kind.PULL, "b", "z"), chain);
     assertThatThrownBy(() -> LinkChecks.amongLinks(link(Link.Kind.PUSH, "a", "z"), chain))
         .hasMessage("Link a-x already takes the messages of that queue.");
@@ -79,8 +83,9 @@ class LinkChecksTest {
     Link one = link(Link.Kind.PUSH, "a", "x");
     assertThatThrownBy(() -> LinkChecks.amongLinks(one, Collections.nCopies(LinkLimits.LINKS, one)))
         .hasMessage("A cluster has at most 500 links.");
-    assertThatThrownBy(
-            () -> LinkChecks.amongRemotes(remote("new"), Collections.nCopies(LinkLimits.REMOTES, remote("old"))))
+    assertThatThrownBy(() ->
+            LinkChecks.amongRemotes(
+                remote("new"), Collections.nCopies(LinkLimits.REMOTES, remote("old"))))
         .hasMessage("A cluster has at most 32 remotes.");
   }
 

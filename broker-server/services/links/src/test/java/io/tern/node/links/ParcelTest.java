@@ -46,7 +46,8 @@ class ParcelTest {
     message.putAttributes("AWSTraceHeader", "Root=1");
     SendMessageBatchRequestEntry standard = new Parcel(message.build(), false, "b", true).entry(0);
     assertThat(standard)
-        .isEqualTo(SendMessageBatchRequestEntry.newBuilder().setId("0").setMessageBody("tea").build());
+        .isEqualTo(
+            SendMessageBatchRequestEntry.newBuilder().setId("0").setMessageBody("tea").build());
     assertThat(fifo("b").bare().entry(0).getMessageGroupId()).isEqualTo("ann");
   }
 
