@@ -71,6 +71,9 @@ run tern-access-suggest
 says sqs:SendMessage
 run tern-queue-delete tern-encryption-status tern-encryption-rotate tern-import
 says from-dev
+run tern-export
+says 'format: tern'
+grep -q from-dev definitions.yaml
 
 page docs/moving.md
 run from-elasticmq from-goaws

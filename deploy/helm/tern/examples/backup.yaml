@@ -8,3 +8,6 @@ backup:
   bucket: https://s3.eu-west-1.amazonaws.com/my-bucket/tern
   region: eu-west-1
   secret: tern-backup-bucket
+# For the alert TernBackupOverdue. It needs the Prometheus Operator.
+prometheusRule:
+  enabled: true

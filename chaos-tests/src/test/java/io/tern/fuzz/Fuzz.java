@@ -56,6 +56,7 @@ public final class Fuzz {
     NAMES(Fuzz::names),
     HANDLES(input -> HandleInput.read(text(input))),
     IMPORTS(ImportInput::read),
+    REPLIES(input -> ImportInput.readReply(text(input))),
     RECORDS(RecordInput::read),
     LISTINGS(input -> BucketListing.parse(text(input), "tern/")),
     EVENTS(Fuzz::events),

@@ -69,6 +69,12 @@ class WalksTest {
 
   @Tag("nightly")
   @Test
+  void moving() throws Exception {
+    walk("moving");
+  }
+
+  @Tag("nightly")
+  @Test
   void terraform() throws Exception {
     assumeTrue(System.getenv("TERRAFORM_PLUGINS") != null, "TERRAFORM_PLUGINS is not set");
     walk("terraform");

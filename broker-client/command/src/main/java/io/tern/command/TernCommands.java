@@ -30,6 +30,7 @@ import io.tern.command.firehose.DeleteDeliveryStream;
 import io.tern.command.firehose.DescribeDeliveryStream;
 import io.tern.command.firehose.ListDeliveryStreams;
 import io.tern.command.firehose.PutDeliveryRecord;
+import io.tern.command.imports.ExportCommand;
 import io.tern.command.imports.ImportCommand;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
@@ -121,6 +122,7 @@ public final class TernCommands {
     all.add(encryption());
     all.add(Branch.Leaf.of("bench", () -> new BenchCommand(console)));
     all.add(Branch.Leaf.of("import", () -> new ImportCommand(console)));
+    all.add(Branch.Leaf.of("export", () -> new ExportCommand(console)));
     all.add(test());
     all.add(Branch.Leaf.of("completion", () -> new CompletionCommand(console, this::everything)));
     this.branches = List.copyOf(all);

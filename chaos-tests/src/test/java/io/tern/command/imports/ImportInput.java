@@ -5,7 +5,7 @@ import io.tern.command.values.TextFile;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 
-/** A file to import, as {@code tern import} reads it. */
+/** What {@code tern import} reads. */
 public final class ImportInput {
   private ImportInput() {}
 
@@ -17,5 +17,15 @@ public final class ImportInput {
     } catch (CharacterCodingException | IllegalArgumentException | CommandFailure refused) {
       // Told with its cause.
     }
+  }
+
+  /** An answer of the server that {@code --from} names. */
+  public static void readReply(String input) {
+    AwsReply.parse(input)
+        .ifPresent(reply -> {
+          var _ = reply.find("Code");
+          var _ = reply.get("Attributes").fields();
+          var _ = reply.get("Attributes").entries("entry");
+        });
   }
 }

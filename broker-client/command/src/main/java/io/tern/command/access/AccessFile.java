@@ -73,7 +73,8 @@ final class AccessFile {
                 "streams",
                 "deliveryStreams",
                 "mappings",
-                "webhooks")
+                "webhooks",
+                "exportedFrom")
             .contains(name)
         || name.startsWith("x-")) {
       return;

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -117,7 +116,7 @@ final class Adjusting {
   private static Object json(String name, String text) {
     try {
       return name.equals("FilterPolicy")
-          ? new Load(LoadSettings.builder().build()).loadFromString(text)
+          ? new Load(YamlDocument.settingsFor(text)).loadFromString(text)
           : Objects.requireNonNull(YamlDocument.read(text));
     } catch (YamlEngineException | IllegalArgumentException noJson) {
       return text;

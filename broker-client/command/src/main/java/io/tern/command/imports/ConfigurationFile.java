@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class ConfigurationFile {
   private ConfigurationFile() {}
 
-  /** A file that has been parsed. Only a template asks for the account. */
+  /** A file that has been parsed. Only a template or an export asks for the account. */
   @FunctionalInterface
   interface Source {
     Plan plan(Supplier<Account> account);
@@ -63,7 +63,7 @@ final class ConfigurationFile {
     List<String> mistakes = new ArrayList<>();
     Optional<YamlDocument> yaml = attempt("YAML", () -> YamlDocument.parse(text), mistakes);
     if (yaml.isPresent() && TernFile.matches(yaml.get().root())) {
-      return complete(TernFile.read(yaml.get().rootWithoutTags(), folder));
+      return Optional.of(tern(yaml.get().rootWithoutTags(), folder));
     }
     if (yaml.isPresent() && TemplateFile.matches(yaml.get().root())) {
       return template(yaml.get().root(), options);
@@ -73,7 +73,7 @@ final class ConfigurationFile {
     Optional<Element> hocon = attempt("HOCON", () -> HoconDocument.read(text, folder), mistakes);
     // JSON with comments is not YAML.
     if (hocon.filter(TernFile::matches).isPresent()) {
-      return complete(TernFile.read(hocon.get(), folder));
+      return Optional.of(tern(hocon.get(), folder));
     }
     if (hocon.filter(TemplateFile::matches).isPresent()) {
       return template(hocon.get(), options);
@@ -97,6 +97,19 @@ final class ConfigurationFile {
       mistakes.add("as " + syntax + ": " + mistake.getMessage());
       return Optional.empty();
     }
+  }
+
+  /**
+   * Reads a document in Tern's own format.
+   *
+   * @throws IllegalArgumentException if it makes no sense
+   */
+  static Source tern(Element document, Path folder) {
+    Plan plan = TernFile.read(document, folder);
+    PlanChecks.check(plan);
+    Optional<Account> origin = TernFile.origin(document);
+    return account ->
+        origin.map(from -> new Relocation(from, account.get()).apply(plan)).orElse(plan);
   }
 
   private static Optional<Source> complete(Plan plan) {

@@ -2,6 +2,7 @@ package io.tern.command.imports;
 
 import io.grpc.Channel;
 import io.tern.command.output.CommandFailure;
+import io.tern.command.output.ProgressBar;
 import io.tern.command.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,6 @@ public final class Definitions {
    * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
    */
   public void apply(Channel node) {
-    var _ = new Importing(Session.inProcess(node), plan, false).run();
+    var _ = new Importing(Session.inProcess(node), plan, false, ProgressBar.none()).run();
   }
 }

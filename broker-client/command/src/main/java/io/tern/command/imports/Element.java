@@ -58,6 +58,24 @@ record Element(String name, String place, Content content) {
     }
   }
 
+  /** The reverse of {@link #plain}. */
+  static Element of(String name, String place, @Nullable Object plain) {
+    return new Element(
+        name,
+        place,
+        switch (plain) {
+          case null -> new Absent();
+          case Map<?, ?> map -> {
+            Map<String, Element> fields = new LinkedHashMap<>();
+            map.forEach(
+                (key, value) -> fields.put(key.toString(), of(key.toString(), place, value)));
+            yield new Fields(fields);
+          }
+          case List<?> list -> new Items(list.stream().map(each -> of(name, place, each)).toList());
+          default -> new Text(plain.toString(), plain instanceof Number);
+        });
+  }
+
   Element with(Content other) {
     return new Element(name, place, other);
   }

@@ -1,6 +1,11 @@
 package io.tern.command.imports;
 
+import io.tern.command.output.Answer;
+import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
+import io.tern.command.output.Exit;
+import io.tern.command.output.Printable;
+import io.tern.command.output.ProgressBar;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.rpc.Session;
 import io.tern.proto.messaging.GetAccountRequest;
@@ -10,27 +15,36 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code tern import}. */
 @CommandLine.Command(
     name = "import",
     description = {
-      "Creates queues, topics, subscriptions and streams from a configuration file.",
+      "Creates queues, topics, subscriptions and streams from a file or another server.",
       "The file can be in Tern's own format, which begins with 'format: tern', or a"
           + " CloudFormation or SAM template. Existing resources then get the attributes that it"
           + " lists. It can also come from ElasticMQ or goaws, and then existing resources are left"
-          + " unchanged. The format is detected from the content. See docs/definitions.md."
+          + " unchanged. The format is detected from the content. See docs/definitions.md.",
+      "With --from instead of a file, it copies what 'tern export' would print for that server."
+          + " It copies no messages. See docs/moving.md."
     },
     footer = {
       "  tern import elasticmq.conf --dry-run",
-      "  tern import goaws.yaml --environment Dev"
+      "  tern import goaws.yaml --environment Dev",
+      "  tern import --from http://localhost:9324 --dry-run"
     })
 public final class ImportCommand implements Callable<Integer> {
   private final Console console;
 
-  @CommandLine.Parameters(paramLabel = "FILE", description = "The configuration file.")
-  private Path file = Path.of("");
+  @CommandLine.Parameters(
+      paramLabel = "FILE",
+      arity = "0..1",
+      description = "The configuration file.")
+  private @Nullable Path file;
+
+  @CommandLine.Mixin private SourceOptions server = new SourceOptions();
 
   @CommandLine.Option(
       names = "--dry-run",
@@ -66,11 +80,42 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (server.isGiven() == (file != null)) {
+      throw CommandFailure.usage("give either a FILE or --from URL");
+    }
+    if (file == null) {
+      // The connection comes first, so that a wrong endpoint is reported before a long read.
+      return client.ask(console, session -> apply(session, fromServer()));
+    }
+    if (!server.prefix().isEmpty()) {
+      throw CommandFailure.usage("--prefix needs --from");
+    }
     ConfigurationFile.Source source =
         ConfigurationFile.read(file, new ReadOptions(environment, stackName, parameters));
-    return client.ask(
-        console,
-        session -> new Importing(session, source.plan(() -> account(session)), dryRun).run());
+    return client.ask(console, session -> apply(session, source));
+  }
+
+  private ConfigurationFile.Source fromServer() throws IOException {
+    ExportedFile read =
+        server.read(System.getenv(), client.timeoutSeconds(), ProgressBar.on(console));
+    try {
+      ConfigurationFile.Source source =
+          ConfigurationFile.tern(
+              Element.of("the source", server.sqsUrl(), read.document()), Path.of(""));
+      return account -> source.plan(account).withNotes(read.notes());
+    } catch (IllegalArgumentException mistake) {
+      throw new CommandFailure(
+          Exit.FAILED, Printable.cell(String.valueOf(mistake.getMessage())), mistake);
+    }
+  }
+
+  private Answer apply(Session session, ConfigurationFile.Source source) {
+    ProgressBar progress = ProgressBar.on(console);
+    try {
+      return new Importing(session, source.plan(() -> account(session)), dryRun, progress).run();
+    } finally {
+      progress.end();
+    }
   }
 
   private static Account account(Session session) {

@@ -14,5 +14,22 @@ final class ImportLimits {
   /** Resources that are created at the same time. */
   static final int CONCURRENT_STEPS = 64;
 
+  /** Resources that are read from a source at the same time. AWS throttles SNS at low rates. */
+  static final int CONCURRENT_READS = 8;
+
+  /** Tries of one request that a source throttles, or fails with a server error. */
+  static final int ATTEMPTS = 12;
+
+  /** Tries of one request that gets no answer. */
+  static final int UNANSWERED_ATTEMPTS = 3;
+
+  /** The pause before the second try. It doubles with each further one, up to the longest. */
+  static final long FIRST_PAUSE_MILLIS = 100;
+
+  static final long LONGEST_PAUSE_MILLIS = 5_000;
+
+  /** Requests for one list of a source. It ends a list whose pages go on for ever. */
+  static final int LIST_REQUESTS = 50_000;
+
   private ImportLimits() {}
 }

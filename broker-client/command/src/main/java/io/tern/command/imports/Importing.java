@@ -5,6 +5,8 @@ import io.tern.command.firehose.DeliveryStreamSetup;
 import io.tern.command.mapping.MappingSetup;
 import io.tern.command.output.Answer;
 import io.tern.command.output.CommandFailure;
+import io.tern.command.output.Printable;
+import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.Failures;
@@ -30,11 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -69,6 +67,7 @@ final class Importing {
   private final Plan plan;
   private final boolean dryRun;
   private final Adjusting adjusting;
+  private final Concurrently concurrently;
   private final List<Step> steps = new ArrayList<>();
 
   /** The queues and topics that are known to exist, by name. */
@@ -79,11 +78,13 @@ final class Importing {
   /** The ARNs of existing subscriptions, by topic, protocol and endpoint. */
   private final Map<List<String>, String> subscriptionArns = new ConcurrentHashMap<>();
 
-  Importing(Session session, Plan plan, boolean dryRun) {
+  Importing(Session session, Plan plan, boolean dryRun, ProgressBar progress) {
     this.session = session;
     this.plan = plan;
     this.dryRun = dryRun;
     this.adjusting = new Adjusting(session, dryRun);
+    this.concurrently =
+        new Concurrently(ImportLimits.CONCURRENT_STEPS, progress, dryRun ? "compared" : "imported");
   }
 
   /**
@@ -93,6 +94,7 @@ final class Importing {
    */
   Answer run() {
     findOutside();
+    concurrently.expect(plan.size());
     List<List<Plan.Queue>> queues = plan.queuesInStages();
     int subscribing = plan.stageOfSubscriptions(queues);
     for (int stage = 0; stage < Math.max(queues.size(), subscribing + 1); stage++) {
@@ -158,28 +160,7 @@ final class Importing {
 
   /** A refusal names the resource, and says how many others are there already. */
   private void runTogether(List<Task> tasks) {
-    Semaphore room = new Semaphore(ImportLimits.CONCURRENT_STEPS);
-    AtomicBoolean failed = new AtomicBoolean();
-    List<Future<Step>> begun = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Task task : tasks) {
-        room.acquireUninterruptibly();
-        if (failed.get()) {
-          break;
-        }
-        begun.add(
-            threads.submit(() -> {
-              try {
-                return task.calls().get();
-              } catch (RuntimeException failure) {
-                failed.set(true);
-                throw failure;
-              } finally {
-                room.release();
-              }
-            }));
-      }
-    }
+    List<Future<Step>> begun = concurrently.run(tasks, task -> task.calls().get());
     begun.stream()
         .filter(each -> each.state() == Future.State.SUCCESS)
         .forEach(each -> steps.add(each.resultNow()));
@@ -380,15 +361,14 @@ final class Importing {
     Answer answer =
         Answer.of(
             new Table(List.of("KIND", "NAME", "RESULT"), rows),
-            "the file defines no queues, topics, subscriptions or streams",
+            "there are no queues, topics, subscriptions or streams to import",
             Value.fields()
                 .with("format", plan.format())
                 .with("dryRun", dryRun)
                 .with("results", values)
                 .with("notes", Value.texts(plan.notes())));
-    for (String note : plan.notes()) {
-      answer = answer.andLine("note: " + note);
-    }
-    return answer;
+    List<String> lines = new ArrayList<>(answer.lines());
+    plan.notes().forEach(note -> lines.add("note: " + Printable.cell(note)));
+    return new Answer(lines, answer.document());
   }
 }

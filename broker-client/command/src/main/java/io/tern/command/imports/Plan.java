@@ -50,6 +50,32 @@ record Plan(
     return place == null ? "" : place + ": ";
   }
 
+  Plan withNotes(List<String> more) {
+    List<String> all = Stream.concat(notes.stream(), more.stream()).toList();
+    return new Plan(
+        format,
+        queues,
+        topics,
+        subscriptions,
+        streams,
+        deliveryStreams,
+        mappings,
+        webhooks,
+        all,
+        places);
+  }
+
+  /** How many resources it has. */
+  int size() {
+    return queues.size()
+        + topics.size()
+        + subscriptions.size()
+        + streams.size()
+        + deliveryStreams.size()
+        + mappings.size()
+        + webhooks.size();
+  }
+
   static String title(StreamSettings stream) {
     return "stream \"" + stream.name() + "\"";
   }

@@ -45,17 +45,10 @@ final class PlanChecks {
    * @throws IllegalArgumentException naming what the cluster would refuse
    */
   static void check(Plan plan) {
-    int things =
-        plan.queues().size()
-            + plan.topics().size()
-            + plan.subscriptions().size()
-            + plan.streams().size()
-            + plan.deliveryStreams().size()
-            + plan.mappings().size();
-    if (things > CommandLimits.LISTED) {
+    if (plan.size() > CommandLimits.LISTED) {
       throw new IllegalArgumentException(
           "it defines %d queues, topics, subscriptions and streams; one import can create at most %d"
-              .formatted(things, CommandLimits.LISTED));
+              .formatted(plan.size(), CommandLimits.LISTED));
     }
     PlanChecks checks = new PlanChecks(plan);
     plan.queues().forEach(checks::queue);
@@ -138,6 +131,12 @@ final class PlanChecks {
 
   private void add(String title, String mistake) {
     mistakes.add(plan.at(title) + mistake);
+  }
+
+  /** False for a number that a queue cannot have. */
+  static boolean isInRange(String attribute, String value) {
+    Range range = NUMBERS.get(attribute);
+    return range == null || isWithin(range, value);
   }
 
   private static boolean isWithin(Range range, String value) {

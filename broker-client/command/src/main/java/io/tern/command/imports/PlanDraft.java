@@ -58,14 +58,28 @@ final class PlanDraft {
   void subscription(
       Element at, String topic, String protocol, String target, Map<String, Element> attributes) {
     boolean isQueue = protocol.equals("sqs");
-    Plan.Subscription subscription =
+    add(
+        at,
         new Plan.Subscription(
-            topic, isQueue ? target : "", protocol, isQueue ? "" : target, texts(attributes));
+            topic, isQueue ? target : "", protocol, isQueue ? "" : target, texts(attributes)));
+  }
+
+  /** Adds a subscription whose endpoint is taken as it is, even the ARN of a queue. */
+  void endpoint(
+      Element at, String topic, String protocol, String endpoint, Map<String, Element> attributes) {
+    add(at, new Plan.Subscription(topic, "", protocol, endpoint, texts(attributes)));
+  }
+
+  private void add(Element at, Plan.Subscription subscription) {
     subscriptions.add(subscription);
     places.put(subscription.title(), at.place());
-    if (protocol.startsWith("http")) {
+    if (subscription.protocol().startsWith("email")) {
       note(
-          target
+          subscription.target()
+              + " gets nothing before it has confirmed the email that it is sent");
+    } else if (subscription.protocol().startsWith("http")) {
+      note(
+          subscription.target()
               + " gets nothing before it has visited the SubscribeURL that it is sent; nodes reach"
               + " private addresses only with --delivery-allow");
     }

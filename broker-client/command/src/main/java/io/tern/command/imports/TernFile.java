@@ -9,6 +9,7 @@ import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TernFile {
   static final String FORMAT = "tern";
+  static final String ORIGIN = "exportedFrom";
 
   private final PlanDraft draft = new PlanDraft();
 
@@ -41,6 +43,7 @@ final class TernFile {
     document.allowOnly(
         "the file",
         "format",
+        ORIGIN,
         "queues",
         "topics",
         "streams",
@@ -62,6 +65,17 @@ final class TernFile {
         .fields()
         .forEach((name, each) -> file.draft.webhook(each, WebhookPlan.read(name, each, folder)));
     return file.draft.plan(FORMAT);
+  }
+
+  /** The account and region that the file's policies refer to, if it says so. */
+  static Optional<Account> origin(Element document) {
+    Element origin = document.get(ORIGIN);
+    origin.allowOnly(ORIGIN, "account", "region");
+    return origin.isPresent()
+        ? Optional.of(
+            new Account(
+                origin.require("account", ORIGIN).text(), origin.require("region", ORIGIN).text()))
+        : Optional.empty();
   }
 
   private void queue(String name, Element queue) {
@@ -87,21 +101,31 @@ final class TernFile {
 
   private void topic(String name, Element topic) {
     String owner = "topic \"" + name + "\"";
-    topic.allowOnly(owner, "attributes", "subscriptions");
-    draft.topic(topic, name, topic.get("attributes").fields(Attributes.OF_TOPICS), Map.of());
+    topic.allowOnly(owner, "attributes", "subscriptions", "tags");
+    draft.topic(
+        topic,
+        name,
+        topic.get("attributes").fields(Attributes.OF_TOPICS),
+        topic.get("tags").texts());
     for (Element each : topic.get("subscriptions").items()) {
-      String where = "a subscription of " + owner;
-      if (each.has("deliveryStream")) {
-        deliveryStreamSubscription(name, each, where);
-        continue;
-      }
-      each.allowOnly(where, "queue", "attributes");
-      draft.subscription(
-          each,
-          name,
-          "sqs",
-          each.require("queue", where).text(),
-          each.get("attributes").fields(Attributes.OF_SUBSCRIPTIONS));
+      subscription(name, each, "a subscription of " + owner);
+    }
+  }
+
+  private void subscription(String topic, Element given, String where) {
+    if (given.has("deliveryStream")) {
+      deliveryStreamSubscription(topic, given, where);
+      return;
+    }
+    given.allowOnly(where, "queue", "protocol", "endpoint", "attributes");
+    Map<String, Element> attributes = given.get("attributes").fields(Attributes.OF_SUBSCRIPTIONS);
+    if (!given.has("protocol") && !given.has("endpoint")) {
+      draft.subscription(given, topic, "sqs", given.require("queue", where).text(), attributes);
+    } else if (given.has("queue")) {
+      throw given.mistake(where + " must have either a queue, or a protocol and an endpoint");
+    } else {
+      String protocol = given.require("protocol", where).text().toLowerCase(Locale.ROOT);
+      draft.endpoint(given, topic, protocol, given.require("endpoint", where).text(), attributes);
     }
   }
 

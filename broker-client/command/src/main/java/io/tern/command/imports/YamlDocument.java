@@ -105,14 +105,13 @@ public final class YamlDocument {
   }
 
   private static YamlDocument parse(String text, Function<Node, String> places) {
-    LoadSettings settings =
-        LoadSettings.builder()
-            .setCodePointLimit(Integer.MAX_VALUE)
-            .setMaxAliasesForCollections(MOST_ALIASES)
-            .build();
     String lines = text.replaceAll("\\r\\n?", "\n");
+    if (isJson(lines)) {
+      // The library takes this character for a line break, even in a string.
+      lines = lines.replace("\u0085", "\\x85");
+    }
     try {
-      return new YamlDocument(compose(lines, settings), places);
+      return new YamlDocument(compose(lines, settingsFor(lines)), places);
     } catch (ReaderException mistake) {
       long line =
           1 + lines.codePoints().limit(mistake.getPosition()).filter(c -> c == '\n').count();
@@ -129,6 +128,15 @@ public final class YamlDocument {
     }
   }
 
+  /** The library fails on a surrogate pair at the end of its buffer, so that holds all the text. */
+  static LoadSettings settingsFor(String text) {
+    return LoadSettings.builder()
+        .setBufferSize(text.length() + 1)
+        .setCodePointLimit(Integer.MAX_VALUE)
+        .setMaxAliasesForCollections(MOST_ALIASES)
+        .build();
+  }
+
   /** The parser takes no tabs between words, which JSON and YAML both allow. */
   private static Optional<Node> compose(String text, LoadSettings settings) {
     try {
@@ -141,13 +149,17 @@ public final class YamlDocument {
     }
   }
 
+  private static boolean isJson(String text) {
+    return text.stripLeading().startsWith("{");
+  }
+
   private static boolean isAboutTab(MarkedYamlEngineException mistake) {
     return String.valueOf(mistake.getProblem()).contains("(TAB)");
   }
 
   /** Tabs stay in quotes, and where YAML's structure depends on how wide they are. */
   private static String withoutTabs(String text) {
-    boolean isJson = text.stripLeading().startsWith("{");
+    boolean isJson = isJson(text);
     return TABS.matcher(text)
         .replaceAll(found ->
             Matcher.quoteReplacement(

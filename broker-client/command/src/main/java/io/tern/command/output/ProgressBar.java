@@ -1,6 +1,7 @@
 package io.tern.command.output;
 
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Locale;
 
 /** One line on a terminal that says how far long work is; prints nothing anywhere else. */
@@ -19,6 +20,11 @@ public final class ProgressBar {
   /** Goes to the error stream, so that the output stays clean. */
   public static ProgressBar on(Console console) {
     return new ProgressBar(console.err(), console.terminal().getAsBoolean());
+  }
+
+  /** For work that nobody watches. */
+  public static ProgressBar none() {
+    return new ProgressBar(new PrintWriter(Writer.nullWriter()), false);
   }
 
   /** Shows so many of so many, over what it showed before. */

@@ -89,6 +89,10 @@ public final class ClientOptions {
     return Credentials.forCluster(credentials, System.getenv());
   }
 
+  public int timeoutSeconds() {
+    return timeout.count();
+  }
+
   public OutputFormat output() {
     return output;
   }

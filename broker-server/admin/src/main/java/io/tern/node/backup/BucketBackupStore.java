@@ -27,12 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class BucketBackupStore implements BackupStore {
   private static final Duration ANSWERS_WITHIN = Duration.ofMinutes(2);
 
-  private final Credentials credentials;
   private final Bucket bucket;
 
-  private BucketBackupStore(String url, Credentials credentials) {
-    this.credentials = credentials;
-    this.bucket = new Bucket(url, () -> credentials, ANSWERS_WITHIN, null);
+  private BucketBackupStore(Bucket bucket) {
+    this.bucket = bucket;
   }
 
   static BucketBackupStore of(String url, Map<String, String> environment) {
@@ -42,7 +40,7 @@ final class BucketBackupStore implements BackupStore {
             key(environment, "AWS_SECRET_ACCESS_KEY"),
             Bucket.regionIn(environment),
             environment.getOrDefault("AWS_SESSION_TOKEN", ""));
-    return new BucketBackupStore(url, credentials);
+    return new BucketBackupStore(new Bucket(url, () -> credentials, ANSWERS_WITHIN, null));
   }
 
   private static String key(Map<String, String> environment, String name) {
@@ -93,7 +91,7 @@ final class BucketBackupStore implements BackupStore {
 
   @Override
   public BackupStore child(String name) {
-    return new BucketBackupStore(bucket.url(name), credentials);
+    return new BucketBackupStore(bucket.below(name));
   }
 
   @Override

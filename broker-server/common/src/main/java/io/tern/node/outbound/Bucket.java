@@ -86,6 +86,19 @@ public final class Bucket {
     this.http = (tls == null ? client : client.sslContext(tls)).build();
   }
 
+  private Bucket(Bucket parent, String name) {
+    this.origin = parent.origin;
+    this.path = parent.pathOf(name);
+    this.credentials = parent.credentials;
+    this.timeout = parent.timeout;
+    this.http = parent.http;
+  }
+
+  /** The objects whose names begin with this one and a slash. It shares the connections. */
+  public Bucket below(String name) {
+    return new Bucket(this, name);
+  }
+
   /** The region as AWS's tools find it in the environment. */
   public static String regionIn(Map<String, String> environment) {
     return environment.getOrDefault(

@@ -1,0 +1,60 @@
+package io.tern.command.imports;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.Console;
+import io.tern.command.output.Documents;
+import io.tern.command.output.ProgressBar;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.command.values.CommandLimits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern export}. */
+@CommandLine.Command(
+    name = "export",
+    description = {
+      "Prints queues, topics and subscriptions as a definitions file.",
+      "The file has their attributes, policies and tags, but no messages. 'tern import' and"
+          + " 'tern serve --definitions' read it. The command reads the cluster, or with --from any"
+          + " other SQS and SNS endpoint. It reports on standard error what it leaves out."
+    },
+    footer = {
+      "  tern export > definitions.yaml",
+      "  tern export --from http://localhost:9324 --prefix orders"
+    })
+public final class ExportCommand implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Mixin private SourceOptions source = new SourceOptions();
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public ExportCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    ProgressBar progress = ProgressBar.on(console);
+    return source.isGiven()
+        ? print(source.read(System.getenv(), client.timeoutSeconds(), progress))
+        : client.run(session ->
+            print(Export.read(new ClusterInventory(session), source.prefix(), progress)));
+  }
+
+  private int print(ExportedFile file) throws IOException {
+    String yaml = file.yaml();
+    new Answer(List.of(yaml.substring(0, yaml.length() - 1)), Documents.value(file.document()))
+        .print(client.output(), console.out());
+    if (yaml.getBytes(StandardCharsets.UTF_8).length > CommandLimits.IMPORT_BYTES) {
+      file.note(
+          "tern import reads files of up to %d bytes; export parts with --prefix, or use import --from"
+              .formatted(CommandLimits.IMPORT_BYTES));
+    }
+    file.notes().forEach(note -> console.err().println("tern: note: " + note));
+    return 0;
+  }
+}
