@@ -11,6 +11,12 @@ import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.LogReader;
+import io.tern.disk.CommandCodec;
+import io.tern.node.raft.StoppedReplica;
+import io.tern.proto.cluster.LogBatch;
+import io.tern.state.PartitionId;
+import java.util.ArrayList;
+import java.util.List;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,7 +49,19 @@ public final class Archiver implements AutoCloseable {
     }
   }
 
-  private static ManagedChannel channel(TernCluster cluster) {
+  /** The catalogue's index in each entry that a stopped node has of partition 1; 0 for none. */
+  static List<Long> catalogueIndexes(Path data) throws IOException {
+    StoppedReplica replica = StoppedReplica.in(data, new PartitionId(1)).orElseThrow();
+    List<Long> indexes = new ArrayList<>();
+    for (LogBatch batch = replica.nextBatch(); batch != null; batch = replica.nextBatch()) {
+      batch.getEntriesList().stream()
+          .filter(slot -> !slot.getData().isEmpty())
+          .forEach(slot -> indexes.add(CommandCodec.catalogueIndex(slot.getData().toByteArray())));
+    }
+    return indexes;
+  }
+
+  static ManagedChannel channel(TernCluster cluster) {
     return NettyChannelBuilder.forTarget(cluster.grpcTargets().getFirst()).usePlaintext().build();
   }
 

@@ -11,6 +11,7 @@ import io.tern.proto.cluster.LogReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -52,18 +53,22 @@ class LogArchiveCostTest {
       minio.create();
       BackupLoad.define(cluster.endpoints().getFirst());
       Tern tern = new Tern(Minio.ENVIRONMENT);
-      try (BackupLoad load = BackupLoad.start("c", cluster.endpoints())) {
+      long endMillis = 0;
+      BackupLoad load = BackupLoad.start("c", cluster.endpoints());
+      try (load) {
         // The first round lets the compilers do most of their work, and does not count.
         for (int round = 0; round <= ROUNDS; round++) {
           measure(cluster, load, null, round == 0 ? new Sum() : without);
           try (Archiver archiver = new Archiver(tern, cluster, minio.url)) {
-            archiver.awaitNow();
+            archiver.awaitMark(System.currentTimeMillis());
             measure(cluster, load, archiver, round == 0 ? new Sum() : with);
             measure(cluster, load, archiver, round == 0 ? new Sum() : with);
+            endMillis = archiver.reader().getMarkMillis();
           }
           measure(cluster, load, null, round == 0 ? new Sum() : without);
         }
       }
+      timeRestore(tern, minio.url, endMillis, load.acknowledgedBefore(endMillis).size());
     }
     double before = without.micros(without.nodeNanos);
     double nodes = with.micros(with.nodeNanos);
@@ -79,6 +84,15 @@ class LogArchiveCostTest {
         behindMillis.get() / 1_000.0);
     assertThat(behindMillis).hasValueLessThanOrEqualTo(15_000);
     assertThat(nodes + archiver).isLessThanOrEqualTo(1.1 * before);
+  }
+
+  /** The only backup was taken at the beginning, so nearly everything comes from the log. */
+  private void timeRestore(Tern tern, String place, long untilMillis, int messages) {
+    long startNanos = System.nanoTime();
+    String until = "--until=" + Instant.ofEpochMilli(untilMillis);
+    tern.run("cluster", "restore", place, until, "--data=" + folder.resolve("restored")).done();
+    long millis = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+    System.out.println("a restore replayed " + messages + " messages in " + millis + " ms");
   }
 
   private void measure(TernCluster cluster, BackupLoad load, @Nullable Archiver archiver, Sum sum) {

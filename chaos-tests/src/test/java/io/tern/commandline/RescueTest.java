@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -92,13 +93,18 @@ class RescueTest {
   }
 
   @Test
-  void aPartitionThatTheSurvivorLacksIsNamedAndBeginsEmpty() {
+  void aPartitionThatTheSurvivorLacksIsNamedAndBeginsEmpty() throws IOException {
     Path place = folder.resolve("rescued");
-    try (TernCluster cluster = TernCluster.start(spec("rescue-partial", 1))) {
+    List<Stored> old;
+    try (TernCluster cluster = TernCluster.start(spec("rescue-partial", 1));
+        GrpcStream stream = new GrpcStream(cluster.grpcTargets().getFirst())) {
+      stream.create(2);
+      old = stream.putMegabyte();
       BackupLoad.define(cluster.endpoints().getFirst());
       BackupLoad.start("a", cluster.endpoints()).awaitMore(SOME / 4).close();
       cluster.node(0).kill();
       Path data = cluster.dataOf(cluster.node(0));
+      assertThat(Archiver.catalogueIndexes(data)).as("without an archive").containsOnly(0L);
       FileTrees.delete(RestoredReplica.folder(data, new PartitionId(1)));
       FileTrees.delete(data.resolve("raft/7465726e-0000-0001-0000-000000000001"));
       JsonNode told = rescue(place, data, "--output=json").json().get("partitions").get(1);
@@ -107,9 +113,20 @@ class RescueTest {
       rescue(folder.resolve("other"), folder)
           .failed(1, folder + " is not the data directory of a node: it has no node.properties");
     }
-    try (TernCluster restored = restored(spec("rescue-partial-restored", 1), place)) {
+    try (TernCluster restored = restored(spec("rescue-partial-restored", 1), place);
+        GrpcStream stream = new GrpcStream(restored.grpcTargets().getFirst())) {
       assertWorks(restored);
+      // Also in the shard that began empty, a consumer's position is before all new records.
+      Map<String, List<Stored>> added = byShard(stream.putMegabyte());
+      assertThat(byShard(old))
+          .hasSize(2)
+          .allSatisfy((shard, records) ->
+              assertThat(stream.readAfter(records.getLast())).isEqualTo(added.get(shard)));
     }
+  }
+
+  private static Map<String, List<Stored>> byShard(List<Stored> records) {
+    return records.stream().collect(Collectors.groupingBy(Stored::shard));
   }
 
   /** New dead letters and notifications cross between all partitions. */

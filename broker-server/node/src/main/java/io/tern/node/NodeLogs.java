@@ -26,7 +26,7 @@ record NodeLogs(LogReaders readers, CommittedLog log, CatalogueMirror mirror) {
   }
 
   CatalogueStamp newStamp() {
-    return new CatalogueStamp(mirror::index);
+    return new CatalogueStamp(mirror);
   }
 
   LogFeeds feeds() {

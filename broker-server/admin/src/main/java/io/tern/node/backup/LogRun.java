@@ -5,8 +5,10 @@ import io.tern.command.output.Exit;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.LogObject;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.LogFeedLimits;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,10 +16,13 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * One part of a {@link LogArchive}: objects that hold the logs of all partitions without a gap.
@@ -91,15 +96,30 @@ record LogRun(String name, long startMillis, BackupStore store) {
 
   /** Reads the objects in their order, and refuses if one is missing between them. */
   void readAll(List<Name> objects, Consumer<LogObject> reader) throws IOException {
-    for (int i = 0; i < objects.size(); i++) {
-      LogObject object = read(objects.get(i));
-      long absent = i == 0 ? 0 : objects.get(i).number() - objects.get(i - 1).number() - 1;
+    try {
+      // A day has 17,280 objects, so a bucket's latency would decide how long a restore takes.
+      IntStream.range(0, objects.size())
+          .boxed()
+          .gather(Gatherers.mapConcurrent(LogFeedLimits.OBJECT_READS, i -> readAt(i, objects)))
+          .forEachOrdered(reader);
+    } catch (UncheckedIOException failure) {
+      throw Objects.requireNonNull(failure.getCause());
+    }
+  }
+
+  private LogObject readAt(int position, List<Name> objects) {
+    Name name = objects.get(position);
+    long absent = position == 0 ? 0 : name.number() - objects.get(position - 1).number() - 1;
+    try {
+      LogObject object = read(name);
       if (absent > 0) {
         throw damaged(
             object.getPrevious(),
             absent == 1 ? "is missing" : "and " + (absent - 1) + " more before it are missing");
       }
-      reader.accept(object);
+      return object;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
   }
 

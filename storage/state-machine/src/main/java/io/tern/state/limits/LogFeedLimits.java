@@ -29,6 +29,9 @@ public final class LogFeedLimits {
   /** An object is written early at this size. With its last batch it still fits into one PUT. */
   public static final int OBJECT_BYTES = ClusterLimits.BACKUP_PIECE_BYTES / 2;
 
+  /** Objects that a restore or a verification reads at once. */
+  public static final int OBJECT_READS = 4;
+
   /** The pause after the backup that an archive begins with has failed. */
   public static final long BACKUP_PAUSE_MILLIS = 60_000;
 
