@@ -7,21 +7,21 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.tern.chaos.TernCluster;
+import io.tern.disk.CommandCodec;
+import io.tern.node.raft.StoppedReplica;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
-import io.tern.proto.cluster.LogReader;
-import io.tern.disk.CommandCodec;
-import io.tern.node.raft.StoppedReplica;
 import io.tern.proto.cluster.LogBatch;
+import io.tern.proto.cluster.LogReader;
 import io.tern.state.PartitionId;
-import java.util.ArrayList;
-import java.util.List;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**

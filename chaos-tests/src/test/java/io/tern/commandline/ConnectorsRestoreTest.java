@@ -216,7 +216,8 @@ class ConnectorsRestoreTest {
 
   private Response take(String receiver, String requestId, List<String> bodies, String answer) {
     boolean refuses = isDown && bodies.contains("pending");
-    bodies.forEach(body -> (refuses ? refused : accepted).add(new Delivery(receiver, requestId, body)));
+    bodies.forEach(
+        body -> (refuses ? refused : accepted).add(new Delivery(receiver, requestId, body)));
     return new Response(refuses ? 503 : 200, "", answer);
   }
 
