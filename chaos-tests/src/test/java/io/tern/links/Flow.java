@@ -1,5 +1,6 @@
 package io.tern.links;
 
+import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
@@ -21,7 +22,7 @@ final class Flow {
 
   /** Sends a batch of numbers, and returns whether all of them were acknowledged. */
   interface Sender {
-    boolean send(List<Integer> numbers);
+    boolean send(List<Integer> numbers, IntFunction<String> body);
   }
 
   final String link;
@@ -33,6 +34,7 @@ final class Flow {
   private final Map<String, Integer> bySequenceNumber = new ConcurrentSkipListMap<>();
   private final AtomicInteger receives = new AtomicInteger();
   private volatile int sent;
+  private String padding = "tea ".repeat(25);
 
   Flow(String link, Sender sender, Site target, String targetUrl) {
     this.link = link;
@@ -44,16 +46,17 @@ final class Flow {
 
   static Sender toQueue(Site site, String url) {
     boolean isFifo = url.endsWith(".fifo");
-    return numbers -> {
+    return (numbers, body) -> {
       List<SendMessageBatchRequestEntry> entries =
           numbers.stream()
-              .map(number ->
-                  SendMessageBatchRequestEntry.builder()
-                      .id("m" + number)
-                      .messageBody(body(number))
-                      .messageGroupId(isFifo ? group(number) : null)
-                      .messageDeduplicationId(isFifo ? "m" + number : null)
-                      .build())
+              .map(
+                  number ->
+                      SendMessageBatchRequestEntry.builder()
+                          .id("m" + number)
+                          .messageBody(body.apply(number))
+                          .messageGroupId(isFifo ? group(number) : null)
+                          .messageDeduplicationId(isFifo ? "m" + number : null)
+                          .build())
               .toList();
       return site.anySqs(sqs -> sqs.sendMessageBatch(r -> r.queueUrl(url).entries(entries)))
           .failed()
@@ -63,16 +66,17 @@ final class Flow {
 
   static Sender toTopic(Site site, String arn) {
     boolean isFifo = arn.endsWith(".fifo");
-    return numbers -> {
+    return (numbers, body) -> {
       List<PublishBatchRequestEntry> entries =
           numbers.stream()
-              .map(number ->
-                  PublishBatchRequestEntry.builder()
-                      .id("m" + number)
-                      .message(body(number))
-                      .messageGroupId(isFifo ? group(number) : null)
-                      .messageDeduplicationId(isFifo ? "m" + number : null)
-                      .build())
+              .map(
+                  number ->
+                      PublishBatchRequestEntry.builder()
+                          .id("m" + number)
+                          .message(body.apply(number))
+                          .messageGroupId(isFifo ? group(number) : null)
+                          .messageDeduplicationId(isFifo ? "m" + number : null)
+                          .build())
               .toList();
       return site.anySns(
               sns -> sns.publishBatch(r -> r.topicArn(arn).publishBatchRequestEntries(entries)))
@@ -81,8 +85,14 @@ final class Flow {
     };
   }
 
-  private static String body(int number) {
-    return number + " " + "tea ".repeat(50);
+  /** Gives every body about so many bytes. */
+  Flow withBodies(int bytes) {
+    padding = "tea ".repeat(bytes / 4);
+    return this;
+  }
+
+  private String body(int number) {
+    return number + " " + padding;
   }
 
   /** The messages of a batch are in different groups, so repeating it cannot reorder them. */
@@ -94,7 +104,7 @@ final class Flow {
   void sendUpTo(int total) {
     while (sent < total) {
       int end = Math.min(total, sent + BATCH);
-      if (sender.send(IntStream.range(sent, end).boxed().toList())) {
+      if (sender.send(IntStream.range(sent, end).boxed().toList(), this::body)) {
         sent = end;
       }
     }

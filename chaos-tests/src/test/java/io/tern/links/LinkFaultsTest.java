@@ -1,6 +1,7 @@
 package io.tern.links;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.function.Predicate;
+import java.util.concurrent.Future;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
@@ -28,9 +29,10 @@ import org.junit.jupiter.api.Test;
 class LinkFaultsTest {
   private static final int MESSAGES = Integer.getInteger("tern.links.messages", 2_000);
   private static final int FAULTS = Integer.getInteger("tern.links.faults", 3);
-  private static final Duration DRAINS_WITHIN = Duration.ofMinutes(30);
+  private static final Duration DRAINS_WITHIN = Duration.ofMinutes(10);
 
   private final List<Flow> flows = new ArrayList<>();
+  private final List<CompletableFuture<Void>> consumers = new ArrayList<>();
   private final List<String> farQueues = new ArrayList<>();
 
   @Test
@@ -44,22 +46,21 @@ class LinkFaultsTest {
       link(near, far, "");
       link(near, far, ".fifo");
       AtomicBoolean isOver = new AtomicBoolean();
-      List<CompletableFuture<Void>> consumers =
+      consumers.addAll(
           forEachFlow(
               threads,
               flow -> {
                 while (!isOver.get()) {
                   var _ = flow.consume();
                 }
-              });
+              }));
       try {
         for (int fault = 0; fault < FAULTS; fault++) {
           sendDuringFault(fault, threads, near, far, lines);
         }
-        for (Flow flow : flows) {
-          near.tern("link wait " + flow.link + " --for 30m").done();
-          await().atMost(DRAINS_WITHIN).until(flow::isTargetEmpty);
-        }
+        awaitEach("has delivered everything", flow -> flow.arrived() == MESSAGES);
+        flows.forEach(flow -> near.tern("link wait " + flow.link).done());
+        awaitEach("has no duplicate left to receive", Flow::isTargetEmpty);
       } finally {
         isOver.set(true);
         for (Line line : lines) {
@@ -67,7 +68,6 @@ class LinkFaultsTest {
         }
       }
       consumers.forEach(CompletableFuture::join);
-      assertThat(flows).allMatch(flow -> flow.sent() == MESSAGES);
       flows.forEach(Flow::check);
     }
   }
@@ -94,11 +94,10 @@ class LinkFaultsTest {
   private void sendDuringFault(int fault, Executor threads, Site near, Site far, List<Line> lines) {
     int before = (int) ((long) MESSAGES * fault / FAULTS);
     int total = (int) ((long) MESSAGES * (fault + 1) / FAULTS);
+    awaitEach("has delivered what was sent before fault " + fault, flow -> flow.arrived() == before);
+    System.out.printf("fault %d, after %d messages on each link%n", fault, before);
     List<CompletableFuture<Void>> senders = forEachFlow(threads, flow -> flow.sendUpTo(total));
-    await()
-        .atMost(DRAINS_WITHIN)
-        .pollInterval(Duration.ofMillis(10))
-        .until(() -> flows.stream().allMatch(flow -> flow.arrived() > before));
+    awaitEach("is moving messages", flow -> flow.arrived() > before + (total - before) / 20);
     int turn = fault / 3;
     switch (fault % 3) {
       case 0 -> {
@@ -116,6 +115,16 @@ class LinkFaultsTest {
       }
     }
     senders.forEach(CompletableFuture::join);
+  }
+
+  private void awaitEach(String what, Predicate<Flow> condition) {
+    for (Flow flow : flows) {
+      await("link " + flow.link + " " + what)
+          .atMost(DRAINS_WITHIN)
+          .pollInterval(Duration.ofMillis(20))
+          .failFast(() -> consumers.stream().filter(Future::isDone).forEach(CompletableFuture::join))
+          .until(() -> condition.test(flow));
+    }
   }
 
   private static void kill(NodeProcess leader) {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A remote that answers nothing for {@code -Dtern.links.outageSeconds}, while local clients go on
- * at full speed.
+ * A remote that answers nothing for {@code -Dtern.links.outageSeconds}, while local clients go on.
+ * In ten minutes, the backlog grows to several times what the heap may grow by.
  */
 @Tag("nightly")
 class LinkOutageTest {
@@ -27,11 +27,14 @@ class LinkOutageTest {
   private static final Duration DRAINS_WITHIN = Duration.ofMinutes(30);
   private static final String LOCAL = "arn:aws:sqs:us-east-1:000000000000:";
 
-  /** Messages in each step, and the pause after it: a backlog that drains in reasonable time. */
-  private static final int STEP = 20;
+  /** Messages for each link in one step of the load. */
+  private static final int STEP = 10;
 
-  private static final Duration PACE = Duration.ofMillis(100);
+  private static final int BODY_BYTES = 6_000;
+  private static final Duration PAUSE_AFTER_STEP = Duration.ofMillis(250);
   private static final long MOST_HEAP_GROWTH = 48L * 1_048_576;
+
+  private final List<Flow> linked = new ArrayList<>();
 
   @Test
   void memoryStaysBoundedLocalTrafficGoesOnAndTheBacklogDrains() throws IOException {
@@ -40,47 +43,57 @@ class LinkOutageTest {
         Line line = new Line(far.cluster.endpoints().getFirst())) {
       near.tern("remote set far " + line.url() + " --queues " + Site.FAR + "*").done();
       String dead = near.queue("dead");
-      String redrive = "{\"maxReceiveCount\":2,\"deadLetterTargetArn\":\"" + LOCAL + "dead\"}";
-      String pushed = Site.queue(near.sqs(), "push", Map.of("RedrivePolicy", redrive));
-      Flow push = new Flow("push", Flow.toQueue(near, pushed), far, far.queue("push"));
-      near.tern("link push push --to far").done();
-      String subscribed = far.queue("topic.fifo");
-      String own = near.queue("own.fifo");
-      String arn = near.topic("topic.fifo", Site.FAR + "topic.fifo", LOCAL + "own.fifo");
-      Flow topic = new Flow(Site.FAR + "topic.fifo", Flow.toTopic(near, arn), far, subscribed);
-      Flow local = new Flow("the local subscriber", _ -> true, near, own);
+      Flow local = link(near, far);
 
-      load("before the outage", OUTAGE.dividedBy(10), push, topic, local);
-      long heapBefore = ServerMemory.of(near.cluster.node(0)).liveHeapBytes();
+      load("before the outage", OUTAGE.dividedBy(10), local);
+      long heapBefore = liveHeapBytes(near);
       line.silence();
-      load("during the outage", OUTAGE, push, topic, local);
-      assertThat(near.awaitState("push", "failing").path("problem").asText())
-          .contains("remote far");
-      long heapAfter = ServerMemory.of(near.cluster.node(0)).liveHeapBytes();
-      System.out.printf(
-          "live heap: %d MiB before, %d MiB after%n", heapBefore >> 20, heapAfter >> 20);
-      assertThat(heapAfter - heapBefore).isLessThan(MOST_HEAP_GROWTH);
+      load("in the first half of the outage", OUTAGE.dividedBy(2), local);
+      long heapBetween = liveHeapBytes(near);
+      load("in the second half of the outage", OUTAGE.dividedBy(2), local);
+      long heapAfter = liveHeapBytes(near);
+      for (Flow flow : linked) {
+        assertThat(near.awaitState(flow.link, "failing").path("problem").asText()).contains("remote far");
+      }
+      System.out.print(near.tern("link list").done().out());
 
       line.repair();
-      Concurrently.forEach(List.of(push, topic), flow -> drain(near, flow));
-      List.of(push, topic, local).forEach(Flow::check);
+      Concurrently.forEach(linked, flow -> drain(near, flow));
+      linked.forEach(Flow::check);
+      local.check();
       assertThat(Site.count(near.sqs(), dead)).as("an outage makes no dead letters").isZero();
+      assertThat(Math.max(heapBetween, heapAfter) - heapBefore).isLessThan(MOST_HEAP_GROWTH);
     }
   }
 
+  /** Creates a link of each kind, and returns the flow to a local subscriber of the linked topic. */
+  private Flow link(Site near, Site far) {
+    String redrive = "{\"maxReceiveCount\":2,\"deadLetterTargetArn\":\"" + LOCAL + "dead\"}";
+    String pushed = Site.queue(near.sqs(), "push", Map.of("RedrivePolicy", redrive));
+    linked.add(new Flow("push", Flow.toQueue(near, pushed), far, far.queue("push")).withBodies(BODY_BYTES));
+    near.tern("link push push --to far").done();
+    linked.add(new Flow("pull", Flow.toQueue(far, far.queue("pull")), near, near.queue("pull")));
+    near.tern("link pull pull --from far").done();
+    String subscribed = far.queue("topic.fifo");
+    String own = near.queue("own.fifo");
+    String arn = near.topic("topic.fifo", Site.FAR + "topic.fifo", LOCAL + "own.fifo");
+    linked.add(new Flow(Site.FAR + "topic.fifo", Flow.toTopic(near, arn), far, subscribed));
+    return new Flow("the local subscriber", (_, _) -> true, near, own);
+  }
+
   /** Each step ends when the local subscriber has everything that was published. */
-  private static void load(String when, Duration duration, Flow push, Flow topic, Flow local) {
+  private void load(String when, Duration duration, Flow local) {
     List<Long> stepMillis = new ArrayList<>();
     long endNanos = System.nanoTime() + duration.toNanos();
     await()
         .atMost(duration.plus(Site.WITHIN))
-        .pollInterval(PACE)
+        .pollInterval(PAUSE_AFTER_STEP)
         .until(() -> {
           long beganNanos = System.nanoTime();
-          push.sendUpTo(push.sent() + STEP);
-          topic.sendUpTo(topic.sent() + STEP);
-          local.sendUpTo(topic.sent());
-          while (local.arrived() < local.sent()) {
+          int total = local.sent() + STEP;
+          linked.forEach(flow -> flow.sendUpTo(total));
+          local.sendUpTo(total);
+          while (local.arrived() < total) {
             var _ = local.consume();
           }
           stepMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
@@ -92,11 +105,18 @@ class LinkOutageTest {
         when, stepMillis.size(), stepMillis.get(stepMillis.size() / 2), stepMillis.getLast());
   }
 
+  private static long liveHeapBytes(Site site) {
+    long bytes = ServerMemory.of(site.cluster.node(0)).liveHeapBytes();
+    System.out.printf("live heap: %d MiB%n", bytes >> 20);
+    return bytes;
+  }
+
   private static void drain(Site near, Flow flow) {
-    near.tern("link wait " + flow.link + " --for 30m").done();
-    await()
+    await(flow.link + " has delivered everything")
         .atMost(DRAINS_WITHIN)
         .pollInterval(Duration.ofMillis(1))
-        .until(() -> !flow.consume() && flow.isTargetEmpty());
+        .until(() -> !flow.consume() && flow.arrived() == flow.sent());
+    near.tern("link wait " + flow.link).done();
+    await().atMost(Site.WITHIN).until(() -> !flow.consume() && flow.isTargetEmpty());
   }
 }

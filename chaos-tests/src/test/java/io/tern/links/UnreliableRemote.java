@@ -40,6 +40,11 @@ final class UnreliableRemote implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
+  /** The requests to send that it has had. */
+  int sends() {
+    return sends.get();
+  }
+
   private void answer(HttpExchange exchange) throws IOException {
     String target = exchange.getRequestHeaders().getFirst("X-Amz-Target");
     ObjectNode request = (ObjectNode) JSON.readTree(exchange.getRequestBody());

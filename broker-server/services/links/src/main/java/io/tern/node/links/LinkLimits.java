@@ -20,7 +20,7 @@ final class LinkLimits {
    */
   static final int BATCHES_OF_REMOTE = 32;
 
-  /** A batch has fewer than ten messages if they would be larger than this together. */
+  /** What a batch aims at. It asks for as many messages as would fit if they were like the last. */
   static final int BATCH_BYTES = 1_048_576;
 
   /** Of the messages in one send, unless it has only one: every SQS server takes that much. */

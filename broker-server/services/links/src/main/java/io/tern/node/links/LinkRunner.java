@@ -115,7 +115,7 @@ final class LinkRunner implements Tenant {
   }
 
   /** Stops what should not run here, and returns whether something should be started. */
-  private synchronized boolean check() {
+  synchronized boolean check() {
     Map<String, LinkDefinition> wanted = new HashMap<>();
     led().forEach(link -> wanted.put(link.name(), link));
     running.forEach((name, link) -> {

@@ -85,6 +85,11 @@ public final class Links implements AutoCloseable {
         .orElseGet(() -> CompletableFuture.completedFuture(null));
   }
 
+  /** For the test mode: the links that it has deleted must not use the queues that come next. */
+  public void reset() {
+    var _ = runner.check();
+  }
+
   /** Stops the links, and gives them a moment to delete what they have moved. */
   public void stop() {
     runner.stop().completeOnTimeout(null, LinkLimits.STOP_MILLIS, TimeUnit.MILLISECONDS).join();

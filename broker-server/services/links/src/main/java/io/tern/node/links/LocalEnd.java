@@ -1,5 +1,7 @@
 package io.tern.node.links;
 
+import io.tern.state.Arn;
+import io.tern.state.limits.Limits;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
@@ -42,18 +44,43 @@ final class LocalEnd implements QueueEnd {
     this.name = name;
   }
 
+  /**
+   * A FIFO queue with a backlog fills a receive from one group, and a send takes only one message
+   * of each. So this receives on until it has groups for a full send, or a batch's bytes.
+   */
   @Override
   public List<Message> receive(int most, int waitSeconds) throws LinkFailure {
-    return call(queue -> {
-      CompletableFuture<ReceivedMessages> poll =
-          queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
-      polls.add(poll);
-      try {
-        return queues.render(queue, poll.join());
-      } finally {
-        polls.remove(poll);
+    List<Message> last = poll(most, waitSeconds);
+    List<Message> all = new ArrayList<>(last);
+    try {
+      while (last.size() == Limits.BATCH_ENTRIES && needsMoreGroups(all)) {
+        last = poll(most, 0);
+        all.addAll(last);
       }
-    });
+    } catch (LinkFailure failure) {
+      // What it has can be moved, and the next receive reports a lasting failure.
+    }
+    return all;
+  }
+
+  private boolean needsMoreGroups(List<Message> messages) {
+    return Arn.isFifo(name.name())
+        && messages.stream().map(Parcel::group).distinct().count() < Limits.BATCH_ENTRIES
+        && messages.stream().mapToInt(Message::getSerializedSize).sum() < LinkLimits.BATCH_BYTES / 2;
+  }
+
+  private List<Message> poll(int most, int waitSeconds) throws LinkFailure {
+    return call(
+        queue -> {
+          CompletableFuture<ReceivedMessages> poll =
+              queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
+          polls.add(poll);
+          try {
+            return queues.render(queue, poll.join());
+          } finally {
+            polls.remove(poll);
+          }
+        });
   }
 
   @Override

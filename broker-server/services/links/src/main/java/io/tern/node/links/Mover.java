@@ -120,7 +120,7 @@ final class Mover {
         return 0;
       }
       int next = batchSize(received);
-      if (most > 1 && received.size() == most) {
+      if (most > 1 && received.size() >= most) {
         addLane(next);
       }
       backoff.reset();
@@ -197,7 +197,7 @@ final class Mover {
   }
 
   Parcel parcel(Message message) {
-    return new Parcel(message, definition.isFifo(), definition.mark(), false);
+    return new Parcel(message, definition.isFifo(), definition.mark(), Parcel.Form.WHOLE);
   }
 
   Backoff backoff() {

@@ -9,21 +9,49 @@ import io.tern.proto.sqs.SendMessageBatchRequestEntry;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * A received message on its way across a link.
  *
  * @param mark the link's own
- * @param isBare whether it is sent without anything optional, because the target refused it
  */
-record Parcel(Message message, boolean isFifo, String mark, boolean isBare) {
+record Parcel(Message message, boolean isFifo, String mark, Form form) {
   private static final String TRACE_HEADER = "AWSTraceHeader";
 
-  /** The same message without the marks, the trace header and a standard queue's group. */
-  Parcel bare() {
-    return new Parcel(message, isFifo, mark, true);
+  /**
+   * What is sent beside the body and the attributes, in the order in which a target is offered it.
+   * The extras are the trace header and a standard queue's group, which not every server takes.
+   */
+  enum Form {
+    WHOLE,
+    WITHOUT_MARKS,
+    WITHOUT_EXTRAS,
+    BARE;
+
+    boolean hasMarks() {
+      return this == WHOLE || this == WITHOUT_EXTRAS;
+    }
+
+    boolean hasExtras() {
+      return this == WHOLE || this == WITHOUT_MARKS;
+    }
+  }
+
+  /** What to offer a target that has refused this; empty if it has refused every other form. */
+  Optional<Parcel> reduced() {
+    Set<SendMessageBatchRequestEntry> offered = new HashSet<>();
+    for (Form each : Form.values()) {
+      Parcel parcel = new Parcel(message, isFifo, mark, each);
+      if (offered.add(parcel.entry(0)) && each.compareTo(form) > 0) {
+        return Optional.of(parcel);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Whether it has crossed this link before. */
@@ -33,7 +61,7 @@ record Parcel(Message message, boolean isFifo, String mark, boolean isBare) {
 
   /** Whether it must not be sent before that one, which was received earlier, has arrived. */
   boolean follows(Parcel earlier) {
-    return isFifo && group().equals(earlier.group());
+    return isFifo && group(message).equals(group(earlier.message));
   }
 
   /**
@@ -56,16 +84,16 @@ record Parcel(Message message, boolean isFifo, String mark, boolean isBare) {
     if (isFifo) {
       entry.setMessageDeduplicationId(key(message).toString());
     }
-    if (!group().isEmpty() && (isFifo || !isBare)) {
-      entry.setMessageGroupId(group());
+    if (!group(message).isEmpty() && (isFifo || form.hasExtras())) {
+      entry.setMessageGroupId(group(message));
     }
-    if (!isBare && entry.getMessageAttributesCount() < Limits.MESSAGE_ATTRIBUTES) {
+    if (form.hasMarks() && entry.getMessageAttributesCount() < Limits.MESSAGE_ATTRIBUTES) {
       List<String> marks = new ArrayList<>(marks());
       marks.addFirst(mark);
       entry.putMessageAttributes(LinkedQueues.MARKS, text(String.join(" ", marks)));
     }
     String trace = message.getAttributesOrDefault(TRACE_HEADER, "");
-    if (!isBare && !trace.isEmpty()) {
+    if (form.hasExtras() && !trace.isEmpty()) {
       entry.putMessageSystemAttributes(TRACE_HEADER, text(trace));
     }
     return entry.build();
@@ -90,7 +118,8 @@ record Parcel(Message message, boolean isFifo, String mark, boolean isBare) {
     }
   }
 
-  private String group() {
+  /** Empty if the message has none. */
+  static String group(Message message) {
     return message.getAttributesOrDefault("MessageGroupId", "");
   }
 

@@ -6,16 +6,20 @@ import java.util.List;
 
 /** The source or the target of a link: a local or a remote queue. Every method blocks. */
 interface QueueEnd {
-  /** Receives messages with all their attributes, and hides them for a while. */
+  /**
+   * Receives messages with all their attributes, and hides them for a while.
+   *
+   * @param most for one request; a local FIFO queue may be asked several times
+   */
   List<Message> receive(int most, int waitSeconds) throws LinkFailure;
 
   /** Sends up to ten messages, and says for each what became of it. */
   List<Outcome> send(List<Parcel> parcels) throws LinkFailure;
 
-  /** Deletes up to ten messages, and returns those whose receipt was no longer valid. */
+  /** Deletes received messages, and returns those whose receipt was no longer valid. */
   List<Message> delete(List<Message> messages) throws LinkFailure;
 
-  /** Hides up to ten messages for so long from now; false if a receipt was no longer valid. */
+  /** Hides received messages for so long from now; false if a receipt was no longer valid. */
   boolean hide(List<Message> messages, int seconds) throws LinkFailure;
 
   /** The messages that are visible, in flight or delayed. */

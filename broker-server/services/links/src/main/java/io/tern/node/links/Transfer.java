@@ -51,6 +51,7 @@ final class Transfer {
         backoff.pause();
       } else {
         link.health().recovered();
+        backoff.reset();
       }
     }
     deleteArrived();
@@ -114,11 +115,12 @@ final class Transfer {
   }
 
   private void refused(Parcel parcel, String reason) {
-    if (parcel.isBare()) {
+    Optional<Parcel> reduced = parcel.reduced();
+    if (reduced.isPresent()) {
+      waiting.set(waiting.indexOf(parcel), reduced.get());
+    } else {
       link.health().rejected(parcel.message(), reason);
       holdBack(parcel);
-    } else {
-      waiting.set(waiting.indexOf(parcel), parcel.bare());
     }
   }
 
@@ -156,7 +158,8 @@ final class Transfer {
     while (!arrived.isEmpty()) {
       try {
         List<Message> expired = link.source().delete(arrived);
-        arrived.stream().filter(each -> !expired.contains(each)).forEach(link::deleted);
+        arrived.removeAll(expired);
+        arrived.forEach(link::deleted);
         arrived.clear();
       } catch (LinkFailure failure) {
         if (link.isStopped()) {

@@ -3,7 +3,9 @@ package io.tern.node.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.proto.sqs.Message;
-import io.tern.proto.sqs.SendMessageBatchRequestEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a message looks like on the other side of a link. */
@@ -23,7 +25,7 @@ class ParcelTest {
     String first = fifo("a").entry(0).getMessageDeduplicationId();
     message.setReceiptHandle("of a later receive");
     assertThat(fifo("b").entry(0).getMessageDeduplicationId()).isEqualTo(first);
-    assertThat(fifo("a").bare().entry(0).getMessageDeduplicationId()).isEqualTo(first);
+    assertThat(fifo("a").reduced().orElseThrow().entry(0).getMessageDeduplicationId()).isEqualTo(first);
     message.putAttributes("SequenceNumber", "2");
     assertThat(fifo("a").entry(0).getMessageDeduplicationId()).isNotEqualTo(first);
   }
@@ -41,14 +43,27 @@ class ParcelTest {
   }
 
   @Test
-  void aBareMessageKeepsOnlyWhatItsQueueNeeds() {
-    cross("a");
+  void aRefusedMessageIsOfferedWithLessAndLess() {
+    assertThat(offers(true)).containsExactly("marks group", "group");
+    assertThat(offers(false)).containsExactly("marks group", "group", "marks", "");
     message.putAttributes("AWSTraceHeader", "Root=1");
-    SendMessageBatchRequestEntry standard = new Parcel(message.build(), false, "b", true).entry(0);
-    assertThat(standard)
-        .isEqualTo(
-            SendMessageBatchRequestEntry.newBuilder().setId("0").setMessageBody("tea").build());
-    assertThat(fifo("b").bare().entry(0).getMessageGroupId()).isEqualTo("ann");
+    assertThat(offers(true))
+        .containsExactly("marks group trace", "group trace", "marks group", "group");
+  }
+
+  private List<String> offers(boolean isFifo) {
+    return Stream.iterate(
+            Optional.of(new Parcel(message.build(), isFifo, "a", Parcel.Form.WHOLE)),
+            Optional::isPresent,
+            refused -> refused.flatMap(Parcel::reduced))
+        .map(offer -> offer.orElseThrow().entry(0))
+        .map(
+            entry ->
+                (entry.getMessageAttributesCount() > 0 ? " marks" : "")
+                    + (entry.hasMessageGroupId() ? " group" : "")
+                    + (entry.getMessageSystemAttributesCount() > 0 ? " trace" : ""))
+        .map(String::strip)
+        .toList();
   }
 
   @Test
@@ -64,6 +79,6 @@ class ParcelTest {
   }
 
   private Parcel fifo(String mark) {
-    return new Parcel(message.build(), true, mark, false);
+    return new Parcel(message.build(), true, mark, Parcel.Form.WHOLE);
   }
 }
