@@ -98,6 +98,7 @@ final class Things {
         yield name;
       }
       case "leases" -> leases();
+      case "endpoint" -> node.address().endpoint().toString();
       case "remote" -> remote();
       case "link-ends" -> {
         var _ = fill("{queue} {other-queue}");

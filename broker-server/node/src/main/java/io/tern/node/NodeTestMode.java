@@ -82,7 +82,10 @@ final class NodeTestMode implements Tenant {
                 services.codec(),
                 apis.sqs().peeking(),
                 services.sns().captured(),
-                definitions));
+                () -> {
+                  services.links().reset();
+                  definitions.run();
+                }));
     apis.operations().behind(control.gate());
     return new ControlPages(config, apis.authenticator(), control);
   }

@@ -144,6 +144,10 @@ final class Services implements AutoCloseable {
     return sns;
   }
 
+  Links links() {
+    return links;
+  }
+
   WireCodec codec() {
     return new WireCodec(all.stream().map(Service::wire).toList());
   }

@@ -13,6 +13,7 @@ import com.google.protobuf.TextFormat;
 import io.tern.proto.access.AccessProto;
 import io.tern.proto.cluster.ClusterProto;
 import io.tern.proto.console.ConsoleProto;
+import io.tern.proto.links.LinksProto;
 import io.tern.proto.messaging.MessagingProto;
 import io.tern.proto.wire.WireProto;
 import io.tern.protocols.TernException;
@@ -107,6 +108,7 @@ class AuditRecordTest {
                     AccessProto.getDescriptor(),
                     ClusterProto.getDescriptor(),
                     ConsoleProto.getDescriptor(),
+                    LinksProto.getDescriptor(),
                     MessagingProto.getDescriptor())
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream()))
