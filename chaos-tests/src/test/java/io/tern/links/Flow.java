@@ -1,6 +1,5 @@
 package io.tern.links;
 
-import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import software.amazon.awssdk.services.sns.model.PublishBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -49,14 +49,13 @@ final class Flow {
     return (numbers, body) -> {
       List<SendMessageBatchRequestEntry> entries =
           numbers.stream()
-              .map(
-                  number ->
-                      SendMessageBatchRequestEntry.builder()
-                          .id("m" + number)
-                          .messageBody(body.apply(number))
-                          .messageGroupId(isFifo ? group(number) : null)
-                          .messageDeduplicationId(isFifo ? "m" + number : null)
-                          .build())
+              .map(number ->
+                  SendMessageBatchRequestEntry.builder()
+                      .id("m" + number)
+                      .messageBody(body.apply(number))
+                      .messageGroupId(isFifo ? group(number) : null)
+                      .messageDeduplicationId(isFifo ? "m" + number : null)
+                      .build())
               .toList();
       return site.anySqs(sqs -> sqs.sendMessageBatch(r -> r.queueUrl(url).entries(entries)))
           .failed()
@@ -69,14 +68,13 @@ final class Flow {
     return (numbers, body) -> {
       List<PublishBatchRequestEntry> entries =
           numbers.stream()
-              .map(
-                  number ->
-                      PublishBatchRequestEntry.builder()
-                          .id("m" + number)
-                          .message(body.apply(number))
-                          .messageGroupId(isFifo ? group(number) : null)
-                          .messageDeduplicationId(isFifo ? "m" + number : null)
-                          .build())
+              .map(number ->
+                  PublishBatchRequestEntry.builder()
+                      .id("m" + number)
+                      .message(body.apply(number))
+                      .messageGroupId(isFifo ? group(number) : null)
+                      .messageDeduplicationId(isFifo ? "m" + number : null)
+                      .build())
               .toList();
       return site.anySns(
               sns -> sns.publishBatch(r -> r.topicArn(arn).publishBatchRequestEntries(entries)))

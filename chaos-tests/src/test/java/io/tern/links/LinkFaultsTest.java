@@ -1,7 +1,5 @@
 package io.tern.links;
 
-import java.util.function.Predicate;
-import java.util.concurrent.Future;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
@@ -14,8 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,8 @@ class LinkFaultsTest {
   private void sendDuringFault(int fault, Executor threads, Site near, Site far, List<Line> lines) {
     int before = (int) ((long) MESSAGES * fault / FAULTS);
     int total = (int) ((long) MESSAGES * (fault + 1) / FAULTS);
-    awaitEach("has delivered what was sent before fault " + fault, flow -> flow.arrived() == before);
+    awaitEach(
+        "has delivered what was sent before fault " + fault, flow -> flow.arrived() == before);
     System.out.printf("fault %d, after %d messages on each link%n", fault, before);
     List<CompletableFuture<Void>> senders = forEachFlow(threads, flow -> flow.sendUpTo(total));
     awaitEach("is moving messages", flow -> flow.arrived() > before + (total - before) / 20);
@@ -122,7 +123,8 @@ class LinkFaultsTest {
       await("link " + flow.link + " " + what)
           .atMost(DRAINS_WITHIN)
           .pollInterval(Duration.ofMillis(20))
-          .failFast(() -> consumers.stream().filter(Future::isDone).forEach(CompletableFuture::join))
+          .failFast(
+              () -> consumers.stream().filter(Future::isDone).forEach(CompletableFuture::join))
           .until(() -> condition.test(flow));
     }
   }

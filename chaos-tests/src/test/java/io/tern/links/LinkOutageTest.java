@@ -53,7 +53,8 @@ class LinkOutageTest {
       load("in the second half of the outage", OUTAGE.dividedBy(2), local);
       long heapAfter = liveHeapBytes(near);
       for (Flow flow : linked) {
-        assertThat(near.awaitState(flow.link, "failing").path("problem").asText()).contains("remote far");
+        assertThat(near.awaitState(flow.link, "failing").path("problem").asText())
+            .contains("remote far");
       }
       System.out.print(near.tern("link list").done().out());
 
@@ -66,11 +67,15 @@ class LinkOutageTest {
     }
   }
 
-  /** Creates a link of each kind, and returns the flow to a local subscriber of the linked topic. */
+  /**
+   * Creates a link of each kind, and returns the flow to a local subscriber of the linked topic.
+   */
   private Flow link(Site near, Site far) {
     String redrive = "{\"maxReceiveCount\":2,\"deadLetterTargetArn\":\"" + LOCAL + "dead\"}";
     String pushed = Site.queue(near.sqs(), "push", Map.of("RedrivePolicy", redrive));
-    linked.add(new Flow("push", Flow.toQueue(near, pushed), far, far.queue("push")).withBodies(BODY_BYTES));
+    linked.add(
+        new Flow("push", Flow.toQueue(near, pushed), far, far.queue("push"))
+            .withBodies(BODY_BYTES));
     near.tern("link push push --to far").done();
     linked.add(new Flow("pull", Flow.toQueue(far, far.queue("pull")), near, near.queue("pull")));
     near.tern("link pull pull --from far").done();

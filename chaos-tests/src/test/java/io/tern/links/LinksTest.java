@@ -1,6 +1,5 @@
 package io.tern.links;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -154,10 +154,18 @@ class LinksTest {
   void aFifoBacklogCrossesWithSeveralGroupsInEachRequest() throws IOException {
     try (UnreliableRemote remote = new UnreliableRemote(far.cluster.endpoints().getFirst())) {
       near.tern("remote set counted " + remote.url()).done();
-      Flow flow = new Flow("deep.fifo", Flow.toQueue(near, near.queue("deep.fifo")), far, far.queue("deep.fifo"));
+      Flow flow =
+          new Flow(
+              "deep.fifo",
+              Flow.toQueue(near, near.queue("deep.fifo")),
+              far,
+              far.queue("deep.fifo"));
       flow.sendUpTo(800);
       near.tern("link push deep.fifo --to counted").done();
-      await().atMost(Site.WITHIN).pollInterval(Duration.ofMillis(1)).until(() -> !flow.consume() && flow.arrived() == flow.sent());
+      await()
+          .atMost(Site.WITHIN)
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> !flow.consume() && flow.arrived() == flow.sent());
       near.tern("link delete deep.fifo").done();
       flow.check();
       assertThat(remote.sends()).isLessThan(flow.sent() / 2);
@@ -171,7 +179,9 @@ class LinksTest {
       var _ = far.queue("reset");
       site.tern("remote set far " + farUrl).done();
       site.tern("link push reset --to far").done();
-      new Tern(Map.of()).run("test", "reset", "--url", site.cluster.endpoints().getFirst().toString()).done();
+      new Tern(Map.of())
+          .run("test", "reset", "--url", site.cluster.endpoints().getFirst().toString())
+          .done();
       assertThat(site.tern("link list --output json").json().path("links")).isEmpty();
       assertThat(site.tern("remote list --output json").json().path("remotes")).isEmpty();
       assertThat(site.cluster.node(0).stop()).as("it removes its temporary folder").isZero();

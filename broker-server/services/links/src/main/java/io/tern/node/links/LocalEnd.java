@@ -1,7 +1,5 @@
 package io.tern.node.links;
 
-import io.tern.state.Arn;
-import io.tern.state.limits.Limits;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
@@ -10,16 +8,17 @@ import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.sqs.Message;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.Command;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +35,7 @@ final class LocalEnd implements QueueEnd {
   private final LinkedQueues queues;
   private final CatalogueMirror mirror;
   private final QueueName name;
-  private final Set<CompletableFuture<?>> polls = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, CompletableFuture<?>> polls = new ConcurrentHashMap<>();
 
   LocalEnd(LinkedQueues queues, CatalogueMirror mirror, QueueName name) {
     this.queues = queues;
@@ -66,21 +65,21 @@ final class LocalEnd implements QueueEnd {
   private boolean needsMoreGroups(List<Message> messages) {
     return Arn.isFifo(name.name())
         && messages.stream().map(Parcel::group).distinct().count() < Limits.BATCH_ENTRIES
-        && messages.stream().mapToInt(Message::getSerializedSize).sum() < LinkLimits.BATCH_BYTES / 2;
+        && messages.stream().mapToInt(Message::getSerializedSize).sum()
+            < LinkLimits.BATCH_BYTES / 2;
   }
 
   private List<Message> poll(int most, int waitSeconds) throws LinkFailure {
-    return call(
-        queue -> {
-          CompletableFuture<ReceivedMessages> poll =
-              queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
-          polls.add(poll);
-          try {
-            return queues.render(queue, poll.join());
-          } finally {
-            polls.remove(poll);
-          }
-        });
+    return call(queue -> {
+      CompletableFuture<ReceivedMessages> poll =
+          queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
+      polls.put(Thread.currentThread(), poll);
+      try {
+        return queues.render(queue, poll.join());
+      } finally {
+        polls.remove(Thread.currentThread());
+      }
+    });
   }
 
   @Override
@@ -150,7 +149,7 @@ final class LocalEnd implements QueueEnd {
 
   @Override
   public void endPolls() {
-    polls.forEach(poll -> poll.cancel(false));
+    polls.values().forEach(poll -> poll.cancel(false));
   }
 
   private List<Reply> execute(

@@ -5,9 +5,9 @@ import io.tern.proto.sqs.Message;
 import io.tern.state.limits.Limits;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +33,7 @@ final class Mover {
   private final LinkHealth health;
   private final Semaphore moreLanes = new Semaphore(LinkLimits.LANES_OF_LINK - 1);
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final Set<CompletableFuture<Void>> transfers = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, CompletableFuture<Void>> transfers = new ConcurrentHashMap<>();
   private final SequencedSet<UUID> undeleted = new LinkedHashSet<>();
 
   /**
@@ -61,7 +61,7 @@ final class Mover {
   CompletableFuture<Void> stop() {
     stopped.countDown();
     source.endPolls();
-    return CompletableFuture.allOf(transfers.toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(transfers.values().toArray(CompletableFuture<?>[]::new));
   }
 
   private void firstLane() {
@@ -140,13 +140,13 @@ final class Mover {
 
   private boolean transfer(List<Message> received) {
     CompletableFuture<Void> settled = new CompletableFuture<>();
-    transfers.add(settled);
+    transfers.put(Thread.currentThread(), settled);
     try {
       boolean hasMoved = new Transfer(this, received).run();
       health.recovered();
       return hasMoved;
     } finally {
-      transfers.remove(settled);
+      transfers.remove(Thread.currentThread());
       settled.complete(null);
     }
   }

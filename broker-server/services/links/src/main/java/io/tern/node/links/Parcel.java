@@ -7,13 +7,13 @@ import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
 import io.tern.state.limits.Limits;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A received message on its way across a link.
@@ -88,8 +88,8 @@ record Parcel(Message message, boolean isFifo, String mark, Form form) {
       entry.setMessageGroupId(group(message));
     }
     if (form.hasMarks() && entry.getMessageAttributesCount() < Limits.MESSAGE_ATTRIBUTES) {
-      List<String> marks = new ArrayList<>(marks());
-      marks.addFirst(mark);
+      List<String> marks =
+          Stream.concat(Stream.of(mark), marks().stream()).limit(LinkLimits.MARKS).toList();
       entry.putMessageAttributes(LinkedQueues.MARKS, text(String.join(" ", marks)));
     }
     String trace = message.getAttributesOrDefault(TRACE_HEADER, "");
@@ -128,8 +128,8 @@ record Parcel(Message message, boolean isFifo, String mark, Form form) {
     MessageAttributeValue marks = message.getMessageAttributesMap().get(LinkedQueues.MARKS);
     return marks == null
         ? List.of()
-        : Arrays.stream(marks.getStringValue().split(" ", LinkLimits.MARKS))
-            .limit(LinkLimits.MARKS - 1)
+        : Arrays.stream(marks.getStringValue().split(" ", LinkLimits.MARKS + 1))
+            .limit(LinkLimits.MARKS)
             .toList();
   }
 

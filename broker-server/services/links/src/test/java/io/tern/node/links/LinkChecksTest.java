@@ -100,7 +100,7 @@ class LinkChecksTest {
 
   private static Link link(Link.Kind kind, String queue, String remoteQueue) {
     return Link.newBuilder()
-        .setName(queue + "-" + remoteQueue)
+        .setName((queue + "-" + remoteQueue).replaceAll("[:/]", ""))
         .setKind(kind)
         .setQueue(queue)
         .setRemote("far")

@@ -25,7 +25,8 @@ class ParcelTest {
     String first = fifo("a").entry(0).getMessageDeduplicationId();
     message.setReceiptHandle("of a later receive");
     assertThat(fifo("b").entry(0).getMessageDeduplicationId()).isEqualTo(first);
-    assertThat(fifo("a").reduced().orElseThrow().entry(0).getMessageDeduplicationId()).isEqualTo(first);
+    assertThat(fifo("a").reduced().orElseThrow().entry(0).getMessageDeduplicationId())
+        .isEqualTo(first);
     message.putAttributes("SequenceNumber", "2");
     assertThat(fifo("a").entry(0).getMessageDeduplicationId()).isNotEqualTo(first);
   }
@@ -57,11 +58,10 @@ class ParcelTest {
             Optional::isPresent,
             refused -> refused.flatMap(Parcel::reduced))
         .map(offer -> offer.orElseThrow().entry(0))
-        .map(
-            entry ->
-                (entry.getMessageAttributesCount() > 0 ? " marks" : "")
-                    + (entry.hasMessageGroupId() ? " group" : "")
-                    + (entry.getMessageSystemAttributesCount() > 0 ? " trace" : ""))
+        .map(entry ->
+            (entry.getMessageAttributesCount() > 0 ? " marks" : "")
+                + (entry.hasMessageGroupId() ? " group" : "")
+                + (entry.getMessageSystemAttributesCount() > 0 ? " trace" : ""))
         .map(String::strip)
         .toList();
   }
