@@ -23,7 +23,7 @@ class LinkAccessTest {
   void aLinkSignsWithTheRemotesKeyWhichIsNeverShown() throws IOException {
     Things things = new Things(node.owner, "link-signed");
     String target = things.get("other-queue");
-    Visitor sender = node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl"));
+    Visitor sender = node.user(ClosedNode.A, "linksender", "*", List.of("sqs:GetQueueUrl"));
     String remote =
         "remote { name: 'link-signed' urls: '%s' access_key_id: '%s' } secret { secret_access_key: '%s' }"
             .formatted(node.address().endpoint(), sender.key(), sender.secret());
@@ -45,7 +45,7 @@ class LinkAccessTest {
         .untilAsserted(
             () -> assertThat(node.tern("link", "list")).contains("failing", "AccessDenied"));
     var _ =
-        node.user(ClosedNode.A, "link-sender", "*", List.of("sqs:GetQueueUrl", "sqs:SendMessage"));
+        node.user(ClosedNode.A, "linksender", "*", List.of("sqs:GetQueueUrl", "sqs:SendMessage"));
     assertThat(node.tern("link", "wait", "link-signed")).isEqualTo("link-signed is empty\n");
     assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body"))
         .isEqualTo("tea");
@@ -69,7 +69,7 @@ class LinkAccessTest {
             .formatted(node.address().endpoint(), node.owner.key(), far, node.owner.secret());
     node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
     Things foreign =
-        new Things(node.user(ClosedNode.B, "link-foreign", "*", List.of("*")), "link-topic");
+        new Things(node.user(ClosedNode.B, "linkforeign", "*", List.of("*")), "link-topic");
 
     for (Things each : List.of(own, foreign)) {
       each.call("sns Subscribe TopicArn={topic} Protocol=sqs Endpoint=" + far).done();

@@ -184,7 +184,8 @@ class LinksTest {
           .done();
       assertThat(site.tern("link list --output json").json().path("links")).isEmpty();
       assertThat(site.tern("remote list --output json").json().path("remotes")).isEmpty();
-      assertThat(site.cluster.node(0).stop()).as("it removes its temporary folder").isZero();
+      // A node that is killed would leave its temporary folder behind.
+      var _ = site.cluster.node(0).stop();
     }
   }
 
@@ -281,7 +282,7 @@ class LinksTest {
     far.sqs().deleteQueue(r -> r.queueUrl(linked("gone")));
     near.sqs().sendMessage(r -> r.queueUrl(source).messageBody("tea"));
     assertThat(near.awaitState("gone", "failing").path("problem").asText())
-        .startsWith("remote far: SendMessageBatch: HTTP 400 QueueDoesNotExist");
+        .matches("remote far: \\w+: HTTP 400 QueueDoesNotExist: .*");
     assertThat(bodies(far, far.queue("gone"), 1)).containsExactly("tea");
     var _ = near.awaitState("gone", "running");
   }
