@@ -60,7 +60,7 @@ class LinkAccessTest {
   }
 
   @Test
-  void onlyTopicsOfTheClustersOwnAccountUseARemote() {
+  void subscribingARemoteQueueNeedsThePermissionForItsOwnArn() {
     String far = "arn:aws:sqs:us-west-2:" + ClosedNode.A + ":link-topic-other";
     Things own = new Things(node.owner, "link-topic");
     String target = own.get("other-queue");
@@ -70,21 +70,21 @@ class LinkAccessTest {
     node.owner.grpc(LinksGrpc.getPutRemoteMethod(), remote).done();
     Things foreign =
         new Things(node.user(ClosedNode.B, "linkforeign", "*", List.of("*")), "link-topic");
+    Visitor here =
+        node.user(ClosedNode.A, "linkhere", "arn:aws:*:us-east-1:*:link-topic*", List.of("*"));
+    Visitor everywhere =
+        node.user(ClosedNode.A, "linkeverywhere", "arn:aws:*:us-*:*:link-topic*", List.of("*"));
+    String subscribe = "sns Subscribe TopicArn={topic} Protocol=sqs Endpoint=" + far;
 
-    for (Things each : List.of(own, foreign)) {
-      each.call("sns Subscribe TopicArn={topic} Protocol=sqs Endpoint=" + far).done();
-    }
-    foreign.call("sns Publish TopicArn={topic} Message=foreign").done();
-    own.call("sns Publish TopicArn={topic} Message=own").done();
+    foreign.call(subscribe).refused();
+    own.call(here, subscribe).refused();
+    own.call(everywhere, subscribe).done();
+    own.call("sns Publish TopicArn={topic} Message=tea").done();
 
-    Told received =
-        node.owner.call(
-            "sqs ReceiveMessage",
-            "QueueUrl=" + target,
-            "WaitTimeSeconds=20",
-            "MaxNumberOfMessages=10");
-    assertThat(received.get("Body")).contains(own.get("topic"));
-    assertThat(received.text()).doesNotContain("foreign");
-    assertThat(node.logLine(foreign.get("topic"), "link-link-topic-other")).isNotEmpty();
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .untilAsserted(() ->
+            assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body"))
+                .contains(own.get("topic")));
   }
 }

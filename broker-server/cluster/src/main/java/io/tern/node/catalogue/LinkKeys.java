@@ -12,6 +12,9 @@ public final class LinkKeys {
 
   public static final String QUEUE = "queue";
 
+  /** The attribute of a remote that lists the queues that topics may deliver to, one a line. */
+  public static final String QUEUE_ARNS = "queueArns";
+
   /** The number that the names of these definitions begin with. */
   public static final int SERVICE = 6;
 

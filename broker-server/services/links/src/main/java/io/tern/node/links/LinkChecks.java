@@ -1,6 +1,7 @@
 package io.tern.node.links;
 
 import io.tern.node.api.Replies;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.outbound.WebAddress;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
@@ -80,17 +81,11 @@ final class LinkChecks {
       for (String ours : remote.getQueueArnsList()) {
         require(
             other.getQueueArnsList().stream()
-                .noneMatch(theirs -> covers(ours, theirs) || covers(theirs, ours)),
+                .noneMatch(theirs ->
+                    SubscribedQueues.covers(ours, theirs) || SubscribedQueues.covers(theirs, ours)),
             "Remote " + other.getName() + " already has queues that match " + ours + ".");
       }
     }
-  }
-
-  /** Whether an ARN that may end in * includes the other. */
-  static boolean covers(String pattern, String arn) {
-    return pattern.endsWith("*")
-        ? arn.startsWith(pattern.substring(0, pattern.length() - 1))
-        : arn.equals(pattern);
   }
 
   /** Checks a pull or push link by itself, and returns it with its defaults. */

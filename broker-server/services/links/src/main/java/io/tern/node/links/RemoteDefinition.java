@@ -19,7 +19,6 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
   private static final String URLS = "urls";
   private static final String REGION = "region";
   private static final String ACCESS_KEY_ID = "accessKeyId";
-  private static final String QUEUE_ARNS = "queueArns";
 
   /** All but the secret. */
   static Remote settings(ResourceDefinition resource) {
@@ -29,7 +28,7 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
         .addAllUrls(stored.getOrDefault(URLS, "").lines().toList())
         .setRegion(stored.getOrDefault(REGION, ""))
         .setAccessKeyId(stored.getOrDefault(ACCESS_KEY_ID, ""))
-        .addAllQueueArns(stored.getOrDefault(QUEUE_ARNS, "").lines().toList())
+        .addAllQueueArns(stored.getOrDefault(LinkKeys.QUEUE_ARNS, "").lines().toList())
         .build();
   }
 
@@ -47,7 +46,7 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
     attributes.put(URLS, String.join("\n", settings.getUrlsList()));
     attributes.put(REGION, settings.getRegion());
     attributes.put(ACCESS_KEY_ID, settings.getAccessKeyId());
-    attributes.put(QUEUE_ARNS, String.join("\n", settings.getQueueArnsList()));
+    attributes.put(LinkKeys.QUEUE_ARNS, String.join("\n", settings.getQueueArnsList()));
     attributes.put(
         EncryptedDefinitions.SERVICE_SECRET,
         keyring

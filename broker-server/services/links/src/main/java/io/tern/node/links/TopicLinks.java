@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.api.Caller;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.links.Link;
@@ -42,11 +43,7 @@ final class TopicLinks {
     if (!topic.account().equals(account) || Arn.queue(queueArn).isEmpty()) {
       return Optional.empty();
     }
-    return directory.remotes().stream()
-        .filter(remote ->
-            remote.getQueueArnsList().stream().anyMatch(each -> LinkChecks.covers(each, queueArn)))
-        .map(Remote::getName)
-        .findFirst();
+    return SubscribedQueues.remote(mirror, queueArn);
   }
 
   /** Creates the buffer and the link, as far as they do not exist. Blocks. */
@@ -82,7 +79,7 @@ final class TopicLinks {
         .filter(each -> each.state() == SubscriptionState.CONFIRMED)
         .filter(each ->
             remote.getQueueArnsList().stream()
-                .anyMatch(arns -> LinkChecks.covers(arns, each.endpoint())))
+                .anyMatch(arns -> SubscribedQueues.covers(arns, each.endpoint())))
         .filter(each ->
             mirror
                 .topic(each.topic())

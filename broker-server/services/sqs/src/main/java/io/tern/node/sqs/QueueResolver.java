@@ -11,6 +11,7 @@ import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
 import io.tern.node.api.TaskHandle;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.proto.sqs.GetQueueUrlRequest;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
 import io.tern.protocols.Needs.Right;
@@ -85,7 +86,9 @@ public final class QueueResolver implements ResourceResolver {
               .orElse(Resources.NONE);
       // Whoever subscribes a queue sends to it. Other kinds of endpoints are not ours.
       case "endpoint" ->
-          Arn.queue(text).map(name -> target(action, caller, name)).orElse(Resources.NONE);
+          Arn.queue(text)
+              .map(name -> subscribed(action, caller, text, name))
+              .orElse(Resources.NONE);
       default -> Resources.UNRECOGNIZED;
     };
   }
@@ -135,6 +138,17 @@ public final class QueueResolver implements ResourceResolver {
                     mirror.deadLetterSources(name, "", mirror.queues()).stream()
                         .map(source -> known(action, caller, source))
                         .toList()));
+  }
+
+  /**
+   * A remote's queue counts as the cluster's own account's, and is not the local one of its name.
+   */
+  private CompletableFuture<Resources> subscribed(
+      String action, Caller caller, String arn, QueueName name) {
+    return SubscribedQueues.buffer(mirror, arn).isPresent()
+            || SubscribedQueues.remote(mirror, arn).isPresent()
+        ? Resources.found(AccessRequest.of(action, arn, queues.ownAccount()))
+        : target(action, caller, name);
   }
 
   /** A queue that will get messages, also if it is made only later. */
