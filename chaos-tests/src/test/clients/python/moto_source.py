@@ -1,4 +1,4 @@
-"""A moto server on loopback with many queues and topics to import. Prints its URL when it has them,
+"""A moto server on loopback with many queues and topics to import. Prints its progress, then its URL,
 and serves until its input ends.
 
 Usage: python moto_source.py <number of plain queues>
@@ -26,6 +26,7 @@ for number in range(int(sys.argv[1])):
     sqs.create_queue(
         QueueName=f"q{number}", Attributes={"VisibilityTimeout": str(number)}, tags={"number": str(number)}
     )
+    print("created", number, flush=True)
 # These come after moto's cut at 1,000 queues, and their names are the prefix of all the others.
 sqs.create_queue(QueueName="q")
 sqs.create_queue(QueueName="q.fifo", Attributes={"FifoQueue": "true", "ContentBasedDeduplication": "true"})

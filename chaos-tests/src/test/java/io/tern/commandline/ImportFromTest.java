@@ -44,7 +44,7 @@ class ImportFromTest {
     List<String> script = List.of(python, "python/moto_source.py", "" + PLAIN_QUEUES);
     try (ClientProcess moto = ClientProcess.start("moto-source", script);
         TernCluster node = TernCluster.start(ClusterSpec.ofNodes("import-from", 1))) {
-      String from = "--from=" + moto.line();
+      String from = "--from=" + url(moto);
       Tern tern = tern(node);
       assertThat(results(tern.run("import", from, "--dry-run", "--output=json")))
           .isEqualTo(Map.of("would create", RESOURCES));
@@ -63,6 +63,14 @@ class ImportFromTest {
       assertCopied(node.endpoints().getFirst());
       assertExportedAndImportedAgain(tern, node.endpoints().getFirst());
     }
+  }
+
+  private static String url(ClientProcess moto) throws InterruptedException {
+    String line = moto.line();
+    while (line.startsWith("created")) {
+      line = moto.line();
+    }
+    return line;
   }
 
   /** The region is moto's. The nodes have another account and region. */
