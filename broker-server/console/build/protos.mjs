@@ -7,6 +7,7 @@ const SERVICES = [
   "console.Console",
   "cluster.Cluster",
   "access.Access",
+  "links.Links",
   "sqs.Sqs",
   "sns.Sns",
   "kinesis.Kinesis",
@@ -27,7 +28,9 @@ const zeroOf = (field) => (field.resolvedType ? Object.keys(field.resolvedType.v
 /** tern.console.Place.Kind is PlaceKind; other packages lend their name, as in SqsMessage. */
 function nameOf(type) {
   const [, , home, ...names] = type.fullName.split(".");
-  return (PREFIXED.includes(home) ? home[0].toUpperCase() + home.slice(1) : "") + names.join("");
+  // The topology has a Link too.
+  const prefixed = PREFIXED.includes(home) || (home === "links" && names[0] === "Link");
+  return (prefixed ? home[0].toUpperCase() + home.slice(1) : "") + names.join("");
 }
 
 function declaration(type) {

@@ -444,7 +444,7 @@ var SHAPES = {
   ResetApplicationResult: { before: [null, "ApplicationLag"], after: [null, "ApplicationLag"] },
   ListDeliveryStreamStatsResult: { deliveryStreams: [[], "DeliveryStreamStats"], matching: [0], readMillis: [0] },
   ListMappingStatsResult: { mappings: [[], "MappingStats"], matching: [0], readMillis: [0] },
-  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"] },
+  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"] },
   DescribeEncryptionResult: { generation: [0], masterKey: [""], waitsFor: [""], nodes: [[], "NodeEncryption"] },
   RotateDataKeyResult: { generation: [0] },
   ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
@@ -454,6 +454,10 @@ var SHAPES = {
   RemoveAccessResult: { changes: [[], "AccessChange"], warnings: [[]] },
   SetAccessModeResult: { before: ["ACCESS_MODE_UNSPECIFIED"], keys: [[], "EnabledKey"] },
   CheckAccessResult: { allowed: [!1], reason: [""], decidedBy: [""] },
+  ListRemotesResult: { remotes: [[], "Remote"] },
+  CreateLinkResult: { link: [null, "LinksLink"] },
+  DescribeLinkResult: { status: [null, "LinkStatus"] },
+  ListLinksResult: { links: [[], "LinkStatus"] },
   SqsChangeMessageVisibilityBatchResult: { Successful: [[], "SqsChangeMessageVisibilityBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
   SqsDeleteMessageBatchResult: { Successful: [[], "SqsDeleteMessageBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
   SqsGetQueueAttributesResult: { Attributes: [{}] },
@@ -526,11 +530,16 @@ var SHAPES = {
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
   ClusterSettings: { replicas: [0], leaderZone: [""] },
+  BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0] },
+  LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },
   NodeEncryption: { id: [""], masterKey: [""], upToDate: [!1], masterKeyError: [""] },
   Declaration: { accounts: [[], "Account"], policies: [[], "Policy"], groups: [[], "Group"], users: [[], "User"], roles: [[], "Role"], providers: [[], "IdentityProvider"], keys: [[], "AccessKey"] },
   AccessChange: { change: ["CHANGE_UNSPECIFIED"], object: [null, "AccessObject"] },
   AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
   EnabledKey: { id: [""], account: [""], user: [""], administrator: [!1] },
+  Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
+  LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
+  LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
   SqsBatchResultErrorEntry: { SenderFault: [!1] },
   SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
   SnsEndpoint: { Attributes: [{}] },
@@ -549,6 +558,7 @@ var SHAPES = {
   ReaderStats: { recordsBehind: [0], millisBehind: [0], failing: [!1], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], deliveredRecords: [0], deliveredBytes: [0], expiredRecords: [0], failedAttempts: [0], incomplete: [!1] },
   Replica: { nodeId: [""], healing: [!1] },
   Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
+  CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
   Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
@@ -1530,6 +1540,7 @@ var PLACES = [
     needs: ["sqs:ListQueues", "sns:ListSubscriptions"]
   },
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
+  { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] }
 ];
 
@@ -3604,7 +3615,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
 }
 
 // src/frame/screen.tsx
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3624,6 +3635,8 @@ function Screen({ path: [place, name, tab], overview }) {
       return a3(Topology, { overview: overview.data });
     case "cluster":
       return a3(Cluster, {});
+    case "links":
+      return a3(Links2, {});
     case "access":
       return a3(Access2, { tab: name });
     default:
@@ -3766,6 +3779,7 @@ export {
   clock,
   moment,
   visible,
+  sentence,
   session,
   queueUrl,
   queueArn,

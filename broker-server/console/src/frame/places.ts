@@ -13,6 +13,7 @@ export const PLACES = [
     needs: ["sqs:ListQueues", "sns:ListSubscriptions"],
   },
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
+  { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] },
 ] as const;
 

@@ -14,6 +14,7 @@ const Stream = lazy(async () => (await import("../screens/streams/streams.lazy")
 const Connectors = lazy(async () => (await import("../screens/connectors/connectors.lazy")).Connectors);
 const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
+const Links = lazy(async () => (await import("../screens/links/links.lazy")).Links);
 const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
 
 export function Screen({ path: [place, name, tab], overview }: { path: string[]; overview: Poll<GetOverviewResult> }) {
@@ -39,6 +40,8 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return <Topology overview={overview.data} />;
     case "cluster":
       return <Cluster />;
+    case "links":
+      return <Links />;
     case "access":
       return <Access tab={name} />;
     default:

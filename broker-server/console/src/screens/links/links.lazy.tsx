@@ -76,7 +76,9 @@ export function Links() {
         return `Link ${name} is ${paused ? "resumed" : "paused"}.`;
       };
       const label = `${paused ? "Resume" : "Pause"} ${name}`;
-      return <Button small icon={paused ? "play" : "pause"} label={label} disabled={busy} onClick={() => run(update)} />;
+      return (
+        <Button small icon={paused ? "play" : "pause"} label={label} disabled={busy} onClick={() => run(update)} />
+      );
     },
   };
   const empty = (
