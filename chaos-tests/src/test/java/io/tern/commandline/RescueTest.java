@@ -68,8 +68,11 @@ class RescueTest {
         load.awaitMore(SOME / 4);
       }
       later = LaterNumbers.of(cluster);
+      cluster.nodes().subList(0, 2).forEach(NodeProcess::kill);
+      Path newer = cluster.dataOf(cluster.node(0));
+      assertThat(rescue(folder.resolve("of-two"), data, "--data=" + newer).done().out())
+          .contains("from " + newer);
       for (NodeProcess lost : cluster.nodes().subList(0, 2)) {
-        lost.kill();
         FileTrees.delete(cluster.dataOf(lost));
       }
       Map<Path, Long> before = sizes(data);
@@ -112,6 +115,7 @@ class RescueTest {
       assertThat(told.get("notes").toString()).contains("begin empty");
       rescue(folder.resolve("other"), folder)
           .failed(1, folder + " is not the data directory of a node: it has no node.properties");
+      assertNotMixedWithAnotherCluster(data);
     }
     try (TernCluster restored = restored(spec("rescue-partial-restored", 1), place);
         GrpcStream stream = new GrpcStream(restored.grpcTargets().getFirst())) {
@@ -122,6 +126,15 @@ class RescueTest {
           .hasSize(2)
           .allSatisfy((shard, records) ->
               assertThat(stream.readAfter(records.getLast())).isEqualTo(added.get(shard)));
+    }
+  }
+
+  private void assertNotMixedWithAnotherCluster(Path data) {
+    try (TernCluster other = TernCluster.start(spec("rescue-other", 1))) {
+      other.node(0).kill();
+      Path foreign = other.dataOf(other.node(0));
+      rescue(folder.resolve("mixed"), data, "--data=" + foreign)
+          .failed(1, data + " and " + foreign + " belong to different clusters");
     }
   }
 

@@ -45,6 +45,8 @@ class ScheduledBackupTest {
       assertThat(node.metrics()).contains(AGE + " +Inf", MAX_AGE + " 93600.0");
 
       Path third = Path.of(backUpThreeTimes(cluster, set.toString()));
+      tern.run("cluster", "backup", set.toString(), "--endpoint", cluster.grpcTargets().getFirst())
+          .failed(1, set + " is a backup set; a single backup needs a location of its own");
       assertThat(entries(set)).hasSize(2);
       newest = inheritedDamageIsLeftBehind(cluster, set, third);
 

@@ -1,6 +1,7 @@
 package io.tern.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.sns.model.InvalidParameterException;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
@@ -298,6 +300,10 @@ class LinksTest {
         near.tern("link pull wrong --from far"),
         "A link named wrong already exists with other settings.");
     refused(near.tern("link pull wrong --from far --name back"), "would form a loop with wrong.");
+    String topic = near.topic("wrong");
+    assertThatThrownBy(() -> near.sns().subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Site.FAR + "sub-refused").attributes(Map.of("FilterPolicy", "{"))))
+        .isInstanceOf(InvalidParameterException.class);
+    assertThat(near.tern("link list").done().out()).doesNotContain("sub-refused");
     refused(near.tern("link pause absent"), "There is no link absent.");
     refused(near.tern("remote delete far"), "uses the remote");
     refused(

@@ -44,6 +44,7 @@ class WalksTest {
     walk("links");
   }
 
+  @Tag("nightly")
   @Test
   void recovery() throws Exception {
     walk("recovery");

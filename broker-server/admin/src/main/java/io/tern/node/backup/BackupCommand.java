@@ -112,16 +112,19 @@ public final class BackupCommand implements Callable<Integer> {
       job.expect(maxAge == null ? DEFAULT_MAX_AGE_SECONDS : maxAge.count());
     }
     BackupStore target = store(place);
-    ManifestFile.requireAbsent(target);
-    Answer answer =
-        keep == null
-            ? single(job, target)
-            : new ScheduledBackup(console, job, target, verify).run(keep);
+    Answer answer;
+    if (keep == null) {
+      answer = single(job, target);
+    } else {
+      ManifestFile.requireAbsent(target);
+      answer = new ScheduledBackup(console, job, target, verify).run(keep);
+    }
     answer.print(client.output(), console.out());
     return 0;
   }
 
   private Answer single(BackupJob job, BackupStore target) throws IOException {
+    BackupSet.requireUnused(target);
     BackupJob.Copy copy = job.copy(target, base == null ? null : store(base), _ -> {});
     job.complete(target, copy, false);
     return copy.answer(place, base, Value.fields());

@@ -87,6 +87,24 @@ final class BackupSet {
     }
   }
 
+  /** Refuses a location that has a backup, or a set that a single backup there would hide. */
+  static void requireUnused(BackupStore place) throws IOException {
+    ManifestFile.requireAbsent(place);
+    if (isSet(place)) {
+      throw CommandFailure.refused(
+          place.show("") + " is a backup set; a single backup needs a location of its own");
+    }
+  }
+
+  private static boolean isSet(BackupStore place) {
+    try {
+      return !new BackupSet(place).names().isEmpty();
+    } catch (IOException | CommandFailure unlisted) {
+      // A single backup needs no permission to list a bucket.
+      return false;
+    }
+  }
+
   /** Those that have a manifest, oldest first. */
   List<Member> complete() throws IOException {
     List<Member> complete = new ArrayList<>();

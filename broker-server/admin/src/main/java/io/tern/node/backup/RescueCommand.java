@@ -6,7 +6,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.Value;
 import io.tern.disk.Folders;
-import io.tern.node.config.NodeFolder;
+import io.tern.node.config.StoppedFolders;
 import io.tern.node.raft.MachineFactory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -71,7 +71,7 @@ public final class RescueCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     BackupStore target = BackupStore.of(place, System.getenv());
-    ManifestFile.requireAbsent(target);
+    BackupSet.requireUnused(target);
     if (!Files.isDirectory(workParent)) {
       throw CommandFailure.usage("--work-dir " + workParent + " is not a directory");
     }
@@ -81,8 +81,9 @@ public final class RescueCommand implements Callable<Integer> {
     Path work = Files.createTempDirectory(workParent, "tern-rescue-").toAbsolutePath();
     try {
       for (Path folder : folders) {
-        locks.add(NodeFolder.keepStopped(folder));
+        locks.add(StoppedFolders.keepStopped(folder));
       }
+      StoppedFolders.requireOneCluster(folders);
       answer(new Rescue(target, work, machines).of(folders)).print(output, console.out());
       return 0;
     } catch (RuntimeException failure) {

@@ -1,7 +1,6 @@
 package io.tern.node.config;
 
 import io.tern.state.Bytes;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -37,7 +36,7 @@ public final class NodeFolder implements AutoCloseable {
   private static final String PARTITIONS = "data-partitions";
   private static final String PEER = "peer";
   private static final String DISK = "disk";
-  private static final String FOUNDERS = "founders";
+  static final String FOUNDERS = "founders";
   private static final String MEMBERS = "members";
   private static final String ACCESS = "access";
   private static final String BACKUP_ACCESS = "backup-access";
@@ -47,7 +46,7 @@ public final class NodeFolder implements AutoCloseable {
   /** Instead of a format, while a restore fills the folder. */
   private static final String UNFINISHED = "unfinished-restore";
 
-  private static final String MARKS = "node.properties";
+  static final String MARKS = "node.properties";
 
   /** The folders that hold messages and secrets. */
   private static final List<String> CONTENTS = List.of("partitions", "raft");
@@ -171,20 +170,6 @@ public final class NodeFolder implements AutoCloseable {
    * @param access the access mode that the cluster had
    */
   public record Restored(Bytes keyring, String access, int dataPartitions) {}
-
-  /** Keeps a node from starting in its folder until the result is closed. Changes nothing there. */
-  public static Closeable keepStopped(Path folder) throws IOException {
-    if (!Files.exists(folder.resolve(MARKS))) {
-      throw new IOException(folder + " is not the data directory of a node: it has no " + MARKS);
-    }
-    Path file = folder.resolve("lock");
-    FileChannel channel = FileChannel.open(Files.exists(file) ? file : folder.resolve(MARKS));
-    if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
-      channel.close();
-      throw new IOException("a node still uses the data directory " + folder + "; stop it first");
-    }
-    return channel;
-  }
 
   private static FileChannel channel(Path folder) throws IOException {
     PrivateFolders.create(folder);
@@ -349,7 +334,7 @@ public final class NodeFolder implements AutoCloseable {
     return properties;
   }
 
-  private static Properties read(Path marks) throws IOException {
+  static Properties read(Path marks) throws IOException {
     Properties read = new Properties();
     try (Reader reader = Files.newBufferedReader(marks)) {
       read.load(reader);

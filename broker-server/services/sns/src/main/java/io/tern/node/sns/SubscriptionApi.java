@@ -4,6 +4,7 @@ import static io.tern.node.sns.SnsErrors.check;
 import static io.tern.node.sns.SnsErrors.good;
 import static io.tern.node.sns.SnsErrors.require;
 
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.CatalogueEdits.Edit;
@@ -115,13 +116,16 @@ final class SubscriptionApi {
         });
   }
 
-  /** First of all, so that the subscription never is without its link. */
+  /** The link comes first, so that a subscription always has it. A refused one gets none. */
   private CompletableFuture<Void> linkIfRemote(
       Caller caller, TopicDefinition topic, SubscribeRequest request) {
     if (good(Endpoints.protocol(request.getProtocol())) != Protocol.SQS || !request.hasEndpoint()) {
       return CompletableFuture.completedFuture(null);
     }
     String queue = good(Endpoints.check(topic.name(), Protocol.SQS, request.getEndpoint()));
+    if (SubscribedQueues.remote(directory.mirror(), queue).isPresent()) {
+      var _ = wanted(topic, new Subject(topic.name(), Protocol.SQS, queue), request.getAttributesMap());
+    }
     return remoteQueues.link(caller, topic.name(), queue);
   }
 
