@@ -301,7 +301,13 @@ class LinksTest {
         "A link named wrong already exists with other settings.");
     refused(near.tern("link pull wrong --from far --name back"), "would form a loop with wrong.");
     String topic = near.topic("wrong");
-    assertThatThrownBy(() -> near.sns().subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Site.FAR + "sub-refused").attributes(Map.of("FilterPolicy", "{"))))
+    assertThatThrownBy(() ->
+            near.sns()
+                .subscribe(r ->
+                    r.topicArn(topic)
+                        .protocol("sqs")
+                        .endpoint(Site.FAR + "sub-refused")
+                        .attributes(Map.of("FilterPolicy", "{"))))
         .isInstanceOf(InvalidParameterException.class);
     assertThat(near.tern("link list").done().out()).doesNotContain("sub-refused");
     refused(near.tern("link pause absent"), "There is no link absent.");

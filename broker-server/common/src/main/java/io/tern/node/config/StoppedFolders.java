@@ -16,10 +16,12 @@ public final class StoppedFolders {
   /** Keeps a node from starting in its folder until the result is closed. Changes nothing there. */
   public static Closeable keepStopped(Path folder) throws IOException {
     if (!Files.exists(folder.resolve(NodeFolder.MARKS))) {
-      throw new IOException(folder + " is not the data directory of a node: it has no " + NodeFolder.MARKS);
+      throw new IOException(
+          folder + " is not the data directory of a node: it has no " + NodeFolder.MARKS);
     }
     Path file = folder.resolve("lock");
-    FileChannel channel = FileChannel.open(Files.exists(file) ? file : folder.resolve(NodeFolder.MARKS));
+    FileChannel channel =
+        FileChannel.open(Files.exists(file) ? file : folder.resolve(NodeFolder.MARKS));
     if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
       channel.close();
       throw new IOException("a node still uses the data directory " + folder + "; stop it first");
@@ -34,7 +36,9 @@ public final class StoppedFolders {
   public static void requireOneCluster(List<Path> folders) throws IOException {
     Map<String, Path> byFounders = new LinkedHashMap<>();
     for (Path folder : folders) {
-      byFounders.putIfAbsent(NodeFolder.read(folder.resolve(NodeFolder.MARKS)).getProperty(NodeFolder.FOUNDERS, ""), folder);
+      byFounders.putIfAbsent(
+          NodeFolder.read(folder.resolve(NodeFolder.MARKS)).getProperty(NodeFolder.FOUNDERS, ""),
+          folder);
     }
     byFounders.remove("");
     List<Path> differing = List.copyOf(byFounders.values());

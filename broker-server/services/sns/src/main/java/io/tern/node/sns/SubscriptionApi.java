@@ -4,12 +4,12 @@ import static io.tern.node.sns.SnsErrors.check;
 import static io.tern.node.sns.SnsErrors.good;
 import static io.tern.node.sns.SnsErrors.require;
 
-import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.catalogue.OrphanedSubscriptions;
+import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.config.WallClock;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetSubscriptionAttributesResult;
@@ -124,7 +124,8 @@ final class SubscriptionApi {
     }
     String queue = good(Endpoints.check(topic.name(), Protocol.SQS, request.getEndpoint()));
     if (SubscribedQueues.remote(directory.mirror(), queue).isPresent()) {
-      var _ = wanted(topic, new Subject(topic.name(), Protocol.SQS, queue), request.getAttributesMap());
+      var _ =
+          wanted(topic, new Subject(topic.name(), Protocol.SQS, queue), request.getAttributesMap());
     }
     return remoteQueues.link(caller, topic.name(), queue);
   }
