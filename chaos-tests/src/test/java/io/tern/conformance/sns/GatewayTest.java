@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.protocols.jsoncore.JsonNode;
@@ -32,6 +33,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
  * real mail server and at gateways: whichever node leads the topic delivers.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nightly")
 class GatewayTest {
   private static final String FUNCTION = "arn:aws:lambda:us-east-1:000000000000:function:";
   private static final String STREAM = "arn:aws:firehose:us-east-1:000000000000:deliverystream/";
