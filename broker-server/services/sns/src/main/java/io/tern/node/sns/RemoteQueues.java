@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface RemoteQueues {
   /** For a node without links. */
-  RemoteQueues NONE = (_, _, _) -> CompletableFuture.completedFuture(null);
+  RemoteQueues NONE = (_, _, _) -> CompletableFuture.allOf();
 
   /**
    * If a remote has the queue, completes when this node's mirror has the link to it. Otherwise
