@@ -32,7 +32,6 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** The commands that are of no queue and no topic, and what all commands have in common. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
 class ClusterCommandsTest {
   /** Discards what it gets; nobody listens there. */
   private static final String NOBODY = "127.0.0.1:9";
@@ -101,6 +100,7 @@ class ClusterCommandsTest {
   }
 
   @Test
+  @Tag("nightly")
   void aNodeIsDrainedAndEnds() {
     try (TernCluster three =
         TernCluster.start(ClusterSpec.ofNodes("command-drain", 3).leavesAtOnce())) {
@@ -120,6 +120,7 @@ class ClusterCommandsTest {
   }
 
   @Test
+  @Tag("nightly")
   void aFileOfElasticMqIsImportedOnce() throws IOException {
     Path file =
         Files.writeString(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
@@ -29,6 +30,7 @@ class ProduceTest {
   }
 
   @Test
+  @Tag("nightly")
   void pipelinedBatchesAreAllAnsweredAndStored() throws Exception {
     String url = service.newQueue("produce");
     ProduceClient producer = new ProduceClient(service.grpc(), url);
