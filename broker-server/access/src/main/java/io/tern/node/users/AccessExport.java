@@ -76,7 +76,7 @@ final class AccessExport {
                   .setBytesPerSecond(number(said, AccessNames.BYTES))
                   .setLastUsed(KeyUsageTracker.lastSeconds(resources, name))
                   .setMade(number(said, AccessNames.MADE)));
-      case ACCESS_SETTINGS, CLUSTER_KEY, SERVICE_DEFINITION -> {}
+      case ACCESS_SETTINGS, CLUSTER_KEY, SERVICE_DEFINITION, BACKUP_RECORD, LOG_READER -> {}
       case PLATFORM_APPLICATION,
           PLATFORM_ENDPOINT,
           SMS_ATTRIBUTES,
