@@ -4,7 +4,7 @@ MVN := deploy/local/progress.sh ./mvnw -q
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -Dtern.test.jvm='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g'
 .DEFAULT_GOAL := build
-.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: build check test nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
@@ -74,6 +74,12 @@ follower-return: ## A follower of a large backlog catches up while 10 MB a secon
 
 large-stream: ## Measures a start, a follower's return and a second backup with a large stream; needs four times its size: make large-stream MEGABYTES=20000
 	@$(MVN) verify -pl chaos-tests -am -Dtest='LargeStreamTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.stream.megabytes=$(or $(MEGABYTES),20000) $(ARGS)
+
+links: ## Moves messages over each kind of link under faults, and outlasts a silent remote: make links MESSAGES=50000 SECONDS=600
+	@$(MVN) verify -pl chaos-tests -am -Dtest='LinkFaultsTest,LinkOutageTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.links.messages=$(or $(MESSAGES),50000) -Dtern.links.faults=6 -Dtern.links.outageSeconds=$(or $(SECONDS),600) $(ARGS)
+
+log-archive: ## Measures the CPU time and the lag of the log archive, and a replay: make log-archive SECONDS=6
+	@$(MVN) verify -pl chaos-tests -am -Dtest='LogArchiveCostTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.archive.seconds=$(or $(SECONDS),6) $(ARGS)
 
 space: ## Removes a large backlog in each way, and waits for its disk space on three nodes: make space MEGABYTES=3000
 	@$(MVN) verify -pl chaos-tests -am -Dtest='SpaceReturnTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.space.megabytes=$(or $(MEGABYTES),3000)

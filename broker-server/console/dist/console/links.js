@@ -30,14 +30,8 @@ var STATES = {
   REJECTING: ["BAD", "Rejecting"],
   LOOP: ["BAD", "Loop"]
 }, REMOTES_EVERY_MILLIS = 3e4;
-function Route({ link }) {
-  if (!link) return null;
-  let local = a("a", { href: queueHref(link.queue), children: link.queue }), remote = a(Text, { children: `${link.remote}/${nameOf(link.remoteQueue)}` }), [from, to] = link.kind === "PULL" ? [remote, local] : [local, remote];
-  return a($, { children: [
-    from,
-    " to ",
-    to
-  ] });
+function End({ link, isSource }) {
+  return link ? isSource === (link.kind === "PULL") ? a(Text, { children: `${link.remote}/${nameOf(link.remoteQueue)}` }) : a("a", { href: queueHref(link.queue), children: link.queue }) : null;
 }
 function State({ state, problem }) {
   let [severity, word] = STATES[state];
@@ -48,7 +42,8 @@ function State({ state, problem }) {
 }
 var LINKS = [
   { label: "Name", kind: "wrap", hide: "medium", cell: ({ link }) => a(Text, { children: link?.name ?? "" }) },
-  { label: "Moves messages from", kind: "wrap", cell: (status) => a(Route, { ...status }) },
+  { label: "From", kind: "wrap", cell: (status) => a(End, { ...status, isSource: !0 }) },
+  { label: "To", kind: "wrap", cell: (status) => a(End, { ...status, isSource: !1 }) },
   { label: "State", kind: "wrap", cell: (status) => a(State, { ...status }) },
   { label: "Backlog", kind: "number", hide: "narrow", cell: ({ backlog }) => a(Count, { value: backlog }) },
   { label: "Moved", kind: "number", hide: "narrow", cell: ({ moved }) => a(Count, { value: moved }) }

@@ -17,16 +17,10 @@ const STATES = {
 } as const;
 const REMOTES_EVERY_MILLIS = 30_000;
 
-function Route({ link }: LinkStatus) {
+function End({ link, isSource }: LinkStatus & { isSource: boolean }) {
   if (!link) return null;
-  const local = <a href={queueHref(link.queue)}>{link.queue}</a>;
-  const remote = <Text>{`${link.remote}/${nameOf(link.remoteQueue)}`}</Text>;
-  const [from, to] = link.kind === "PULL" ? [remote, local] : [local, remote];
-  return (
-    <>
-      {from} to {to}
-    </>
-  );
+  if (isSource === (link.kind === "PULL")) return <Text>{`${link.remote}/${nameOf(link.remoteQueue)}`}</Text>;
+  return <a href={queueHref(link.queue)}>{link.queue}</a>;
 }
 
 function State({ state, problem }: LinkStatus) {
@@ -41,7 +35,8 @@ function State({ state, problem }: LinkStatus) {
 
 const LINKS: Column<LinkStatus>[] = [
   { label: "Name", kind: "wrap", hide: "medium", cell: ({ link }) => <Text>{link?.name ?? ""}</Text> },
-  { label: "Moves messages from", kind: "wrap", cell: (status) => <Route {...status} /> },
+  { label: "From", kind: "wrap", cell: (status) => <End {...status} isSource /> },
+  { label: "To", kind: "wrap", cell: (status) => <End {...status} isSource={false} /> },
   { label: "State", kind: "wrap", cell: (status) => <State {...status} /> },
   { label: "Backlog", kind: "number", hide: "narrow", cell: ({ backlog }) => <Count value={backlog} /> },
   { label: "Moved", kind: "number", hide: "narrow", cell: ({ moved }) => <Count value={moved} /> },

@@ -224,12 +224,12 @@ tests:
             exp_annotations:
               summary: A log archive has a gap, and the times in it cannot be restored.
   # No schedule; a schedule that has never succeeded; a backup, which then gets too old.
-  - interval: 1m
+  - interval: 4m
     input_series:
       - series: tern_backup_age_seconds{job="tern",instance="n1"}
-        values: Infx39 0+60x60
+        values: Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf 0+240x15
       - series: tern_backup_max_age_seconds{job="tern",instance="n1"}
-        values: Infx19 1200x80
+        values: Inf Inf Inf Inf Inf 1200x20
     alert_rule_test:
       - alertname: TernBackupOverdue
         eval_time: 19m
