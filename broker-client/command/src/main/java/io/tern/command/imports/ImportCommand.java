@@ -21,6 +21,7 @@ import picocli.CommandLine;
 /** {@code tern import}. */
 @CommandLine.Command(
     name = "import",
+    customSynopsis = {"tern import FILE [OPTIONS]", "   or: tern import --from URL [OPTIONS]"},
     description = {
       "Creates queues, topics, subscriptions and streams from a file or another server.",
       "The file can be in Tern's own format, which begins with 'format: tern', or a"
@@ -41,6 +42,7 @@ public final class ImportCommand implements Callable<Integer> {
   @CommandLine.Parameters(
       paramLabel = "FILE",
       arity = "0..1",
+      hideParamSyntax = true,
       description = "The configuration file.")
   private @Nullable Path file;
 
