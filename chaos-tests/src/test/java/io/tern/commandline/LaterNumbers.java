@@ -75,7 +75,7 @@ record LaterNumbers(
         .receiptHandle();
   }
 
-  void assertStrangeTo(TernCluster restored) {
+  void assertNotReusedBy(TernCluster restored) {
     LaterNumbers anew = of(restored);
     assertThat(anew.fifoNumber).isGreaterThan(fifoNumber);
     assertThat(anew.subscription).isNotEqualTo(subscription);

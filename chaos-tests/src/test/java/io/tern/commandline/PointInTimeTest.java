@@ -76,7 +76,7 @@ class PointInTimeTest {
               .isEqualTo("kept");
         }
         BackupLoad.assertWhole(restored.endpoints().getLast(), expected);
-        later.assertStrangeTo(restored);
+        later.assertNotReusedBy(restored);
         assertThat(command(restored, "log-readers").done().out()).isEqualTo("no log readers\n");
       }
     }

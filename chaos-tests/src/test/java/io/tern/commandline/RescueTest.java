@@ -90,7 +90,7 @@ class RescueTest {
       assertThat(stream.readAll(shard))
           .isEqualTo(records.stream().filter(each -> each.shard().equals(shard)).toList());
       assertHas(restored.endpoints().getLast(), expected);
-      later.assertStrangeTo(restored);
+      later.assertNotReusedBy(restored);
       assertWorks(restored);
     }
   }

@@ -64,7 +64,7 @@ final class LocalEnd implements QueueEnd {
 
   private boolean needsMoreGroups(List<Message> messages) {
     return Arn.isFifo(name.name())
-        && messages.stream().map(Parcel::group).distinct().count() < Limits.BATCH_ENTRIES
+        && messages.stream().map(OutgoingMessage::group).distinct().count() < Limits.BATCH_ENTRIES
         && messages.stream().mapToInt(Message::getSerializedSize).sum()
             < LinkLimits.BATCH_BYTES / 2;
   }
@@ -83,23 +83,23 @@ final class LocalEnd implements QueueEnd {
   }
 
   @Override
-  public List<Outcome> send(List<Parcel> parcels) throws LinkFailure {
-    return call(queue -> store(queue, parcels));
+  public List<Outcome> send(List<OutgoingMessage> batch) throws LinkFailure {
+    return call(queue -> store(queue, batch));
   }
 
-  private List<Outcome> store(QueueDefinition queue, List<Parcel> parcels) {
+  private List<Outcome> store(QueueDefinition queue, List<OutgoingMessage> batch) {
     Map<Integer, Outcome> refusals = new HashMap<>();
     List<Command.SendMessage> commands = new ArrayList<>();
-    for (int i = 0; i < parcels.size(); i++) {
+    for (int i = 0; i < batch.size(); i++) {
       try {
-        commands.add(queues.sending(queue, parcels.get(i).pulled()));
+        commands.add(queues.sending(queue, batch.get(i).pulled()));
       } catch (TernException refusal) {
         refusals.put(i, new Outcome.Refused(0, reason(refusal)));
       }
     }
     Iterator<Reply> replies = execute(queue, commands).iterator();
     List<Outcome> outcomes = new ArrayList<>();
-    for (int i = 0; i < parcels.size(); i++) {
+    for (int i = 0; i < batch.size(); i++) {
       Outcome refusal = refusals.get(i);
       outcomes.add(refusal == null ? outcome(replies.next()) : refusal);
     }

@@ -14,7 +14,7 @@ interface QueueEnd {
   List<Message> receive(int most, int waitSeconds) throws LinkFailure;
 
   /** Sends up to ten messages, and says for each what became of it. */
-  List<Outcome> send(List<Parcel> parcels) throws LinkFailure;
+  List<Outcome> send(List<OutgoingMessage> batch) throws LinkFailure;
 
   /** Deletes received messages, and returns those whose receipt was no longer valid. */
   List<Message> delete(List<Message> messages) throws LinkFailure;

@@ -84,11 +84,11 @@ final class RemoteEnd implements QueueEnd {
   }
 
   @Override
-  public List<Outcome> send(List<Parcel> parcels) throws LinkFailure {
+  public List<Outcome> send(List<OutgoingMessage> batch) throws LinkFailure {
     SendMessageBatchRequest.Builder request =
         SendMessageBatchRequest.newBuilder().setQueueUrl(url());
-    for (Parcel parcel : parcels) {
-      request.addEntries(parcel.entry(request.getEntriesCount()));
+    for (OutgoingMessage outgoing : batch) {
+      request.addEntries(outgoing.entry(request.getEntriesCount()));
     }
     SendMessageBatchResult result =
         client.call(SEND, request.build(), SendMessageBatchResult.class);

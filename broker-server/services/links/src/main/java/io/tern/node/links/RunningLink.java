@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** A link on the node that is responsible for it: its mover, its status and its metrics. */
+/** A link on the node that is responsible for it: its worker, its status and its metrics. */
 final class RunningLink {
   private static final Logger LOG = LoggerFactory.getLogger(RunningLink.class);
 
   private final LinkDefinition definition;
   private final RemoteClient remote;
-  private final Mover mover;
+  private final LinkWorker worker;
   private final AtomicBoolean isCounting = new AtomicBoolean();
   private long nextCountNanos;
   private long meteredMessages;
@@ -31,21 +31,21 @@ final class RunningLink {
   static RunningLink start(
       LinkDefinition definition, LocalEnd local, RemoteClient remote, WallClock clock) {
     RemoteEnd far = new RemoteEnd(remote, definition.link().getRemoteQueue());
-    Mover mover =
+    LinkWorker worker =
         definition.isPull()
-            ? new Mover(definition, far, local, remote.batches(), clock)
-            : new Mover(definition, local, far, remote.batches(), clock);
+            ? new LinkWorker(definition, far, local, remote.batches(), clock)
+            : new LinkWorker(definition, local, far, remote.batches(), clock);
     if (!definition.link().getPaused()) {
-      mover.start();
+      worker.start();
     }
-    return new RunningLink(definition, remote, mover);
+    return new RunningLink(definition, remote, worker);
   }
 
-  private RunningLink(LinkDefinition definition, RemoteClient remote, Mover mover) {
+  private RunningLink(LinkDefinition definition, RemoteClient remote, LinkWorker worker) {
     this.definition = definition;
     this.remote = remote;
-    this.mover = mover;
-    this.nextCountNanos = mover.clock().monotonicNanos();
+    this.worker = worker;
+    this.nextCountNanos = worker.clock().monotonicNanos();
   }
 
   LinkDefinition definition() {
@@ -56,13 +56,13 @@ final class RunningLink {
     return remote;
   }
 
-  /** See {@link Mover#stop}. */
+  /** See {@link LinkWorker#stop}. */
   CompletableFuture<Void> stop() {
-    return mover.stop();
+    return worker.stop();
   }
 
   LinkStatus status() {
-    LinkStatus.Builder status = mover.health().status().setLink(definition.link());
+    LinkStatus.Builder status = worker.health().status().setLink(definition.link());
     if (definition.link().getPaused()) {
       status.setState(LinkStatus.State.PAUSED);
       status.setProblem(definition.isPausedByRestore() ? "the cluster was restored" : "");
@@ -72,7 +72,7 @@ final class RunningLink {
 
   /** The status with a backlog that is counted now, or with none if that takes too long. */
   CompletableFuture<LinkStatus> countedStatus() {
-    return CompletableFuture.supplyAsync(mover::count, Thread::startVirtualThread)
+    return CompletableFuture.supplyAsync(worker::count, Thread::startVirtualThread)
         .completeOnTimeout(OptionalLong.empty(), LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
         .thenApply(count -> {
           LinkStatus.Builder status = status().toBuilder().clearBacklog();
@@ -93,11 +93,11 @@ final class RunningLink {
               loggedState,
               status.getProblem());
     }
-    long nowNanos = mover.clock().monotonicNanos();
+    long nowNanos = worker.clock().monotonicNanos();
     if (nowNanos - nextCountNanos >= 0 && isCounting.compareAndSet(false, true)) {
       nextCountNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(LinkLimits.COUNT_MILLIS);
       var _ =
-          CompletableFuture.supplyAsync(mover::count, Thread::startVirtualThread)
+          CompletableFuture.supplyAsync(worker::count, Thread::startVirtualThread)
               .whenComplete((_, _) -> isCounting.set(false));
     }
   }

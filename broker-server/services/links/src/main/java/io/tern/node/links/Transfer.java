@@ -13,24 +13,24 @@ import java.util.concurrent.TimeUnit;
  * While the target is away it keeps the batch hidden, so an outage adds nothing to receive counts.
  */
 final class Transfer {
-  private final Mover link;
-  private final List<Parcel> waiting = new ArrayList<>();
+  private final LinkWorker link;
+  private final List<OutgoingMessage> waiting = new ArrayList<>();
   private final List<Message> arrived = new ArrayList<>();
   private final Backoff backoff;
   private long hiddenNanos;
   private int mostInSend = Limits.BATCH_ENTRIES;
   private boolean hasMoved;
 
-  Transfer(Mover link, List<Message> received) {
+  Transfer(LinkWorker link, List<Message> received) {
     this.link = link;
     this.backoff = link.backoff();
     this.hiddenNanos = link.clock().monotonicNanos();
     for (Message message : received) {
-      Parcel parcel = link.parcel(message);
-      if (link.wasMoved(message) && !parcel.isLooping()) {
+      OutgoingMessage outgoing = link.outgoing(message);
+      if (link.wasMoved(message) && !outgoing.isLooping()) {
         arrived.add(message);
       } else {
-        waiting.add(parcel);
+        waiting.add(outgoing);
       }
     }
   }
@@ -38,10 +38,10 @@ final class Transfer {
   /** Returns when the batch is done with, or the link has stopped; false if nothing was moved. */
   boolean run() {
     hasMoved = !arrived.isEmpty();
-    for (Parcel parcel : List.copyOf(waiting)) {
-      if (parcel.isLooping() && waiting.contains(parcel)) {
-        link.health().looping(parcel.message());
-        holdBack(parcel);
+    for (OutgoingMessage outgoing : List.copyOf(waiting)) {
+      if (outgoing.isLooping() && waiting.contains(outgoing)) {
+        link.health().looping(outgoing.message());
+        holdBack(outgoing);
       }
     }
     while (!waiting.isEmpty() && !link.isStopped() && keepHidden()) {
@@ -56,7 +56,7 @@ final class Transfer {
     }
     deleteArrived();
     if (!waiting.isEmpty()) {
-      var _ = hide(waiting.stream().map(Parcel::message).toList(), 0);
+      var _ = hide(waiting.stream().map(OutgoingMessage::message).toList(), 0);
     }
     return hasMoved;
   }
@@ -65,41 +65,41 @@ final class Transfer {
    * A send has at most one message of each FIFO group: a server may fail one entry of a batch and
    * accept the next, which would change their order.
    */
-  private List<Parcel> nextSend() {
-    List<Parcel> next = new ArrayList<>();
+  private List<OutgoingMessage> nextSend() {
+    List<OutgoingMessage> next = new ArrayList<>();
     int bytes = 0;
-    for (Parcel parcel : waiting) {
-      if (next.stream().noneMatch(parcel::follows)) {
-        bytes += parcel.message().getSerializedSize();
+    for (OutgoingMessage outgoing : waiting) {
+      if (next.stream().noneMatch(outgoing::follows)) {
+        bytes += outgoing.message().getSerializedSize();
         if (!next.isEmpty() && (bytes > LinkLimits.SEND_BYTES || next.size() == mostInSend)) {
           break;
         }
-        next.add(parcel);
+        next.add(outgoing);
       }
     }
     return next;
   }
 
   /** Returns why some of them must be sent again later, if they must. */
-  private Optional<String> send(List<Parcel> parcels) {
+  private Optional<String> send(List<OutgoingMessage> batch) {
     List<Outcome> outcomes;
     try {
-      outcomes = link.target().send(parcels);
+      outcomes = link.target().send(batch);
     } catch (LinkFailure failure) {
       if (!failure.isAboutContent()) {
         return Optional.of(failure.reason());
       }
-      if (parcels.size() == 1) {
-        refused(parcels.getFirst(), failure.reason());
+      if (batch.size() == 1) {
+        refused(batch.getFirst(), failure.reason());
       }
       mostInSend = 1;
       return Optional.empty();
     }
     Optional<String> failure = Optional.empty();
-    for (int i = 0; i < parcels.size(); i++) {
+    for (int i = 0; i < batch.size(); i++) {
       switch (outcomes.get(i)) {
-        case Outcome.Delivered _ -> delivered(parcels.get(i));
-        case Outcome.Refused(_, String reason) -> refused(parcels.get(i), reason);
+        case Outcome.Delivered _ -> delivered(batch.get(i));
+        case Outcome.Refused(_, String reason) -> refused(batch.get(i), reason);
         case Outcome.Retry(_, String reason) -> failure = Optional.of(reason);
         case Outcome.Forbidden(String reason) -> failure = Optional.of(reason);
       }
@@ -107,28 +107,28 @@ final class Transfer {
     return failure;
   }
 
-  private void delivered(Parcel parcel) {
-    waiting.remove(parcel);
-    arrived.add(parcel.message());
-    link.moved(parcel.message());
+  private void delivered(OutgoingMessage outgoing) {
+    waiting.remove(outgoing);
+    arrived.add(outgoing.message());
+    link.moved(outgoing.message());
     hasMoved = true;
   }
 
-  private void refused(Parcel parcel, String reason) {
-    Optional<Parcel> reduced = parcel.reduced();
+  private void refused(OutgoingMessage outgoing, String reason) {
+    Optional<OutgoingMessage> reduced = outgoing.reduced();
     if (reduced.isPresent()) {
-      waiting.set(waiting.indexOf(parcel), reduced.get());
+      waiting.set(waiting.indexOf(outgoing), reduced.get());
     } else {
-      link.health().rejected(parcel.message(), reason);
-      holdBack(parcel);
+      link.health().rejected(outgoing.message(), reason);
+      holdBack(outgoing);
     }
   }
 
   /** Leaves a message hidden in the source, with those that follow it in its group. */
-  private void holdBack(Parcel parcel) {
-    int index = waiting.indexOf(parcel);
+  private void holdBack(OutgoingMessage outgoing) {
+    int index = waiting.indexOf(outgoing);
     waiting.remove(index);
-    waiting.subList(index, waiting.size()).removeIf(later -> later.follows(parcel));
+    waiting.subList(index, waiting.size()).removeIf(later -> later.follows(outgoing));
   }
 
   /** False if the source no longer has the batch for this link, as after a purge. */
@@ -139,7 +139,7 @@ final class Transfer {
     }
     deleteArrived();
     boolean isHeld =
-        hide(waiting.stream().map(Parcel::message).toList(), LinkLimits.HIDDEN_SECONDS);
+        hide(waiting.stream().map(OutgoingMessage::message).toList(), LinkLimits.HIDDEN_SECONDS);
     hiddenNanos = link.clock().monotonicNanos();
     return isHeld;
   }

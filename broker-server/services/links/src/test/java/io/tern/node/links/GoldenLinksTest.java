@@ -77,7 +77,7 @@ class GoldenLinksTest {
   void aMessagesDeduplicationIdIsTheSameInEveryVersion() {
     Message message =
         Message.newBuilder().setMessageId("id").putAttributes("SequenceNumber", "7").build();
-    assertThat(Parcel.key(message)).hasToString("9a39aa8a-f360-38e2-9598-eaea2755c2ab");
+    assertThat(OutgoingMessage.key(message)).hasToString("9a39aa8a-f360-38e2-9598-eaea2755c2ab");
   }
 
   private static ResourceDefinition stored(TopicDefinitionCommand.PutResource put) {

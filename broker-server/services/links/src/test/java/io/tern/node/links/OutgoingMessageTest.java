@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a message looks like on the other side of a link. */
-class ParcelTest {
+class OutgoingMessageTest {
   private static final String ID = "5fea7756-0ea4-451a-a703-a558b933e274";
 
   private final Message.Builder message =
@@ -54,9 +54,9 @@ class ParcelTest {
 
   private List<String> offers(boolean isFifo) {
     return Stream.iterate(
-            Optional.of(new Parcel(message.build(), isFifo, "a", Parcel.Form.WHOLE)),
+            Optional.of(new OutgoingMessage(message.build(), isFifo, "a", OutgoingMessage.Form.WHOLE)),
             Optional::isPresent,
-            refused -> refused.flatMap(Parcel::reduced))
+            refused -> refused.flatMap(OutgoingMessage::reduced))
         .map(offer -> offer.orElseThrow().entry(0))
         .map(entry ->
             (entry.getMessageAttributesCount() > 0 ? " marks" : "")
@@ -78,7 +78,7 @@ class ParcelTest {
     message.putAllMessageAttributes(fifo(mark).entry(0).getMessageAttributesMap());
   }
 
-  private Parcel fifo(String mark) {
-    return new Parcel(message.build(), true, mark, Parcel.Form.WHOLE);
+  private OutgoingMessage fifo(String mark) {
+    return new OutgoingMessage(message.build(), true, mark, OutgoingMessage.Form.WHOLE);
   }
 }

@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves the messages of one link from its source to its target, in lanes that are virtual threads.
  * An idle link has one lane, which waits for a single message; a busy one has more, with a batch
- * each. Both queues hold all the state, so a mover may end at any moment, and two may overlap.
+ * each. Both queues hold all the state, so a worker may end at any moment, and two may overlap.
  */
-final class Mover {
-  private static final Logger LOG = LoggerFactory.getLogger(Mover.class);
+final class LinkWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkWorker.class);
 
   private final LinkDefinition definition;
   private final QueueEnd source;
@@ -39,7 +39,7 @@ final class Mover {
   /**
    * @param batches shared by the links of one remote
    */
-  Mover(
+  LinkWorker(
       LinkDefinition definition,
       QueueEnd source,
       QueueEnd target,
@@ -173,7 +173,7 @@ final class Mover {
   void moved(Message message) {
     health.moved();
     synchronized (undeleted) {
-      undeleted.add(Parcel.key(message));
+      undeleted.add(OutgoingMessage.key(message));
       if (undeleted.size() > LinkLimits.UNDELETED_MESSAGES) {
         undeleted.removeFirst();
       }
@@ -182,7 +182,7 @@ final class Mover {
 
   void deleted(Message message) {
     synchronized (undeleted) {
-      undeleted.remove(Parcel.key(message));
+      undeleted.remove(OutgoingMessage.key(message));
     }
   }
 
@@ -192,12 +192,12 @@ final class Mover {
       return false;
     }
     synchronized (undeleted) {
-      return undeleted.contains(Parcel.key(message));
+      return undeleted.contains(OutgoingMessage.key(message));
     }
   }
 
-  Parcel parcel(Message message) {
-    return new Parcel(message, definition.isFifo(), definition.mark(), Parcel.Form.WHOLE);
+  OutgoingMessage outgoing(Message message) {
+    return new OutgoingMessage(message, definition.isFifo(), definition.mark(), OutgoingMessage.Form.WHOLE);
   }
 
   Backoff backoff() {

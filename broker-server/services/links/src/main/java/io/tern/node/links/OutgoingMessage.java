@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param mark the link's own
  */
-record Parcel(Message message, boolean isFifo, String mark, Form form) {
+record OutgoingMessage(Message message, boolean isFifo, String mark, Form form) {
   private static final String TRACE_HEADER = "AWSTraceHeader";
 
   /**
@@ -43,12 +43,12 @@ record Parcel(Message message, boolean isFifo, String mark, Form form) {
   }
 
   /** What to offer a target that has refused this; empty if it has refused every other form. */
-  Optional<Parcel> reduced() {
+  Optional<OutgoingMessage> reduced() {
     Set<SendMessageBatchRequestEntry> offered = new HashSet<>();
     for (Form each : Form.values()) {
-      Parcel parcel = new Parcel(message, isFifo, mark, each);
-      if (offered.add(parcel.entry(0)) && each.compareTo(form) > 0) {
-        return Optional.of(parcel);
+      OutgoingMessage outgoing = new OutgoingMessage(message, isFifo, mark, each);
+      if (offered.add(outgoing.entry(0)) && each.compareTo(form) > 0) {
+        return Optional.of(outgoing);
       }
     }
     return Optional.empty();
@@ -60,7 +60,7 @@ record Parcel(Message message, boolean isFifo, String mark, Form form) {
   }
 
   /** Whether it must not be sent before that one, which was received earlier, has arrived. */
-  boolean follows(Parcel earlier) {
+  boolean follows(OutgoingMessage earlier) {
     return isFifo && group(message).equals(group(earlier.message));
   }
 
