@@ -3,7 +3,7 @@ package io.tern.node.backup;
 import io.tern.command.output.Answer;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.OutputFormat;
+import io.tern.command.output.OutputOption;
 import io.tern.command.output.Value;
 import io.tern.disk.Folders;
 import io.tern.node.config.StoppedFolders;
@@ -55,13 +55,7 @@ public final class RescueCommand implements Callable<Integer> {
               + " temporary files.")
   private Path workParent = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
 
-  @CommandLine.Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      defaultValue = "table",
-      description =
-          "The output format: table, or json for a single JSON document (default: table).")
-  private OutputFormat output = OutputFormat.TABLE;
+  @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public RescueCommand(Console console, MachineFactory machines) {
     this.console = console;
@@ -84,7 +78,7 @@ public final class RescueCommand implements Callable<Integer> {
         locks.add(StoppedFolders.keepStopped(folder));
       }
       StoppedFolders.requireOneCluster(folders);
-      answer(new Rescue(target, work, machines).of(folders)).print(output, console.out());
+      answer(new Rescue(target, work, machines).of(folders)).print(output.format(), console.out());
       return 0;
     } catch (RuntimeException failure) {
       throw Restore.inOneLine(failure);

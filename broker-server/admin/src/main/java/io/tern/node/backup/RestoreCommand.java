@@ -4,7 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Exit;
-import io.tern.command.output.OutputFormat;
+import io.tern.command.output.OutputOption;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.node.config.NodeFolder;
@@ -65,13 +65,7 @@ public final class RestoreCommand implements Callable<Integer> {
               + " log archive. Give every node the same time.")
   private @Nullable String until;
 
-  @CommandLine.Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      defaultValue = "table",
-      description =
-          "The output format: table, or json for a single JSON document (default: table).")
-  private OutputFormat output = OutputFormat.TABLE;
+  @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public RestoreCommand(Console console, MachineFactory machines) {
     this.console = console;
@@ -105,7 +99,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .with("accessMode", restore.access().mode().text())
                 .with("activeKeys", restore.access().activeKeys()))
         .andLine(restore.access().summary())
-        .print(output, console.out());
+        .print(output.format(), console.out());
     return 0;
   }
 

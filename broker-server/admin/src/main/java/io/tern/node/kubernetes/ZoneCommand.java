@@ -2,7 +2,7 @@ package io.tern.node.kubernetes;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.OutputFormat;
+import io.tern.command.output.OutputOption;
 import io.tern.command.output.Value;
 import java.io.IOException;
 import java.net.URI;
@@ -64,13 +64,7 @@ public final class ZoneCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private Path account = Path.of("");
 
-  @CommandLine.Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      defaultValue = "table",
-      description =
-          "The output format: table, or json for a single JSON document (default: table).")
-  private OutputFormat output = OutputFormat.TABLE;
+  @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public ZoneCommand(Console console) {
     this.console = console;
@@ -83,7 +77,7 @@ public final class ZoneCommand implements Callable<Integer> {
       Files.writeString(Path.of(file), text.replace(PLACEHOLDER, zone) + "\n");
     }
     Answer.of(zone, Value.fields().with("machine", machine).with("zone", zone))
-        .print(output, console.out());
+        .print(output.format(), console.out());
     return 0;
   }
 }
