@@ -197,7 +197,8 @@ final class LinkWorker {
   }
 
   OutgoingMessage outgoing(Message message) {
-    return new OutgoingMessage(message, definition.isFifo(), definition.mark(), OutgoingMessage.Form.WHOLE);
+    return new OutgoingMessage(
+        message, definition.isFifo(), definition.mark(), OutgoingMessage.Form.WHOLE);
   }
 
   Backoff backoff() {

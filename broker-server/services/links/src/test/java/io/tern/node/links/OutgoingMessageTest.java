@@ -54,7 +54,8 @@ class OutgoingMessageTest {
 
   private List<String> offers(boolean isFifo) {
     return Stream.iterate(
-            Optional.of(new OutgoingMessage(message.build(), isFifo, "a", OutgoingMessage.Form.WHOLE)),
+            Optional.of(
+                new OutgoingMessage(message.build(), isFifo, "a", OutgoingMessage.Form.WHOLE)),
             Optional::isPresent,
             refused -> refused.flatMap(OutgoingMessage::reduced))
         .map(offer -> offer.orElseThrow().entry(0))
