@@ -2,5 +2,6 @@
 import "./first-screen.mjs";
 import "./queues.mjs";
 import "./links.mjs";
+import "./log-archive.mjs";
 import "./streams.mjs";
 import "./connectors.mjs";

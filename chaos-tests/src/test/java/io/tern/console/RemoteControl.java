@@ -10,6 +10,8 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.command.TernCommands;
 import io.tern.command.output.Console;
+import io.tern.commandline.Archiver;
+import io.tern.commandline.Tern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -78,6 +80,7 @@ final class RemoteControl implements AutoCloseable {
     switch (verb) {
       case "found", "prepare" -> {}
       case "join" -> cluster.join(words.getFirst());
+      case "archive" -> archiveUntilNow(cluster);
       case "close" -> {
         clusters.remove(name);
         cluster.close();
@@ -89,6 +92,13 @@ final class RemoteControl implements AutoCloseable {
               words.subList(1, words.size()));
     }
     return cluster.nodes().stream().map(RemoteControl::described).toList().toString();
+  }
+
+  private static void archiveUntilNow(TernCluster cluster) throws IOException {
+    Path place = Files.createTempDirectory(Path.of("target", "console"), "archive");
+    try (Archiver archiver = new Archiver(new Tern(Map.of()), cluster, place.toString())) {
+      var _ = archiver.awaitNow();
+    }
   }
 
   private static void tell(NodeProcess node, String verb, List<String> flags) {
