@@ -78,8 +78,8 @@ large-stream: ## Measures a start, a follower's return and a second backup with 
 links: ## Moves messages over each kind of link under faults, and outlasts a silent remote: make links MESSAGES=50000 SECONDS=600
 	@$(MVN) verify -pl chaos-tests -am -Dtest='LinkFaultsTest,LinkOutageTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.links.messages=$(or $(MESSAGES),50000) -Dtern.links.faults=6 -Dtern.links.outageSeconds=$(or $(SECONDS),600) $(ARGS)
 
-log-archive: ## Measures the CPU time and the lag of the log archive, and a replay: make log-archive SECONDS=6
-	@$(MVN) verify -pl chaos-tests -am -Dtest='LogArchiveCostTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance -Dtern.archive.seconds=$(or $(SECONDS),6) $(ARGS)
+log-archive: ## Measures the CPU time and the lag of the log archive, and a replay: make log-archive SECONDS=20
+	@$(MVN) verify -pl chaos-tests -am -Dtest='LogArchiveCostTest' -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.archive.seconds=$(or $(SECONDS),20) $(ARGS)
 
 space: ## Removes a large backlog in each way, and waits for its disk space on three nodes: make space MEGABYTES=3000
 	@$(MVN) verify -pl chaos-tests -am -Dtest='SpaceReturnTest' -Dgroups=nightly -Dsurefire.failIfNoSpecifiedTests=false -Dtern.skipConformance $(FULL_SPEED) -Dtern.space.megabytes=$(or $(MEGABYTES),3000)
