@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +35,7 @@ final class SmallDisk implements AutoCloseable {
       long bytes = bytesIn(aside) + freeBytes;
       boolean mounted =
           run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", folder.toString());
-      copy(aside, folder);
+      TreeCopy.copy(aside, folder);
       return mounted ? Optional.of(disk) : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -108,19 +107,6 @@ final class SmallDisk implements AutoCloseable {
         bytes += 8_192 + (Files.isRegularFile(file) ? Files.size(file) : 0);
       }
       return bytes + MEBIBYTE;
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Path target = to.resolve(from.relativize(file).toString());
-        if (Files.isDirectory(file)) {
-          Files.createDirectories(target);
-        } else {
-          Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-        }
-      }
     }
   }
 }

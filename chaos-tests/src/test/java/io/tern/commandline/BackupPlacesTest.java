@@ -140,12 +140,12 @@ class BackupPlacesTest {
     String text = Files.readString(manifest);
     Files.writeString(manifest, text.replace("mark_millis: ", "mark_millis: 1"));
     restore(backup).failed(1, manifest + " is damaged: its content does not match its checksum");
-    Files.writeString(manifest, text.replace("tern-backup 1", "tern-backup 3"));
+    Files.writeString(manifest, text.replace("tern-backup 1", "tern-backup 4"));
     restore(backup)
         .failed(
             1,
             manifest
-                + " has format 3, this version reads up to 2: restore it with a newer version");
+                + " has format 4, this version reads up to 3: restore it with a newer version");
     Files.delete(manifest);
     restore(backup)
         .failed(1, manifest + " is missing: there is no backup, or it was not completed");

@@ -1,6 +1,7 @@
 package io.tern.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.ClusterSpec;
@@ -9,6 +10,7 @@ import io.tern.chaos.GrpcStream;
 import io.tern.chaos.GrpcStream.Stored;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.chaos.TreeCopy;
 import io.tern.node.raft.RestoredReplica;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class RescueTest {
   private static final int SOME = 400;
+  private static final String LOG_OF_PARTITION_1 = "raft/7465726e-0000-0001-0000-000000000001";
   private static final String KEY =
       "--master-key=" + Base64.getEncoder().encodeToString(new byte[32]);
 
@@ -83,7 +86,7 @@ class RescueTest {
           .doesNotContain("are lost", "left out");
       assertThat(sizes(data)).isEqualTo(before);
     }
-    tern.run("cluster", "backup", place.toString(), "--verify").done();
+    verify(place).done();
     try (TernCluster restored = restored(spec("rescue-restored", 3), place);
         GrpcStream stream = new GrpcStream(restored.grpcTargets().getLast())) {
       String shard = records.getFirst().shard();
@@ -109,7 +112,7 @@ class RescueTest {
       Path data = cluster.dataOf(cluster.node(0));
       assertThat(Archiver.catalogueIndexes(data)).as("without an archive").containsOnly(0L);
       FileTrees.delete(RestoredReplica.folder(data, new PartitionId(1)));
-      FileTrees.delete(data.resolve("raft/7465726e-0000-0001-0000-000000000001"));
+      FileTrees.delete(data.resolve(LOG_OF_PARTITION_1));
       JsonNode told = rescue(place, data, "--output=json").json().get("partitions").get(1);
       assertThat(told.get("found").asBoolean()).isFalse();
       assertThat(told.get("notes").toString()).contains("begin empty");
@@ -127,6 +130,79 @@ class RescueTest {
           .allSatisfy((shard, records) ->
               assertThat(stream.readAfter(records.getLast())).isEqualTo(added.get(shard)));
     }
+  }
+
+  @Test
+  void aDamagedSegmentComesFromAnotherFolderOrIsKeptOnRequest() throws IOException {
+    Path place = folder.resolve("rescued");
+    List<Stored> later;
+    try (TernCluster cluster = TernCluster.start(spec("rescue-damaged", 1).partitions(1));
+        GrpcStream stream = new GrpcStream(cluster.grpcTargets().getFirst())) {
+      stream.create(1);
+      Path data = cluster.dataOf(cluster.node(0));
+      // While the log has the records, a rescue needs no segment.
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(3))
+          .until(() -> !stream.putMegabyte().isEmpty() && !hasWholeLog(data));
+      later = stream.putMegabyte();
+      BackupLoad.define(cluster.endpoints().getFirst());
+      cluster.node(0).kill();
+      Path twin = folder.resolve("twin");
+      TreeCopy.copy(data, twin);
+      Path segment = damageSegment(data);
+      rescue(place, data)
+          .failed(
+              1,
+              segment
+                  + " is damaged; give --data for another node that has it, or use --keep-damaged to rescue everything else");
+      Path repaired = folder.resolve("repaired");
+      assertThat(rescue(repaired, data, "--data=" + twin).done().out())
+          .doesNotContain("unreadable");
+      assertThat(verify(repaired).done().out()).doesNotContain("damaged");
+      assertThat(rescue(place, data, "--keep-damaged").done().out())
+          .contains(segment.getFileName() + " has unreadable records");
+      assertThat(verify(place).done().out()).contains("when they were rescued: 1");
+    }
+    try (TernCluster restored = restored(spec("rescue-damaged-restored", 1).partitions(1), place);
+        GrpcStream stream = new GrpcStream(restored.grpcTargets().getFirst())) {
+      String shard = later.getFirst().shard();
+      assertThatThrownBy(() -> stream.readAll(shard)).hasMessageContaining("damaged on disk");
+      assertThat(stream.readAfter(later.getFirst())).isEqualTo(later.subList(1, later.size()));
+      assertWorks(restored);
+    }
+    assertFurtherDamageIsFound(place);
+  }
+
+  private void assertFurtherDamageIsFound(Path place) throws IOException {
+    String refusal =
+        "the backup is damaged: the content of "
+            + damageSegment(place)
+            + " does not match its checksum";
+    verify(place).failed(1, refusal);
+    tern.run("cluster", "restore", place.toString(), "--data=" + folder.resolve("refused"))
+        .failed(1, refusal);
+  }
+
+  /** Changes a byte of the first records in the first segment below that folder. */
+  private static Path damageSegment(Path root) throws IOException {
+    try (Stream<Path> files =
+        Files.find(
+            root, 10, (path, is) -> is.isRegularFile() && path.toString().contains("/segments/"))) {
+      Path file = files.sorted().findFirst().orElseThrow();
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[1_000]++;
+      return Files.write(file, bytes);
+    }
+  }
+
+  private static boolean hasWholeLog(Path data) throws IOException {
+    try (Stream<Path> files = Files.list(data.resolve(LOG_OF_PARTITION_1).resolve("current"))) {
+      return files.anyMatch(file -> file.toString().matches(".*/log_(0-.*|inprogress_0)"));
+    }
+  }
+
+  private Outcome verify(Path place) {
+    return tern.run("cluster", "backup", place.toString(), "--verify");
   }
 
   private void assertNotMixedWithAnotherCluster(Path data) {

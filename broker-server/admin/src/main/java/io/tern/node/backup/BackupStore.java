@@ -9,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /** Where a backup is kept. The commands write to one and read from it, file by file. */
 sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
@@ -60,6 +62,15 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
       throw CommandFailure.refused(
           "the backup is damaged: %s is %d bytes long instead of %d"
               .formatted(show(name), copied, bytes));
+    }
+  }
+
+  /** The same, and refuses too if the file has another CRC-32C. */
+  default void copyOut(String name, long bytes, int digest, OutputStream into) throws IOException {
+    CRC32C found = new CRC32C();
+    copyOut(name, bytes, new CheckedOutputStream(into, found));
+    if ((int) found.getValue() != digest) {
+      throw altered(name);
     }
   }
 

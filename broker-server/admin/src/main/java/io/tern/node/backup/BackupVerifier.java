@@ -16,8 +16,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /** Reads every byte of a backup and compares it with the manifest. It needs no disk space. */
 final class BackupVerifier {
@@ -45,7 +43,8 @@ final class BackupVerifier {
     try {
       for (BackupCheckpoint partition : manifest.getPartitionsList()) {
         for (BackupFile file : partition.getFilesList()) {
-          verifier.file(BackupRun.name(partition.getPartition(), file.getName()), file);
+          String name = BackupRun.name(partition.getPartition(), file.getName());
+          verifier.file(name, file.getBytes(), file.getDigest());
         }
         for (BackupSegment segment : partition.getSegmentsList()) {
           verifier.segment(partition.getPartition(), segment);
@@ -56,21 +55,24 @@ final class BackupVerifier {
     }
   }
 
-  private void file(String name, BackupFile file) throws IOException {
-    CRC32C digest = new CRC32C();
-    read(name, file.getBytes(), new CheckedOutputStream(OutputStream.nullOutputStream(), digest));
-    if ((int) digest.getValue() != file.getDigest()) {
-      throw place.altered(name);
-    }
+  private void file(String name, long bytes, int digest) throws IOException {
+    place.copyOut(name, bytes, digest, OutputStream.nullOutputStream());
+    advance(bytes);
   }
 
   private void segment(int partition, BackupSegment segment) throws IOException {
+    if (segment.hasDamagedDigest()) {
+      String only = SegmentPart.allOf(partition, segment).getFirst().name();
+      file(only, segment.getBytes(), segment.getDamagedDigest());
+      return;
+    }
     Frames frames = new Frames(Segment.empty(segment.getPath()));
     String name = ManifestFile.NAME;
     try {
       for (SegmentPart part : SegmentPart.allOf(partition, segment)) {
         name = part.name();
-        read(name, part.bytes(), frames);
+        place.copyOut(name, part.bytes(), frames);
+        advance(part.bytes());
       }
     } catch (UnreadableBytes damaged) {
       throw place.altered(name);
@@ -80,8 +82,7 @@ final class BackupVerifier {
     }
   }
 
-  private void read(String name, long bytes, OutputStream into) throws IOException {
-    place.copyOut(name, bytes, into);
+  private void advance(long bytes) {
     doneBytes += bytes;
     progress.show("MiB verified:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
   }

@@ -23,8 +23,11 @@ import java.util.zip.CRC32C;
 final class ManifestFile {
   static final String NAME = "tern-backup.txt";
 
-  /** Adds segments. An older version refuses it, instead of restoring without them. */
-  private static final int FORMAT = 2;
+  /** Adds the damaged segments that a rescue has kept. A backup gets the oldest format it can. */
+  private static final int FORMAT = 3;
+
+  /** An older version refuses it, instead of restoring without them. */
+  private static final int FORMAT_WITH_SEGMENTS = 2;
 
   private static final int FORMAT_WITHOUT_SEGMENTS = 1;
   private static final Pattern FIRST_LINE = Pattern.compile("tern-backup (\\d{1,9})(?: (\\w+))?");
@@ -52,9 +55,11 @@ final class ManifestFile {
             .formatted(
                 Instant.ofEpochMilli(manifest.getMarkMillis()),
                 TextFormat.printer().printToString(manifest));
-    boolean hasSegments =
-        manifest.getPartitionsList().stream().anyMatch(each -> each.getSegmentsCount() > 0);
-    int format = hasSegments ? FORMAT : FORMAT_WITHOUT_SEGMENTS;
+    int format =
+        manifest.getPartitionsList().stream()
+            .flatMap(each -> each.getSegmentsList().stream())
+            .mapToInt(each -> each.hasDamagedDigest() ? FORMAT : FORMAT_WITH_SEGMENTS)
+            .reduce(FORMAT_WITHOUT_SEGMENTS, Math::max);
     place.complete(
         NAME,
         ("tern-backup " + format + " " + digest(text) + "\n" + text)

@@ -2,13 +2,10 @@ package io.tern.node.backup;
 
 import io.tern.command.Version;
 import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.disk.CheckpointManifest;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.disk.Segment;
-import io.tern.disk.SegmentDamaged;
-import io.tern.disk.SegmentReader;
 import io.tern.disk.SegmentRows;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.RestoredReplica;
@@ -16,7 +13,6 @@ import io.tern.node.raft.StoppedReplica;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
-import io.tern.proto.cluster.BackupSegment;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
@@ -25,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,19 +58,29 @@ final class Rescue {
 
   private final BackupStore place;
   private final Path work;
+  private final List<Path> folders;
+  private final RescuedSegments segments;
   private final MachineFactory machines;
   private final Map<PartitionId, Source> sources = new TreeMap<>();
 
   /**
    * @param work an empty folder with room for a copy of the data
+   * @param keepsDamaged whether a segment that no folder has intact goes into the backup as it is
    */
-  Rescue(BackupStore place, Path work, MachineFactory machines) {
+  Rescue(
+      BackupStore place,
+      Path work,
+      List<Path> folders,
+      boolean keepsDamaged,
+      MachineFactory machines) {
     this.place = place;
     this.work = work;
+    this.folders = folders;
+    this.segments = new RescuedSegments(place, work, folders, keepsDamaged);
     this.machines = machines;
   }
 
-  Result of(List<Path> folders) throws IOException {
+  Result run() throws IOException {
     for (Path data : folders) {
       look(data);
     }
@@ -118,20 +123,14 @@ final class Rescue {
     }
   }
 
-  /** Returns where each log ends. A replay cuts segments back and appends, so it gets copies. */
+  /** Returns where each log ends. */
   private Map<PartitionId, Long> open(Replay replay) throws IOException {
     Map<PartitionId, Long> lastIndexes = new TreeMap<>();
     for (Map.Entry<PartitionId, Source> each : sources.entrySet()) {
       PartitionId id = each.getKey();
       StoppedReplica replica = each.getValue().replica();
       for (Segment segment : replica.checkpoint().map(SegmentRows::of).orElse(List.of())) {
-        Path original = segmentFile(each.getValue().data(), id, segment);
-        Path copy = segmentFile(work, id, segment);
-        // One that is missing does no harm if the log deletes it.
-        if (Files.exists(original)) {
-          Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-          Files.copy(original, copy);
-        }
+        segments.copyForReplay(each.getValue().data(), id, segment);
       }
       replay.add(id, replica.checkpoint().orElse(null), replica::nextBatch);
       lastIndexes.put(id, replica.last().index());
@@ -141,10 +140,6 @@ final class Rescue {
 
   private Path folder(PartitionId id) {
     return RestoredReplica.folder(work, id);
-  }
-
-  private static Path segmentFile(Path data, PartitionId id, Segment segment) {
-    return RestoredReplica.segmentFolder(data, id).resolve(segment.path());
   }
 
   private Report report(PartitionId id, Replay replay, CrossingRepair repair) {
@@ -175,32 +170,11 @@ final class Rescue {
               .setBytes(file.bytes())
               .setDigest(file.digest()));
     }
+    Path data = Objects.requireNonNullElse(report.data(), work);
     for (Segment segment : SegmentRows.of(checkpoint)) {
-      partition.addSegments(upload(report, segment));
+      partition.addSegments(segments.upload(data, new PartitionId(report.partition()), segment));
     }
     return partition.setSegmentCount(partition.getSegmentsCount()).build();
-  }
-
-  private BackupSegment upload(Report report, Segment segment) throws IOException {
-    PartitionId id = new PartitionId(report.partition());
-    Path file = segmentFile(work, id, segment);
-    try {
-      SegmentReader.verify(file, segment, _ -> {});
-    } catch (SegmentDamaged damaged) {
-      Path original = segmentFile(Objects.requireNonNullElse(report.data(), work), id, segment);
-      throw new CommandFailure(
-          Exit.FAILED,
-          original
-              + " is damaged; replace it with the file of another node or of a restored backup",
-          damaged);
-    }
-    upload(file, SegmentPart.of(id.number(), segment.path(), 0, segment.length()).name());
-    return BackupSegment.newBuilder()
-        .setPath(segment.path())
-        .setBytes(segment.length())
-        .setDigest(HexFormat.of().formatHex(segment.digest().array()))
-        .addPartEnds(segment.length())
-        .build();
   }
 
   private void upload(Path file, String name) throws IOException {

@@ -8,6 +8,8 @@ import io.tern.command.output.Value;
 import io.tern.disk.Folders;
 import io.tern.node.config.StoppedFolders;
 import io.tern.node.raft.MachineFactory;
+import io.tern.proto.cluster.BackupCheckpoint;
+import io.tern.proto.cluster.BackupSegment;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +57,13 @@ public final class RescueCommand implements Callable<Integer> {
               + " temporary files.")
   private Path workParent = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
 
+  @CommandLine.Option(
+      names = "--keep-damaged",
+      description =
+          "Does not fail at a damaged file of stream records, but keeps it as it is. The new"
+              + " cluster cannot read the damaged records.")
+  private boolean keepsDamaged;
+
   @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public RescueCommand(Console console, MachineFactory machines) {
@@ -78,7 +87,8 @@ public final class RescueCommand implements Callable<Integer> {
         locks.add(StoppedFolders.keepStopped(folder));
       }
       StoppedFolders.requireOneCluster(folders);
-      answer(new Rescue(target, work, machines).of(folders)).print(output.format(), console.out());
+      answer(new Rescue(target, work, folders, keepsDamaged, machines).run())
+          .print(output.format(), console.out());
       return 0;
     } catch (RuntimeException failure) {
       throw Restore.inOneLine(failure);
@@ -101,7 +111,7 @@ public final class RescueCommand implements Callable<Integer> {
             + " messages that were deleted after it come back:");
     List<Value> partitions = new ArrayList<>();
     for (Rescue.Report report : result.partitions()) {
-      List<String> notes = notes(report);
+      List<String> notes = notes(report, result.manifest().getPartitions(report.partition()));
       String last = Instant.ofEpochMilli(report.lastMillis()).toString();
       if (report.data() != null) {
         lines.add(
@@ -128,8 +138,11 @@ public final class RescueCommand implements Callable<Integer> {
             .with("partitions", partitions));
   }
 
-  private static List<String> notes(Rescue.Report report) {
+  private static List<String> notes(Rescue.Report report, BackupCheckpoint partition) {
     List<String> notes = new ArrayList<>(report.damage());
+    partition.getSegmentsList().stream()
+        .filter(BackupSegment::hasDamagedDigest)
+        .forEach(each -> notes.add("the segment " + each.getPath() + " has unreadable records"));
     if (report.data() == null) {
       notes.add("no usable copy was found, so its queues, topics and streams begin empty");
     }

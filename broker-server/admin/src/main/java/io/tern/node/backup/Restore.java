@@ -28,8 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,12 +149,8 @@ final class Restore {
           place.show(ManifestFile.NAME) + " names a file outside the backup");
     }
     Files.createDirectories(checkpoint);
-    CRC32C digest = new CRC32C();
-    try (OutputStream out = new CheckedOutputStream(Files.newOutputStream(target), digest)) {
-      place.copyOut(name, file.getBytes(), out);
-    }
-    if ((int) digest.getValue() != file.getDigest()) {
-      throw place.altered(name);
+    try (OutputStream out = Files.newOutputStream(target)) {
+      place.copyOut(name, file.getBytes(), file.getDigest(), out);
     }
   }
 

@@ -51,7 +51,9 @@ final class SegmentBackup {
     }
     for (BackupCheckpoint partition : ManifestFile.read(base).getPartitionsList()) {
       for (BackupSegment segment : partition.getSegmentsList()) {
-        inBase.put(new Key(partition.getPartition(), segment.getPath()), segment);
+        if (!segment.hasDamagedDigest()) {
+          inBase.put(new Key(partition.getPartition(), segment.getPath()), segment);
+        }
       }
     }
   }

@@ -7,6 +7,7 @@ import io.tern.disk.SegmentDamaged;
 import io.tern.disk.SegmentReader;
 import io.tern.disk.SegmentRows;
 import io.tern.proto.cluster.BackupCheckpoint;
+import io.tern.proto.cluster.BackupSegment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,20 +35,26 @@ final class SegmentRestore {
       Path checkpoint,
       LongConsumer progress)
       throws IOException {
-    Map<String, List<SegmentPart>> parts = new HashMap<>();
-    partition
-        .getSegmentsList()
-        .forEach(
-            each -> parts.put(each.getPath(), SegmentPart.allOf(partition.getPartition(), each)));
+    Map<String, BackupSegment> listed = new HashMap<>();
+    partition.getSegmentsList().forEach(each -> listed.put(each.getPath(), each));
     for (Segment segment : SegmentRows.of(checkpoint)) {
-      List<SegmentPart> own = parts.getOrDefault(segment.path(), List.of());
+      BackupSegment entry = listed.getOrDefault(segment.path(), BackupSegment.getDefaultInstance());
+      List<SegmentPart> own = SegmentPart.allOf(partition.getPartition(), entry);
       if (own.isEmpty()) {
         throw CommandFailure.refused(
             "the backup is damaged: %s does not list the segment %s of partition %d"
                 .formatted(
                     place.show(ManifestFile.NAME), segment.path(), partition.getPartition()));
       }
-      restore(folder.resolve(segment.path()), place, segment, own);
+      Path file = folder.resolve(segment.path());
+      Files.createDirectories(Objects.requireNonNull(file.getParent()));
+      if (entry.hasDamagedDigest()) {
+        try (OutputStream out = Files.newOutputStream(file)) {
+          place.copyOut(own.getFirst().name(), segment.length(), entry.getDamagedDigest(), out);
+        }
+      } else {
+        restore(file, place, segment, own);
+      }
       progress.accept(segment.length());
     }
     if (Files.exists(folder)) {
@@ -62,7 +69,6 @@ final class SegmentRestore {
 
   private static void restore(
       Path file, BackupStore place, Segment segment, List<SegmentPart> parts) throws IOException {
-    Files.createDirectories(Objects.requireNonNull(file.getParent()));
     try (OutputStream out = Files.newOutputStream(file)) {
       for (SegmentPart part : parts) {
         place.copyOut(part.name(), part.bytes(), out);

@@ -7,6 +7,7 @@ import io.tern.command.output.OutputFormat;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.BackupSegment;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +86,19 @@ final class Verification {
     lines.add(
         "%s is intact: %s in %d partitions, as of %s"
             .formatted(name, BackupJob.size(bytes), manifest.getPartitionsCount(), mark));
-    results.add(result(name, true).with("mark", mark).with("bytes", bytes));
+    long damaged =
+        manifest.getPartitionsList().stream()
+            .flatMap(each -> each.getSegmentsList().stream())
+            .filter(BackupSegment::hasDamagedDigest)
+            .count();
+    if (damaged > 0) {
+      lines.add("segments that were already damaged when they were rescued: " + damaged);
+    }
+    results.add(
+        result(name, true)
+            .with("mark", mark)
+            .with("bytes", bytes)
+            .with("damagedSegments", damaged));
   }
 
   private static Value.Fields result(String name, boolean intact) {

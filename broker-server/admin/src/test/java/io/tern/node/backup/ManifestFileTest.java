@@ -49,6 +49,31 @@ class ManifestFileTest {
         .hasMessage(file + " is damaged: its content does not match its checksum");
   }
 
+  @Test
+  void theFormatOfARescueWithADamagedSegmentStays() throws IOException {
+    String text =
+        """
+        # Contains every message acknowledged before 1970-01-01T00:00:00Z
+        partitions {
+          segments {
+            path: "1/s"
+            damaged_digest: 0
+          }
+        }
+        """;
+    BackupManifest.Builder manifest = BackupManifest.newBuilder();
+    manifest.addPartitionsBuilder().addSegmentsBuilder().setPath("1/s").setDamagedDigest(0);
+    BackupStore place = new FolderBackupStore(folder);
+
+    ManifestFile.write(place, manifest.build());
+
+    assertThat(folder.resolve(ManifestFile.NAME))
+        .content()
+        .startsWith("tern-backup 3 ")
+        .endsWith(text);
+    assertThat(ManifestFile.read(place)).isEqualTo(manifest.build());
+  }
+
   private void assertSame(String text, Charset charset, BackupStore place) throws IOException {
     Files.write(folder.resolve(ManifestFile.NAME), text.getBytes(charset));
     assertThat(ManifestFile.read(place)).as(charset + " " + text).isEqualTo(MANIFEST);
