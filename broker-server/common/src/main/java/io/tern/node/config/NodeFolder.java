@@ -36,7 +36,7 @@ public final class NodeFolder implements AutoCloseable {
   private static final String PARTITIONS = "data-partitions";
   private static final String PEER = "peer";
   private static final String DISK = "disk";
-  static final String FOUNDERS = "founders";
+  private static final String FOUNDERS = "founders";
   private static final String MEMBERS = "members";
   private static final String ACCESS = "access";
   private static final String BACKUP_ACCESS = "backup-access";
@@ -236,6 +236,12 @@ public final class NodeFolder implements AutoCloseable {
     if (partitions == null) {
       return Optional.empty();
     }
+    // Before disks had names, a peer was called as its node.
+    String peer = marks.getProperty(PEER, marks.getProperty("node"));
+    return Optional.of(new Enrolment(peer, founders(marks), Integer.parseInt(partitions)));
+  }
+
+  static Map<String, String> founders(Properties marks) {
     Map<String, String> founders = new TreeMap<>();
     for (String founder : marks.getProperty(FOUNDERS, "").split(",", -1)) {
       int colon = founder.lastIndexOf(':');
@@ -243,9 +249,7 @@ public final class NodeFolder implements AutoCloseable {
         founders.put(founder.substring(0, colon), founder.substring(colon + 1));
       }
     }
-    // Before disks had names, a peer was called as its node.
-    String peer = marks.getProperty(PEER, marks.getProperty("node"));
-    return Optional.of(new Enrolment(peer, founders, Integer.parseInt(partitions)));
+    return founders;
   }
 
   /** The nodes that were found by a DNS name, this one too; none before that. */

@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 
 /** Checks the data directories of stopped nodes before a command reads them. */
 public final class StoppedFolders {
@@ -30,21 +31,35 @@ public final class StoppedFolders {
   }
 
   /**
-   * Refuses folders whose clusters began with different disks. A node that joined later does not
-   * know those, and passes.
+   * Refuses two founders if one knows that its cluster began without the other's disk. A founder
+   * knows either all first disks or only its own. A node that joined later knows none, and passes.
    */
   public static void requireOneCluster(List<Path> folders) throws IOException {
-    Map<String, Path> byFounders = new LinkedHashMap<>();
+    List<Founder> seen = new ArrayList<>();
     for (Path folder : folders) {
-      byFounders.putIfAbsent(
-          NodeFolder.read(folder.resolve(NodeFolder.MARKS)).getProperty(NodeFolder.FOUNDERS, ""),
-          folder);
+      Properties marks = NodeFolder.read(folder.resolve(NodeFolder.MARKS));
+      Founder founder =
+          new Founder(folder, marks.getProperty("node", ""), NodeFolder.founders(marks));
+      if (!founder.disks().containsKey(founder.node())) {
+        continue;
+      }
+      for (Founder other : seen) {
+        if (other.excludes(founder) || founder.excludes(other)) {
+          throw new IOException(
+              other.folder() + " and " + folder + " belong to different clusters");
+        }
+      }
+      seen.add(founder);
     }
-    byFounders.remove("");
-    List<Path> differing = List.copyOf(byFounders.values());
-    if (differing.size() > 1) {
-      throw new IOException(
-          differing.get(0) + " and " + differing.get(1) + " belong to different clusters");
+  }
+
+  /**
+   * @param disks the first disks that it knows, by the names of their nodes
+   */
+  private record Founder(Path folder, String node, Map<String, String> disks) {
+    boolean excludes(Founder other) {
+      String known = disks.get(other.node);
+      return known == null ? disks.size() > 1 : !known.equals(other.disks.get(other.node));
     }
   }
 }
