@@ -150,7 +150,7 @@ class PackagesTest {
     assertThat(server.run(page.block("## With systemd"))).contains("every file matches");
     server.run(upgrade + "\nsystemctl is-active tern-backup.timer");
     caller.awaitReady();
-    server.run("runuser -u tern -- tern cluster backup /var/backups/tern/scheduled --verify");
+    server.run("tern cluster backup /var/backups/tern/scheduled --verify");
     server.run("systemctl start tern-log-archive");
     server.run(
         "timeout 120 sh -c 'until tern cluster log-readers --output json | grep -q mark; do sleep 1; done'");
