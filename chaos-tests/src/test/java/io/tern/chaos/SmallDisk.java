@@ -35,7 +35,7 @@ final class SmallDisk implements AutoCloseable {
       long bytes = bytesIn(aside) + freeBytes;
       boolean mounted =
           run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", folder.toString());
-      TreeCopy.copy(aside, folder);
+      FileTrees.copy(aside, folder);
       return mounted ? Optional.of(disk) : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

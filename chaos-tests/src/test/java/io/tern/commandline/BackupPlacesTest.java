@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.FileTrees;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.TernCluster;
 import io.tern.clients.ClientProcess;
@@ -80,11 +81,7 @@ class BackupPlacesTest {
   /** A copy that a test may damage. */
   private Path copy(String name) throws IOException {
     Path copy = folder.resolve(name);
-    try (Stream<Path> tree = Files.walk(backup)) {
-      for (Path path : tree.toList()) {
-        Files.copy(path, copy.resolve(backup.relativize(path)));
-      }
-    }
+    FileTrees.copy(backup, copy);
     return copy;
   }
 

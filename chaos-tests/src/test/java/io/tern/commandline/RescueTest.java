@@ -10,7 +10,6 @@ import io.tern.chaos.GrpcStream;
 import io.tern.chaos.GrpcStream.Stored;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
-import io.tern.chaos.TreeCopy;
 import io.tern.node.raft.RestoredReplica;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -148,7 +147,7 @@ class RescueTest {
       BackupLoad.define(cluster.endpoints().getFirst());
       cluster.node(0).kill();
       Path twin = folder.resolve("twin");
-      TreeCopy.copy(data, twin);
+      FileTrees.copy(data, twin);
       Path segment = damageSegment(data);
       rescue(place, data)
           .failed(
