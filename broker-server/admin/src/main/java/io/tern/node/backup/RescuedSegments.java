@@ -17,8 +17,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -65,12 +63,9 @@ final class RescuedSegments {
    * @throws CommandFailure if no folder has it intact, unless damaged files are kept
    */
   BackupSegment upload(Path data, PartitionId id, Segment segment) throws IOException {
-    Optional<Path> intact =
-        Stream.concat(Stream.of(work), folders.stream())
-            .map(folder -> file(folder, id, segment.path()))
-            .filter(file -> isIntact(file, segment))
-            .findFirst();
-    if (intact.isEmpty() && !keepsDamaged) {
+    Path copy = file(work, id, segment.path());
+    boolean isDamaged = !isIntact(copy, segment) && !replace(copy, id, segment);
+    if (isDamaged && !keepsDamaged) {
       throw CommandFailure.refused(
           file(data, id, segment.path())
               + " is damaged; give --data for another node that has it, or use --keep-damaged to"
@@ -79,10 +74,7 @@ final class RescuedSegments {
     CRC32C digest = new CRC32C();
     String name = SegmentPart.of(id.number(), segment.path(), 0, segment.length()).name();
     try (OutputStream out = new CheckedOutputStream(place.create(name), digest)) {
-      if (!copyReadable(intact.orElse(file(work, id, segment.path())), segment.length(), out)
-          && intact.isPresent()) {
-        throw new IOException(intact.get() + " could not be read a second time");
-      }
+      Files.copy(copy, out);
     }
     BackupSegment.Builder uploaded =
         BackupSegment.newBuilder()
@@ -90,10 +82,21 @@ final class RescuedSegments {
             .setBytes(segment.length())
             .setDigest(HexFormat.of().formatHex(segment.digest().array()))
             .addPartEnds(segment.length());
-    if (intact.isEmpty()) {
+    if (isDamaged) {
       uploaded.setDamagedDigest((int) digest.getValue());
     }
     return uploaded.build();
+  }
+
+  /** Returns whether some folder had an intact file to put in the place of the copy. */
+  private boolean replace(Path copy, PartitionId id, Segment segment) throws IOException {
+    for (Path folder : folders) {
+      if (isIntact(file(folder, id, segment.path()), segment)) {
+        copyForReplay(folder, id, segment);
+        return isIntact(copy, segment);
+      }
+    }
+    return false;
   }
 
   private static boolean isIntact(Path file, Segment segment) {
@@ -108,36 +111,30 @@ final class RescuedSegments {
   /**
    * Writes exactly so many bytes, with zeros for what is missing or unreadable. Those fail the
    * checksums of their frames, and the frames after them keep their offsets.
-   *
-   * @return whether all of them could be read
    */
-  private static boolean copyReadable(Path file, long bytes, OutputStream out) throws IOException {
+  private static void copyReadable(Path file, long bytes, OutputStream out) throws IOException {
     byte[] piece = new byte[PIECE_BYTES];
-    boolean isComplete = true;
     try (FileChannel in = Files.notExists(file) ? null : FileChannel.open(file)) {
       for (long offset = 0; offset < bytes; offset += PIECE_BYTES) {
         int length = (int) Math.min(PIECE_BYTES, bytes - offset);
         Arrays.fill(piece, (byte) 0);
-        for (int at = 0; at < length; at += SECTOR_BYTES) {
-          ByteBuffer sector = ByteBuffer.wrap(piece, at, Math.min(SECTOR_BYTES, length - at));
-          isComplete &= in != null && read(in, offset, sector);
+        for (int at = 0; in != null && at < length; at += SECTOR_BYTES) {
+          read(in, offset, ByteBuffer.wrap(piece, at, Math.min(SECTOR_BYTES, length - at)));
         }
         out.write(piece, 0, length);
       }
     }
-    return isComplete;
   }
 
-  private static boolean read(FileChannel in, long pieceOffset, ByteBuffer sector) {
+  private static void read(FileChannel in, long pieceOffset, ByteBuffer sector) {
     try {
       while (sector.hasRemaining()) {
         if (in.read(sector, pieceOffset + sector.position()) < 0) {
-          return false;
+          return;
         }
       }
-      return true;
     } catch (IOException unreadable) {
-      return false;
+      // The sector stays zero, and the segment's verification finds that.
     }
   }
 }
