@@ -8,7 +8,8 @@ import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
 /**
  * Gives the classes of one run, which come one after the other, the same {@link ClosedNode}: a
- * start takes longer than their cases.
+ * start takes longer than their cases. Which classes share a JVM differs from run to run, so a test
+ * must neither rely on what another class created nor assume that the node is otherwise idle.
  */
 final class SharedNode extends TypeBasedParameterResolver<ClosedNode> {
   @Override

@@ -19,6 +19,9 @@ import java.util.function.Supplier;
  * Long polls over HTTP and gRPC, streams and backups that are under way when access is withdrawn.
  * Those on the quiet queue must end by themselves; those on the busy one must not get the message
  * that is sent right after the withdrawal.
+ *
+ * <p>It counts all the polls that wait on the node, so it cannot use the {@link SharedNode}: links
+ * and event source mappings of other tests poll there too.
  */
 final class UnderWay implements AutoCloseable {
   private record Call(String name, String refusal, CompletableFuture<Told> end) {}

@@ -8,21 +8,28 @@ import io.tern.state.limits.AccessLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each way of withdrawing access, crossed with everything that can be {@link UnderWay}. */
-@ExtendWith(SharedNode.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WithdrawalTest {
   private final ClosedNode node;
 
-  WithdrawalTest(ClosedNode node) {
-    this.node = node;
+  WithdrawalTest() throws IOException, GeneralSecurityException {
+    node = new ClosedNode("withdrawal-one-node");
+  }
+
+  @AfterAll
+  void stop() {
+    node.close();
   }
 
   /** How the owner withdraws access; each object has the same name. */
