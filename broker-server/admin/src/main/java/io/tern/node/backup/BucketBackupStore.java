@@ -64,6 +64,11 @@ final class BucketBackupStore implements BackupStore {
 
   @Override
   public void complete(String name, byte[] content) throws IOException {
+    if (content.length < ClusterLimits.BACKUP_PIECE_BYTES) {
+      // One piece, which need not be copied.
+      repeat(() -> bucket.put(name + "/0", content));
+      return;
+    }
     try (OutputStream out = create(name)) {
       out.write(content);
     }

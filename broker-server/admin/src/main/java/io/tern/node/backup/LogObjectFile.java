@@ -1,7 +1,9 @@
 package io.tern.node.backup;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.proto.cluster.LogObject;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -15,20 +17,17 @@ public final class LogObjectFile {
 
   private LogObjectFile() {}
 
-  static byte[] encode(LogObject object) {
-    byte[] content = object.toByteArray();
-    return ByteBuffer.allocate(HEAD_BYTES + content.length)
-        .put(FORMAT)
-        .putInt(digest(content, 0))
-        .put(content)
-        .array();
+  static byte[] encode(LogObject object) throws IOException {
+    byte[] file = new byte[HEAD_BYTES + object.getSerializedSize()];
+    object.writeTo(CodedOutputStream.newInstance(file, HEAD_BYTES, file.length - HEAD_BYTES));
+    return ByteBuffer.wrap(file).put(FORMAT).putInt(digest(file)).array();
   }
 
   /** Empty if the bytes are damaged, or of another format. */
   public static Optional<LogObject> decode(byte[] file) {
     if (file.length < HEAD_BYTES
         || !Arrays.equals(file, 0, FORMAT.length, FORMAT, 0, FORMAT.length)
-        || ByteBuffer.wrap(file).getInt(FORMAT.length) != digest(file, HEAD_BYTES)) {
+        || ByteBuffer.wrap(file).getInt(FORMAT.length) != digest(file)) {
       return Optional.empty();
     }
     try {
@@ -38,9 +37,9 @@ public final class LogObjectFile {
     }
   }
 
-  private static int digest(byte[] bytes, int from) {
+  private static int digest(byte[] file) {
     CRC32C digest = new CRC32C();
-    digest.update(bytes, from, bytes.length - from);
+    digest.update(file, HEAD_BYTES, file.length - HEAD_BYTES);
     return (int) digest.getValue();
   }
 }
