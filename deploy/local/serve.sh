@@ -4,14 +4,17 @@
 root=$(cd "$(dirname "$0")/../.." && pwd)
 options=$root/broker-server/node/src/main/launch/jvm.options
 target=$root/broker-server/node/target
+more=${TERN_JAVA_OPTIONS:-}
 # These are for the scripts; the node would take them for mistyped options.
-unset TERN_JDK TERN_JDK_MIRROR TERN_JDK_FOLDERS TERN_MAVEN TERN_MAVEN_MIRROR
+unset TERN_JAVA_OPTIONS TERN_JDK TERN_JDK_MIRROR TERN_JDK_FOLDERS TERN_MAVEN TERN_MAVEN_MIRROR
 welcome=false
 if [ "${1:-}" = --welcome ]; then
   welcome=true
   shift
 fi
-set -- -jar "$target/tern.jar" serve "$@"
+set -f
+# shellcheck disable=SC2086 # a list of words
+set -- $more -jar "$target/tern.jar" serve "$@"
 # What node-cache.sh has made, else what class-cache.sh has, unless a jar was built since.
 for cache in "$target/tern.aot" "$target/tern-start.aot"; do
   if [ -f "$cache" ] && [ -z "$(find "$target/tern.jar" "$target/lib" -name '*.jar' -newer "$cache")" ]; then

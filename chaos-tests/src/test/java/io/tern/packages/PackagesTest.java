@@ -298,6 +298,28 @@ class PackagesTest {
         jar.getInputStream(jar.getEntry(name)).readAllBytes(), StandardCharsets.ISO_8859_1);
   }
 
+  /** Without the optimizing compiler, TLS to a bucket takes several times the CPU. */
+  @Test
+  void launchersOptimizeTheCommandsThatCopyData() {
+    try (EmptyMachine laptop = EmptyMachine.laptop()) {
+      laptop.run("tar -xf " + Dist.TAR);
+      for (String launcher : List.of("tern-*/bin/tern", "java -jar " + Dist.JAR)) {
+        for (String command :
+            List.of("nodes", "backup", "restore", "restore --until=2026-03-01T14:00Z", "rescue")) {
+          String line = "%s cluster %s --help".formatted(launcher, command);
+          boolean replaysLogs = command.equals("rescue") || command.contains("--until");
+          String flags = laptop.run("JDK_JAVA_OPTIONS=-XX:+PrintCommandLineFlags " + line);
+          // The jar's first JVM prints a line too.
+          String last = flags.lines().filter(each -> each.startsWith("-XX:")).toList().getLast();
+          assertThat(last.contains("TieredStopAtLevel=1"))
+              .as(line)
+              .isEqualTo(command.equals("nodes"));
+          assertThat(last.contains("MaxRAMPercentage=35")).as(line).isEqualTo(replaysLogs);
+        }
+      }
+    }
+  }
+
   @Test
   void launchersTakeWhatTheyAreGiven() {
     try (EmptyMachine laptop = EmptyMachine.laptop()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.FreePorts;
+import io.tern.commandline.CommandCache;
 import io.tern.conformance.PrintedCommands;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts behind make are portable, and a node that they start says what to try. */
 class ScriptsTest {
@@ -24,16 +27,41 @@ class ScriptsTest {
     }
   }
 
+  /** Without the optimizing compiler, TLS to a bucket takes several times the CPU. */
+  @ParameterizedTest
+  @CsvSource({
+    "queue list, 1, 256",
+    "cluster backup, 4, 256",
+    "cluster restore, 4, 256",
+    "cluster restore --until=2026-03-01T14:00:00Z, 4, 300",
+    "cluster rescue, 4, 300",
+    "serve, 4, 300",
+  })
+  void eachCommandGetsTheCompilerAndHeapThatItNeeds(
+      String words, int compilerLevel, long heapMebibytes, @TempDir Path folder) throws Exception {
+    CommandCache.ensure();
+    try (Terminal terminal = new Terminal(folder)) {
+      String flags =
+          terminal.run(
+              "JDK_JAVA_OPTIONS=-XX:+PrintFlagsFinal TERN_JAVA_OPTIONS='-Xss1m -Xmx300m'"
+                  + " \"$CHECKOUT/deploy/local/tern\" %s --help".formatted(words));
+      assertThat(flags)
+          .containsPattern(" TieredStopAtLevel += " + compilerLevel + " ")
+          .containsPattern(" MaxHeapSize += " + (heapMebibytes << 20) + " ");
+    }
+  }
+
   @Test
   @Tag("nightly")
   void theLinesThatANodeEndsWithWorkAsPrinted(@TempDir Path folder) throws Exception {
     List<Integer> ports = FreePorts.find(5);
     try (Terminal terminal = new Terminal(folder)) {
-      String serve = "TERN_REGION=eu-west-1 \"$CHECKOUT/deploy/local/tern\" serve --welcome ";
+      String serve =
+          "TERN_JAVA_OPTIONS=-Xmx500m TERN_REGION=eu-west-1 \"$CHECKOUT/deploy/local/tern\" serve --welcome ";
       String output = terminal.start(serve + options(ports)).until(LAST_WORDS);
       assertThat(output)
           .contains("--region eu-west-1", "http://localhost:" + ports.get(1) + "/metrics")
-          .doesNotContain("TERN_JDK");
+          .doesNotContain("TERN_JDK", "TERN_JAVA_OPTIONS");
       List<String> lines = output.lines().filter(line -> line.startsWith("  aws ")).toList();
       assertThat(lines).hasSize(2);
       assertThat(

@@ -51,7 +51,7 @@ public final class SingleJar {
     }
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    line.addAll(flags(words.getFirst().equals(SERVE) ? "node.options" : "command.options"));
+    line.addAll(flagsFor(words));
     if (System.getProperty("os.name").equals("Linux")) {
       line.addAll(flags("linux.options"));
     }
@@ -68,6 +68,24 @@ public final class SingleJar {
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     line.addAll(words);
     become(line);
+  }
+
+  /** Chooses as the script bin/tern does. */
+  private static List<String> flagsFor(List<String> words) throws IOException {
+    String command = String.join(" ", words.subList(0, Math.min(2, words.size())));
+    boolean isRestore = command.equals("cluster restore");
+    boolean replaysLogs =
+        command.equals("cluster rescue")
+            || (isRestore && words.stream().anyMatch(word -> word.matches("--until(=.*)?")));
+    if (words.getFirst().equals(SERVE) || replaysLogs) {
+      return flags("node.options");
+    }
+    List<String> flags = new ArrayList<>(flags("command.options"));
+    if (isRestore || command.equals("cluster backup")) {
+      // Only the optimizing compiler uses the processor's instructions for TLS and checksums.
+      flags.add("-XX:TieredStopAtLevel=4");
+    }
+    return flags;
   }
 
   /** A node for tests lives briefly, so its JVM prefers a quick start to peak throughput. */
