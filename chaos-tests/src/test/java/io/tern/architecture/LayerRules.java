@@ -66,7 +66,8 @@ final class LayerRules {
 
   /** Packages of a node that all others may use and that use none of them. */
   static final List<String> FOR_ALL =
-      List.of("config", "connections", "metrics", "outbound", "secrets", "tls", "tracing");
+      List.of(
+          "config", "connections", "memory", "metrics", "outbound", "secrets", "tls", "tracing");
 
   private LayerRules() {}
 

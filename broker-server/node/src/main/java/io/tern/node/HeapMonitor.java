@@ -10,6 +10,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -41,6 +42,12 @@ final class HeapMonitor {
       NodeMemory memory, ScheduledExecutorService timer, NodeMetrics metrics, WallClock clock) {
     metrics.gauge(MeterName.INDEX_BYTES, memory::heldBytes);
     metrics.gauge(MeterName.INDEX_LIMIT, memory::limitBytes);
+    Map.of("connectors", memory.connectors(), "tables", memory.tables())
+        .forEach((name, share) -> {
+          metrics.gauge(MeterName.RESERVED_BYTES, share::heldBytes, "share", name);
+          metrics.gauge(MeterName.RESERVED_LIMIT, share::limitBytes, "share", name);
+          metrics.gauge(MeterName.RESERVATIONS_WAITING, share::waiting, "share", name);
+        });
     HeapMonitor heap = new HeapMonitor(memory::heapIsFull, System::gc, clock::monotonicNanos);
     PeriodicTask.start(timer, "watching the heap", LOOK_MILLIS, heap::look);
   }

@@ -27,6 +27,7 @@ import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.RequestMetrics;
+import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.proto.cluster.AddNodeRequest;
 import io.tern.proto.cluster.AddPartitionsRequest;
@@ -52,6 +53,7 @@ final class NodePorts {
   private final Vertx vertx;
   private final TernConfig config;
   private final NodeMetrics metrics;
+  private final NodeMemory memory;
   private final RequestMetrics requests;
   private final ScheduledExecutorService timer;
   private final WallClock clock;
@@ -71,6 +73,7 @@ final class NodePorts {
       TernConfig config,
       PageAuthorizer pages,
       NodeMetrics metrics,
+      NodeMemory memory,
       ScheduledExecutorService timer,
       WallClock clock,
       Supplier<Health> node,
@@ -79,6 +82,7 @@ final class NodePorts {
     this.config = config;
     this.budget = new BodyBudget(clock, HeapBudget.ofThisNode().requestBytes());
     this.metrics = metrics;
+    this.memory = memory;
     this.requests = metrics.requests();
     this.timer = timer;
     this.clock = clock;
@@ -141,6 +145,7 @@ final class NodePorts {
             health,
             new CertificatePages(services.sns()::certificate),
             budget,
+            memory.tables(),
             clock);
     endpoint.serve(services.routes(apis.operations()));
     if (control != null) {

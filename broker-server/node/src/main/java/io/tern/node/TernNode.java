@@ -161,7 +161,15 @@ public final class TernNode {
         new NodePeerPort(config, raft, router, tenants, threads, members, readings, departure);
     this.ports =
         new NodePorts(
-            vertx, config, access.pages(), metrics, timer, clock, this::health, raft::statuses);
+            vertx,
+            config,
+            access.pages(),
+            metrics,
+            memory,
+            timer,
+            clock,
+            this::health,
+            raft::statuses);
   }
 
   private RocksSettings rocks() {
@@ -181,6 +189,7 @@ public final class TernNode {
             this::caughtUp,
             partition -> raft.barrier(partition),
             metrics,
+            memory,
             timer,
             threads.scans(),
             partition -> Optional.of(partition).filter(this::hosts).map(this::rows),

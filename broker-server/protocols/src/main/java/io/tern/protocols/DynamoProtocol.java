@@ -6,6 +6,7 @@ import io.tern.proto.dynamodb.ErrorBody;
 import io.tern.proto.wire.QueryStyle;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32;
@@ -15,6 +16,7 @@ import java.util.zip.CRC32;
  * may carry items. Operations that lease tables lack are refused by name.
  */
 public final class DynamoProtocol implements WireProtocol {
+  private static final int DECODED_VALUE_BYTES = 150;
   private static final String CONTENT_TYPE = "application/x-amz-json-1.0";
   private static final String OWN_NAMESPACE = "com.amazonaws.dynamodb.v20120810";
   private static final String STREAMS_TARGET = "DynamoDBStreams_20120810.";
@@ -48,6 +50,21 @@ public final class DynamoProtocol implements WireProtocol {
   public boolean claims(WireRequest request) {
     String target = request.header("x-amz-target");
     return target.startsWith(targetStart) || target.startsWith(STREAMS_TARGET);
+  }
+
+  /** Each value becomes several objects, first as it is parsed and then in its canonical form. */
+  @Override
+  public long decodedBytes(WireRequest request) {
+    long values = 1;
+    boolean isInString = false;
+    boolean isEscaped = false;
+    for (byte next : request.body()) {
+      isInString ^= next == '"' && !isEscaped;
+      isEscaped = next == '\\' && !isEscaped;
+      values += !isInString && (next == '{' || next == ',') ? 1 : 0;
+    }
+    return 2L * request.body().length
+        + DECODED_VALUE_BYTES * Math.min(values, Limits.REQUEST_TOKENS);
   }
 
   @Override

@@ -27,6 +27,14 @@ public interface WireProtocol {
     return false;
   }
 
+  /**
+   * An estimate of the heap that the decoded request takes; 0 if it is always about as large as its
+   * body.
+   */
+  default long decodedBytes(WireRequest request) {
+    return 0;
+  }
+
   /** A short name for metrics and logs. */
   String label();
 

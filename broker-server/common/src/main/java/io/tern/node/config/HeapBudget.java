@@ -5,8 +5,7 @@ import io.tern.state.limits.Limits;
 
 /**
  * How a node's heap is divided. One figure, the heap, follows the memory of a machine or container,
- * and all that a node keeps in it follows the heap: together the shares leave the collector a
- * third.
+ * and all that a node keeps in it follows the heap.
  *
  * @param heapBytes the most that the JVM takes
  */
@@ -43,6 +42,23 @@ public record HeapBudget(long heapBytes) {
     return heapBytes / 16;
   }
 
+  /** The batches that mappings, links and delivery streams are delivering. */
+  public long connectorBytes() {
+    return heapBytes / 6;
+  }
+
+  /** Parsed requests for lease tables, and their answers. */
+  public long tableRequestBytes() {
+    return heapBytes / 10;
+  }
+
+  /**
+   * The items of lease tables with the indexes that are built, unless their size limit is higher.
+   */
+  public long tableItemBytes() {
+    return heapBytes / 4;
+  }
+
   /** Bodies of requests under way. */
   public long requestBytes() {
     return Math.clamp(heapBytes / 8, 2L * Limits.REQUEST_BYTES, Limits.REQUEST_BYTES_HELD);
@@ -53,7 +69,7 @@ public record HeapBudget(long heapBytes) {
     return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 16, 16 * MEBIBYTE);
   }
 
-  /** Large answers with a stream's records that clients have not read yet; at least one fits. */
+  /** Large answers with records or items that clients have not read yet; at least one fits. */
   public long unreadAnswerBytes() {
     return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 8, 32 * MEBIBYTE);
   }

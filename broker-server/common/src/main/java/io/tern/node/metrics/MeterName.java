@@ -44,6 +44,10 @@ public enum MeterName implements MetricName {
       "Replicas on this node that differ from another replica at the same log entry"),
   INDEX_BYTES("tern_index_bytes", "Heap bytes used by the indexes of this node's replicas"),
   INDEX_LIMIT("tern_index_limit_bytes", "Index size at which new data is rejected"),
+  RESERVED_BYTES(
+      "tern_memory_reserved_bytes", "Heap bytes reserved from a share of the memory budget"),
+  RESERVED_LIMIT("tern_memory_share_bytes", "Size of a share of the memory budget"),
+  RESERVATIONS_WAITING("tern_memory_waiting", "Batches or requests that wait for room in a share"),
   FIGURE_BYTES("tern_figures_bytes", "Heap bytes used by the console's statistics"),
   PARKED_POLLS("tern_parked_polls", "Long polls waiting at this node"),
   DISK_FREE("tern_disk_free_bytes", "Free bytes on the data directory's disk"),

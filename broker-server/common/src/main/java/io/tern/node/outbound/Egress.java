@@ -31,6 +31,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -142,9 +143,25 @@ public final class Egress implements AutoCloseable {
    */
   public CompletableFuture<Answer> fetch(
       WebExchange.Request request, long timeoutMillis, int maxAnswerBytes) {
+    return fetch(
+        request, timeoutMillis, maxAnswerBytes, _ -> CompletableFuture.completedFuture(null));
+  }
+
+  /**
+   * The same, but a response that is not small stays in the socket until the caller has memory for
+   * it.
+   *
+   * @param reserve gets the response's length, or the limit if the server announces none; it must
+   *     not block
+   */
+  public CompletableFuture<Answer> fetch(
+      WebExchange.Request request,
+      long timeoutMillis,
+      int maxAnswerBytes,
+      IntFunction<CompletableFuture<Void>> reserve) {
     return run(
         request,
-        RunningExchange.forBody(request.body(), maxAnswerBytes, answerRoom),
+        RunningExchange.forBody(request.body(), maxAnswerBytes, answerRoom, reserve),
         timeoutMillis);
   }
 

@@ -6,6 +6,8 @@ import io.tern.node.outbound.WebExchange.Unanswered;
 import io.tern.node.outbound.WebExchange.Unanswered.Kind;
 import io.tern.state.Bytes;
 import io.tern.state.limits.DeliveryLimits;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -13,8 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,9 @@ final class RunningExchange {
   private @Nullable HttpClientResponse response;
   private int takenBytes;
 
+  /** Null once it has been called, or if the caller does not need the body. */
+  private @Nullable IntFunction<CompletableFuture<Void>> reserve;
+
   private RunningExchange(Bytes body, int maxAnswerBytes, @Nullable Semaphore room) {
     this.body = body;
     this.maxAnswerBytes = maxAnswerBytes;
@@ -47,8 +54,13 @@ final class RunningExchange {
   /**
    * @param room has a permit for each byte that exchanges may hold beyond their first few
    */
-  static RunningExchange forBody(Bytes body, int maxAnswerBytes, Semaphore room) {
+  static RunningExchange forBody(
+      Bytes body,
+      int maxAnswerBytes,
+      Semaphore room,
+      IntFunction<CompletableFuture<Void>> reserve) {
     RunningExchange exchange = new RunningExchange(body, maxAnswerBytes, room);
+    exchange.reserve = reserve;
     var _ = exchange.answer.thenRun(() -> room.release(exchange.takenBytes()));
     return exchange;
   }
@@ -102,11 +114,32 @@ final class RunningExchange {
             cutOff("this node is reading too many large responses", Kind.NO_ROOM);
           } else if (!append(piece)) {
             cutOff("the response is larger than " + maxAnswerBytes + " bytes", Kind.TOO_LARGE);
+          } else {
+            awaitMemory(begun);
           }
         })
         .exceptionHandler(
             failure -> cutOff("the response broke off: " + Egress.reason(failure), Kind.BROKEN))
         .endHandler(_ -> end(answered(begun)));
+  }
+
+  /** Stops reading after the first bytes, until the caller has reserved memory for the rest. */
+  private synchronized void awaitMemory(HttpClientResponse begun) {
+    if (reserve == null || read.length() < DeliveryLimits.EGRESS_ANSWER_BYTES || answer.isDone()) {
+      return;
+    }
+    String length = String.valueOf(begun.getHeader("Content-Length"));
+    CompletableFuture<Void> reserved =
+        reserve.apply(
+            length.matches("[0-9]{1,9}")
+                ? Math.min(Integer.parseInt(length), maxAnswerBytes)
+                : maxAnswerBytes);
+    reserve = null;
+    if (!reserved.isDone()) {
+      Context loop = Objects.requireNonNull(Vertx.currentContext());
+      begun.pause();
+      var _ = reserved.thenRun(() -> loop.runOnContext(_ -> begun.resume()));
+    }
   }
 
   private void cutOff(String reason, Kind kind) {

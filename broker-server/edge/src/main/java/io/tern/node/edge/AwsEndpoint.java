@@ -6,6 +6,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.connections.ConnectionLimiter.Place;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.peers.Burst;
 import io.tern.protocols.WireCodec;
@@ -65,6 +66,7 @@ public final class AwsEndpoint {
       HealthPages health,
       CertificatePages certificates,
       BodyBudget budget,
+      MemoryShare parsing,
       WallClock clock) {
     this.vertx = vertx;
     this.config = config;
@@ -76,7 +78,8 @@ public final class AwsEndpoint {
           var _ = vertx.executeBlocking(Executors.callable(task), false);
         };
     this.handler =
-        new RequestHandler(codec, operations, authenticator, metrics, events, workers, clock);
+        new RequestHandler(
+            codec, operations, authenticator, metrics, events, workers, parsing, clock);
     this.refusals = new EarlyErrors(handler, vertx);
     this.pages = new BrowserRequestFilter(config, () -> !authenticator.isOpen());
     this.root = new RootPage(config, pages);

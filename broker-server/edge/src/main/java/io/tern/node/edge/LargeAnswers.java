@@ -2,9 +2,11 @@ package io.tern.node.edge;
 
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
+import io.tern.protocols.DynamoProtocol;
 import io.tern.protocols.StreamingProtocol;
 import io.tern.protocols.WireBody;
 import io.tern.protocols.WireCodec;
+import io.tern.protocols.WireProtocol;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,10 +16,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Sends the large answers of a port that carry a stream's records. Those that clients have not read
- * yet share a budget, and one whose client has stopped reading is aborted when another needs its
- * room. Answers of other services are never refused here: a receive has already hidden its
- * messages.
+ * Sends the large answers of a port that carry a stream's records or a table's items. Those that
+ * clients have not read yet share a budget, and one whose client has stopped reading is aborted
+ * when another needs its room. Answers of other services are never refused here: a receive has
+ * already hidden its messages.
  */
 final class LargeAnswers {
   /** Small enough to stay in the processor's cache on its way to the socket. */
@@ -33,8 +35,11 @@ final class LargeAnswers {
 
   /** Whether this class sends that answer. */
   boolean takes(HttpServerRequest request, WireBody body) {
-    return body.length() > SLICE_BYTES
-        && codec.protocolOf(EarlyErrors.head(request)) instanceof StreamingProtocol;
+    if (body.length() <= SLICE_BYTES) {
+      return false;
+    }
+    WireProtocol protocol = codec.protocolOf(EarlyErrors.head(request));
+    return protocol instanceof StreamingProtocol || protocol instanceof DynamoProtocol;
   }
 
   /**

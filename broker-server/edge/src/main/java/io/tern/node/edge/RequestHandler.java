@@ -11,6 +11,7 @@ import io.tern.node.api.Failures;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.protocols.CredentialScope;
@@ -27,6 +28,7 @@ import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ final class RequestHandler implements Exchange.Handler {
   private final RequestMetrics metrics;
   private final EventStreams events;
   private final Executor workers;
+  private final MemoryShare parsing;
   private final WallClock clock;
 
   RequestHandler(
@@ -55,6 +58,7 @@ final class RequestHandler implements Exchange.Handler {
       RequestMetrics metrics,
       EventStreams events,
       Executor workers,
+      MemoryShare parsing,
       WallClock clock) {
     this.codec = codec;
     this.operations = operations;
@@ -62,6 +66,7 @@ final class RequestHandler implements Exchange.Handler {
     this.metrics = metrics;
     this.events = events;
     this.workers = workers;
+    this.parsing = parsing;
     this.clock = clock;
   }
 
@@ -84,26 +89,38 @@ final class RequestHandler implements Exchange.Handler {
       CompletableFuture<Void> gone,
       Exchange.Answer answer) {
     long started = clock.monotonicNanos();
-    CompletableFuture<Origin> came = CompletableFuture.completedFuture(origin);
-    CompletableFuture<Read> read =
-        codec.isSlowToRead(request)
-            ? came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
-                .whenCompleteAsync((_, _) -> {}, home)
-            : came.thenCompose(_ -> read(request, origin, home, gone));
+    Supplier<CompletableFuture<Void>> work =
+        () -> {
+          CompletableFuture<Origin> came = CompletableFuture.completedFuture(origin);
+          CompletableFuture<Read> read =
+              codec.isSlowToRead(request)
+                  ? came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
+                      .whenCompleteAsync((_, _) -> {}, home)
+                  : came.thenCompose(_ -> read(request, origin, home, gone));
+          return read.thenCompose(call ->
+              serve(
+                  request,
+                  call.decoded(),
+                  caller(request, call.identity(), baseUrl, home, gone),
+                  started,
+                  answer));
+        };
     var _ =
-        read.thenAccept(call ->
-                serve(
-                    request,
-                    call.decoded(),
-                    caller(request, call.identity(), baseUrl, home, gone),
-                    started,
-                    answer))
+        withMemory(request, home, work)
             .exceptionally(failure -> {
               TernException error = Failures.told(failure);
               metrics.done("unknown", error.code(), clock.monotonicNanos() - started);
               answer.accept(renderError(request, error, requestId()));
               return null;
             });
+  }
+
+  /** Reserves the decoded form of a request, if that can be many times as large as its body. */
+  private CompletableFuture<Void> withMemory(
+      WireRequest request, Executor home, Supplier<CompletableFuture<Void>> work) {
+    long bytes = codec.protocolOf(request).decodedBytes(request);
+
+    return bytes == 0 ? work.get() : parsing.run("requests", "requests", bytes, home, work);
   }
 
   /** Who calls, and what. */
@@ -124,9 +141,11 @@ final class RequestHandler implements Exchange.Handler {
   }
 
   /**
+   * Completes when the request is answered.
+   *
    * @throws TernException for a request that was signed for another service
    */
-  private void serve(
+  private CompletableFuture<Void> serve(
       WireRequest request, Decoded decoded, Caller untraced, long started, Exchange.Answer answer) {
     String requestId = requestId();
     authenticator.checkService(untraced.identity(), decoded.operation().service());
@@ -135,31 +154,30 @@ final class RequestHandler implements Exchange.Handler {
     if (page != null && !request.method().equals("POST")) {
       metrics.done("page", null, clock.monotonicNanos() - started);
       answer.accept(page.question());
-      return;
+      return CompletableFuture.completedFuture(null);
     }
-    var _ =
-        run(decoded, caller)
-            .whenComplete((result, failure) -> {
-              TernException error = failure == null ? null : Failures.told(failure);
-              Message message = result instanceof Message whole ? whole : null;
-              metrics.done(
-                  decoded.operation().name(),
-                  error == null ? null : error.code(),
-                  clock.monotonicNanos() - started,
-                  caller.trace());
-              AuditLog.answered(
-                  operations.auditedArns(), caller, decoded.request(), message, requestId, error);
-              if (error != null) {
-                answer.accept(refused(decoded, page, error, requestId));
-              } else if (message != null) {
-                answer.accept(answered(decoded, page, message, requestId));
-              } else {
-                caller
-                    .home()
-                    .execute(
-                        () -> stream(decoded, caller, (EventSource) result, requestId, answer));
-              }
-            });
+    return run(decoded, caller)
+        .handle((result, failure) -> {
+          TernException error = failure == null ? null : Failures.told(failure);
+          Message message = result instanceof Message whole ? whole : null;
+          metrics.done(
+              decoded.operation().name(),
+              error == null ? null : error.code(),
+              clock.monotonicNanos() - started,
+              caller.trace());
+          AuditLog.answered(
+              operations.auditedArns(), caller, decoded.request(), message, requestId, error);
+          if (error != null) {
+            answer.accept(refused(decoded, page, error, requestId));
+          } else if (message != null) {
+            answer.accept(answered(decoded, page, message, requestId));
+          } else {
+            caller
+                .home()
+                .execute(() -> stream(decoded, caller, (EventSource) result, requestId, answer));
+          }
+          return null;
+        });
   }
 
   private void stream(

@@ -10,6 +10,7 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.sns.ConfirmSubscriptionRequest;
@@ -97,6 +98,7 @@ final class RawEndpoint implements AutoCloseable {
             new HealthPages(() -> new HealthPages.Health(true, "ready")),
             new CertificatePages(_ -> Optional.empty()),
             new BodyBudget(WallClock.system(), Limits.REQUEST_BYTES_HELD),
+            new MemoryShare(Limits.REQUEST_BYTES_HELD),
             WallClock.system());
     endpoint.start(1).join();
   }

@@ -1,16 +1,20 @@
 package io.tern.node.raft;
 
 import io.tern.node.config.HeapBudget;
+import io.tern.node.memory.MemoryShare;
 import io.tern.state.MemoryPressure;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the indexes of this node's replicas take of its heap together, and how much room there is.
- * Each replica says after every entry what it holds; leaders ask before they take something new.
+ * The memory budget of a node. Each replica says after every entry what its index holds, and
+ * leaders ask before they take something new. Connectors and tables reserve from shares of their
+ * own.
  */
 public final class NodeMemory {
   private final HeapBudget shares;
+  private final MemoryShare connectors;
+  private final MemoryShare tables;
   private final AtomicLong held = new AtomicLong();
   private final AtomicInteger replicas = new AtomicInteger();
   private volatile boolean heapIsFull;
@@ -18,6 +22,18 @@ public final class NodeMemory {
   /** Nothing is held yet. */
   public NodeMemory(HeapBudget shares) {
     this.shares = shares;
+    this.connectors = new MemoryShare(shares.connectorBytes());
+    this.tables = new MemoryShare(shares.tableRequestBytes());
+  }
+
+  /** Where mappings, links and delivery streams reserve their batches. */
+  public MemoryShare connectors() {
+    return connectors;
+  }
+
+  /** Where requests for lease tables reserve their parsed form and their answers. */
+  public MemoryShare tables() {
+    return tables;
   }
 
   /** One open replica's part. */

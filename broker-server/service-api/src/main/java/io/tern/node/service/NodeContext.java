@@ -7,6 +7,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.node.raft.NodeMemory;
 import io.tern.state.PartitionId;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public record NodeContext(
     Supplier<CompletableFuture<Void>> barrier,
     Function<PartitionId, CompletableFuture<Void>> partitionBarrier,
     NodeMetrics metrics,
+    NodeMemory memory,
     ScheduledExecutorService timer,
     ScanPool scans,
     Function<PartitionId, Optional<MessageReader>> replicas,

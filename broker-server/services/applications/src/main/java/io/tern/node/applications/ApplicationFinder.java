@@ -43,11 +43,12 @@ record ApplicationFinder(Streams streams, LeaseTables tables) {
       return CompletableFuture.completedFuture(matches);
     }
     StreamMatcher matcher = new StreamMatcher(streams);
+    LeaseItems leases = new LeaseItems(account, table.name().name(), table.hashKey());
     return tables
-        .scan(table, home)
-        .thenCompose(items ->
+        .scan(table, LeaseItems.ATTRIBUTES, leases::add, home)
+        .thenCompose(_ ->
             InTurn.all(
-                LeaseItems.applications(account, table.name().name(), table.hashKey(), items),
+                leases.applications(),
                 application ->
                     matcher
                         .match(table, application, candidates, home)

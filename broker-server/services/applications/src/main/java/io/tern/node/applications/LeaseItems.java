@@ -35,48 +35,69 @@ final class LeaseItems {
   private static final Pattern SPRING_KEYS =
       Pattern.compile("(?<prefix>(?<group>\\P{Cntrl}{1,256}):" + STREAM + ":)" + SHARD);
 
-  private LeaseItems() {}
+  /** All that {@link #add} reads of an item. */
+  static final List<String> ATTRIBUTES =
+      List.of(
+          KCL_KEY,
+          SPRING_KEY,
+          STREAM_ATTRIBUTE,
+          "metadataValue",
+          "checkpoint",
+          "leaseOwner",
+          "leaseCounter",
+          "startingHashKey",
+          "endingHashKey");
+
+  private final String account;
+  private final String table;
+  private final String hashKey;
+  private final Map<String, Application> byPrefix = new TreeMap<>();
+
+  /**
+   * @param account that of the table; leases for streams of other accounts are skipped
+   */
+  LeaseItems(String account, String table, String hashKey) {
+    this.account = account;
+    this.table = table;
+    this.hashKey = hashKey;
+  }
 
   /** Whether a table with this partition key can hold checkpoints. */
   static boolean isCheckpointKey(String hashKey) {
     return hashKey.equals(KCL_KEY) || hashKey.equals(SPRING_KEY);
   }
 
-  /**
-   * The applications in a table, one for each stream that they read.
-   *
-   * @param account that of the table; leases for streams of other accounts are skipped
-   */
-  static List<Application> applications(
-      String account, String table, String hashKey, List<Map<String, AttributeValue>> items) {
-    Map<String, Application> byPrefix = new TreeMap<>();
+  /** Keeps the lease in an item of the table, if it has one. */
+  void add(Map<String, AttributeValue> item) {
     boolean isKcl = hashKey.equals(KCL_KEY);
-    for (Map<String, AttributeValue> item : items) {
-      Matcher key = (isKcl ? KCL_KEYS : SPRING_KEYS).matcher(attribute(item, hashKey).getS());
-      if (!key.matches()
-          || (isKcl && key.group("account") != null && !key.group("account").equals(account))) {
-        continue;
-      }
-      String prefix = key.group("prefix");
-      String stream = prefix.isEmpty() ? text(item, STREAM_ATTRIBUTE) : key.group("stream");
-      Application known = byPrefix.get(prefix);
-      if (known == null || (known.stream().isEmpty() && !stream.isEmpty())) {
-        known =
-            new Application(
-                isKcl ? Kind.KCL : Kind.SPRING,
-                isKcl ? table : key.group("group"),
-                table,
-                stream,
-                prefix,
-                known == null ? new TreeMap<>() : known.leases());
-        byPrefix.put(prefix, known);
-      }
-      known
-          .leases()
-          .put(
-              Integer.valueOf(key.group("shard")),
-              isKcl ? lease(item) : Lease.at(text(item, "metadataValue")));
+    Matcher key = (isKcl ? KCL_KEYS : SPRING_KEYS).matcher(attribute(item, hashKey).getS());
+    if (!key.matches()
+        || (isKcl && key.group("account") != null && !key.group("account").equals(account))) {
+      return;
     }
+    String prefix = key.group("prefix");
+    String stream = prefix.isEmpty() ? text(item, STREAM_ATTRIBUTE) : key.group("stream");
+    Application known = byPrefix.get(prefix);
+    if (known == null || (known.stream().isEmpty() && !stream.isEmpty())) {
+      known =
+          new Application(
+              isKcl ? Kind.KCL : Kind.SPRING,
+              isKcl ? table : key.group("group"),
+              table,
+              stream,
+              prefix,
+              known == null ? new TreeMap<>() : known.leases());
+      byPrefix.put(prefix, known);
+    }
+    known
+        .leases()
+        .put(
+            Integer.valueOf(key.group("shard")),
+            isKcl ? lease(item) : Lease.at(text(item, "metadataValue")));
+  }
+
+  /** The applications in the table, one for each stream that they read. */
+  List<Application> applications() {
     return List.copyOf(byPrefix.values());
   }
 

@@ -73,12 +73,10 @@ class LeaseItemsTest {
   }
 
   private static List<Application> applications(String hashKey, String... keys) {
-    return LeaseItems.applications(
-        "111",
-        "table",
-        hashKey,
-        Stream.of(keys)
-            .map(key -> Map.of(hashKey, AttributeValue.newBuilder().setS(key).build()))
-            .toList());
+    LeaseItems leases = new LeaseItems("111", "table", hashKey);
+    Stream.of(keys)
+        .map(key -> Map.of(hashKey, AttributeValue.newBuilder().setS(key).build()))
+        .forEach(leases::add);
+    return leases.applications();
   }
 }

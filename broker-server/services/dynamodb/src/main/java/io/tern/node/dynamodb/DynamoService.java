@@ -55,7 +55,7 @@ public final class DynamoService implements Service {
     OperationHandlers handlers = new OperationHandlers(wire.table().service());
     new TableApi(node, directory).addTo(handlers);
     new TableSettingsApi(directory).addTo(handlers);
-    new ItemApi(node.router(), directory).addTo(handlers);
+    new ItemApi(node, directory).addTo(handlers);
     return handlers.validated(new RequestConstraints(wire.table()));
   }
 

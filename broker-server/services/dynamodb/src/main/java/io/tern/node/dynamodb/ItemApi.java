@@ -3,7 +3,7 @@ package io.tern.node.dynamodb;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.expressions.DynamoError;
-import io.tern.node.partition.PartitionRouter;
+import io.tern.node.service.NodeContext;
 import io.tern.node.tables.Table;
 import io.tern.node.tables.TableCall;
 import io.tern.node.tables.TableDirectory;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations on items. Each finds its tables here, and runs at the leader of the items. */
-record ItemApi(PartitionRouter router, TableDirectory directory) {
+record ItemApi(NodeContext node, TableDirectory directory) {
 
   void addTo(OperationHandlers handlers) {
     handlers.add(
@@ -103,7 +103,7 @@ record ItemApi(PartitionRouter router, TableDirectory directory) {
     return directory
         .upToDate(caller.home())
         .thenCompose(
-            _ -> call.on(names.stream().map(this::find).toList()).send(router, caller.home()));
+            _ -> call.on(names.stream().map(this::find).toList()).send(node, caller.home()));
   }
 
   private Table find(TableName name) {

@@ -1,6 +1,5 @@
 package io.tern.node.dynamodb;
 
-import io.tern.node.partition.PartitionRouter;
 import io.tern.node.service.NodeContext;
 import io.tern.node.tables.Table;
 import io.tern.node.tables.TableCall;
@@ -11,20 +10,20 @@ import io.tern.proto.dynamodb.UpdateItemRequest;
 import io.tern.proto.dynamodb.WriteItemResult;
 import io.tern.proto.tables.TableAnswer;
 import io.tern.proto.tables.TableQuestion;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Lease tables for other parts of the node. It checks no permissions. */
 public final class LeaseTables {
   private final TableDirectory directory;
-  private final PartitionRouter router;
+  private final NodeContext node;
 
   public LeaseTables(NodeContext node) {
     this.directory = new TableDirectory(node);
-    this.router = node.router();
+    this.node = node;
   }
 
   /** The tables of all accounts and regions, as this node's mirror has them. */
@@ -32,28 +31,33 @@ public final class LeaseTables {
     return directory.all();
   }
 
-  /** Every item of a table. Each page is read at one moment. */
-  public CompletableFuture<List<Map<String, AttributeValue>>> scan(Table table, Executor home) {
-    return scan(table, Map.of(), new ArrayList<>(), home);
+  /**
+   * Passes these attributes of every item to the reader, and holds one page at a time. Each page is
+   * read at one moment.
+   */
+  public CompletableFuture<Void> scan(
+      Table table,
+      List<String> attributes,
+      Consumer<Map<String, AttributeValue>> reader,
+      Executor home) {
+    return scan(table, ScanRequest.newBuilder().addAllAttributesToGet(attributes), reader, home);
   }
 
-  private CompletableFuture<List<Map<String, AttributeValue>>> scan(
+  private CompletableFuture<Void> scan(
       Table table,
-      Map<String, AttributeValue> after,
-      List<Map<String, AttributeValue>> items,
+      ScanRequest.Builder request,
+      Consumer<Map<String, AttributeValue>> reader,
       Executor home) {
-    return ask(
-            table,
-            TableQuestion.newBuilder()
-                .setScan(ScanRequest.newBuilder().putAllExclusiveStartKey(after)),
-            home)
+    return ask(table, TableQuestion.newBuilder().setScan(request), home)
         .thenApply(TableAnswer::getPage)
-        .thenCompose(page -> {
-          page.getItems().getValuesList().forEach(item -> items.add(item.getValuesMap()));
-          return page.getLastEvaluatedKeyCount() == 0
-              ? CompletableFuture.completedFuture(items)
-              : scan(table, page.getLastEvaluatedKeyMap(), items, home);
-        });
+        .thenApply(page -> {
+          page.getItems().getValuesList().forEach(item -> reader.accept(item.getValuesMap()));
+          return page.getLastEvaluatedKeyMap();
+        })
+        .thenCompose(last ->
+            last.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : scan(table, request.putAllExclusiveStartKey(last), reader, home));
   }
 
   /** UpdateItem, with the errors of {@link DynamoError}. The request's table name is ignored. */
@@ -66,6 +70,6 @@ public final class LeaseTables {
   private CompletableFuture<TableAnswer> ask(
       Table table, TableQuestion.Builder request, Executor home) {
     return CompletableFuture.completedFuture(request)
-        .thenCompose(_ -> TableCall.of(request).on(List.of(table)).send(router, home));
+        .thenCompose(_ -> TableCall.of(request).on(List.of(table)).send(node, home));
   }
 }

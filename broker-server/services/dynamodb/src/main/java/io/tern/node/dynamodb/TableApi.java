@@ -55,7 +55,7 @@ record TableApi(NodeContext node, TableDirectory directory) {
     TableCall call = TableCall.of(TableQuestion.newBuilder().setDescribe(request));
     return directory
         .fresh(TableName.of(caller, request.getTableName()), caller.home())
-        .thenCompose(table -> call.on(List.of(table)).send(node.router(), caller.home()))
+        .thenCompose(table -> call.on(List.of(table)).send(node, caller.home()))
         .thenApply(
             answer -> DescribeTableResult.newBuilder().setTable(answer.getDescription()).build());
   }

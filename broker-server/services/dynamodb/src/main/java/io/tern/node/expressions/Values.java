@@ -20,6 +20,9 @@ import java.util.TreeMap;
 public final class Values {
   private static final int CONTAINER_BYTES = 3;
 
+  /** The objects of a parsed value, and of a map's entry. */
+  private static final int OBJECT_BYTES = 100;
+
   private Values() {}
 
   public static AttributeValue string(String text) {
@@ -178,5 +181,19 @@ public final class Values {
       case M ->
           CONTAINER_BYTES + value.getM().getValuesCount() + bytes(value.getM().getValuesMap());
     };
+  }
+
+  /** An estimate of the heap that a parsed item takes beside its texts. */
+  public static long overheadBytes(Map<String, AttributeValue> item) {
+    return 2L * OBJECT_BYTES
+        + item.values().stream().mapToLong(value -> OBJECT_BYTES + overheadBytes(value)).sum();
+  }
+
+  private static long overheadBytes(AttributeValue value) {
+    long bytes = OBJECT_BYTES + (value.hasM() ? overheadBytes(value.getM().getValuesMap()) : 0);
+    for (AttributeValue element : elements(value)) {
+      bytes += overheadBytes(element);
+    }
+    return bytes;
   }
 }

@@ -18,6 +18,11 @@ interface ItemOperation {
    */
   TableAnswer run(List<Table> tables, ItemStore store, long wallMillis);
 
+  /** The memory to reserve for its encoded answer. */
+  default long answerBytes() {
+    return 0;
+  }
+
   /**
    * Parses a request.
    *
@@ -32,7 +37,13 @@ interface ItemOperation {
       case QUERY -> new ItemSearch(question.getQuery());
       case SCAN -> new ItemSearch(question.getScan());
       case TRANSACTION -> new Transaction(question.getTransaction());
-      case DESCRIBE -> (tables, store, _) -> describe(tables.getFirst(), store);
+      case DESCRIBE ->
+          (tables, store, _) -> {
+            if (question.getCheckIndexes()) {
+              store.checkIndexes(tables.getFirst());
+            }
+            return describe(tables.getFirst(), store);
+          };
       case REQUEST_NOT_SET ->
           throw RaftFailure.unavailable("The leader's version does not know the request");
     };
@@ -47,7 +58,7 @@ interface ItemOperation {
     for (int i = 0; i < table.indexes().size(); i++) {
       description
           .getGlobalSecondaryIndexesBuilder(i)
-          .setItemCount(items.by(table.indexes().get(i).schema()).size());
+          .setItemCount(items.entries(table.indexes().get(i).schema()));
     }
     return TableAnswer.newBuilder().setDescription(description).build();
   }

@@ -32,4 +32,9 @@ final class ItemRead implements ItemOperation {
     CapacityUnits.ofRead(request, table, Values.bytes(item)).ifPresent(result::setConsumedCapacity);
     return TableAnswer.newBuilder().setItem(result).build();
   }
+
+  @Override
+  public long answerBytes() {
+    return TableLimits.ITEM_ANSWER_BYTES;
+  }
 }

@@ -7,6 +7,7 @@ import io.tern.node.expressions.ItemParameters;
 import io.tern.node.expressions.KeyCondition;
 import io.tern.node.expressions.KeyCondition.Range;
 import io.tern.node.expressions.PathTree;
+import io.tern.node.expressions.Values;
 import io.tern.node.tables.Table.Index;
 import io.tern.node.tables.TableItems.Item;
 import io.tern.proto.dynamodb.AttributeMap;
@@ -92,7 +93,7 @@ final class ItemSearch implements ItemOperation {
 
     TableItems items = store.items(table);
     NavigableMap<String, Item> found =
-        (isIndex ? items.by(index.schema()) : items.byKey())
+        (isIndex ? store.index(table, index.schema()) : items.byKey())
             .subMap(range.from(), true, range.to(), false);
     if (!request.get("ScanIndexForward", Boolean.class, true)) {
       found = found.descendingMap();
@@ -101,6 +102,11 @@ final class ItemSearch implements ItemOperation {
       found = found.tailMap(start(table, index, range), false);
     }
     return TableAnswer.newBuilder().setPage(page(table, index, found)).build();
+  }
+
+  @Override
+  public long answerBytes() {
+    return TableLimits.PAGE_ANSWER_BYTES;
   }
 
   private Index index(Table table) {
@@ -187,9 +193,11 @@ final class ItemSearch implements ItemOperation {
 
   private ItemPage page(Table table, Index index, NavigableMap<String, Item> found) {
     int limit = request.get("Limit", Integer.class, Integer.MAX_VALUE);
-    ItemPage.Builder page = ItemPage.newBuilder().setScannedCount(0);
+    ItemPage.Builder page = ItemPage.newBuilder().setScannedCount(0).setCount(0);
     ItemList.Builder matches = ItemList.newBuilder();
     long passes = 1 + request.condition().operands();
+    boolean countsOnly = request.text("Select").equals("COUNT");
+    long parsedBytes = 0;
     long readBytes = 0;
     long billedBytes = 0;
     for (Map.Entry<String, Item> each : found.entrySet()) {
@@ -198,9 +206,13 @@ final class ItemSearch implements ItemOperation {
       }
       Map<String, AttributeValue> item = index.project(each.getValue().attributes());
       if (request.condition().holds(item)) {
-        matches.addValues(
-            AttributeMap.newBuilder()
-                .putAllValues(request.projection().map(paths -> paths.select(item)).orElse(item)));
+        page.setCount(page.getCount() + 1);
+        if (!countsOnly) {
+          Map<String, AttributeValue> selected =
+              request.projection().map(paths -> paths.select(item)).orElse(item);
+          matches.addValues(AttributeMap.newBuilder().putAllValues(selected));
+          parsedBytes += Values.overheadBytes(selected);
+        }
       }
       readBytes += each.getValue().encoded().size();
       billedBytes += each.getValue().billedBytes();
@@ -208,15 +220,16 @@ final class ItemSearch implements ItemOperation {
       long filteredBytes = passes * (readBytes + (long) page.getScannedCount() * requestBytes);
       if (page.getScannedCount() == limit
           || readBytes >= TableLimits.PAGE_BYTES
+          || parsedBytes >= TableLimits.PARSED_PAGE_BYTES
           || filteredBytes >= TableLimits.FILTERED_BYTES) {
         page.putAllLastEvaluatedKey(index.keys().select(item));
         break;
       }
     }
-    if (!request.text("Select").equals("COUNT")) {
+    if (!countsOnly) {
       page.setItems(matches);
     }
     CapacityUnits.ofRead(request, table, billedBytes).ifPresent(page::setConsumedCapacity);
-    return page.setCount(matches.getValuesCount()).build();
+    return page.build();
   }
 }

@@ -17,7 +17,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The leader's decrypted copy of all items as of one revision, with the writes that it has made
@@ -28,6 +30,7 @@ final class ItemStore {
   private record Pending(SlotWrite write, boolean addsItem, Runnable undo) {}
 
   private final Keyring keyring;
+  private final long heapBytes;
   private final Map<Long, TableItems> tables = new HashMap<>();
   private final List<Pending> pending = new ArrayList<>();
   private long revision;
@@ -36,8 +39,11 @@ final class ItemStore {
   /**
    * Reads a replica's rows; it blocks. Should a commit come between, the copy has an outdated
    * revision, and so nothing that is computed from it is confirmed.
+   *
+   * @param heapBytes what items and built indexes may take if the tables exceed their size limit
    */
-  ItemStore(ServiceRows rows, Keyring keyring) {
+  ItemStore(ServiceRows rows, Keyring keyring, long heapBytes) {
+    this.heapBytes = Math.max(heapBytes, TableLimits.TOTAL_BYTES);
     this.keyring = keyring;
     this.revision = ItemCodec.readRevision(rows);
     ItemCodec.readItems(
@@ -71,6 +77,44 @@ final class ItemStore {
     TableItems items = tables.computeIfAbsent(table.id(), _ -> new TableItems());
     items.follow(table);
     return items;
+  }
+
+  /**
+   * An index of a table. Tables can exceed their limit, because earlier versions added indexes
+   * unchecked. Other indexes then give way, and are built again when they are used.
+   */
+  NavigableMap<String, Item> index(Table table, KeySchema schema) {
+    TableItems items = items(table);
+    long bytes = items.bytesToBuild(schema);
+    if (bytes > 0 && residentBytes() + bytes > heapBytes) {
+      tables.values().forEach(TableItems::discardBuiltIndexes);
+    }
+    return items.by(schema);
+  }
+
+  long residentBytes() {
+    return tables.values().stream().mapToLong(TableItems::residentBytes).sum();
+  }
+
+  /**
+   * Counts the indexes of a proposed revision of a table.
+   *
+   * @throws TernException if they grow it beyond a limit
+   */
+  void checkIndexes(Table proposed) {
+    TableItems items = tables.computeIfAbsent(proposed.id(), _ -> new TableItems());
+    Set<KeySchema> current = items.indexSchemas();
+    long before = items.heldBytes();
+    items.follow(proposed);
+    try {
+      if (items.heldBytes() > before) {
+        checkRoom(proposed, items);
+      }
+    } catch (TernException full) {
+      items.follow(current);
+      throw DynamoError.LIMIT_EXCEEDED.with(
+          "There is no room for this index or time to live. " + full.detail());
+    }
   }
 
   /**

@@ -14,6 +14,7 @@ import io.tern.proto.tables.TableAnswer;
 import io.tern.protocols.TernException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * PutItem, UpdateItem, DeleteItem, or one action of a transaction. A missing item is an empty one.
@@ -133,5 +134,14 @@ final class ItemWrite implements ItemOperation {
       case "UPDATED_NEW" -> request.update().targets().select(after);
       default -> Map.of();
     };
+  }
+
+  @Override
+  public long answerBytes() {
+    boolean returnsItem =
+        Stream.of("ReturnValues", "ReturnValuesOnConditionCheckFailure")
+            .map(request::text)
+            .anyMatch(wanted -> !wanted.isEmpty() && !wanted.equals("NONE"));
+    return returnsItem ? TableLimits.ITEM_ANSWER_BYTES : 0;
   }
 }

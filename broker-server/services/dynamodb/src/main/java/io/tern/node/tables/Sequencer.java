@@ -1,10 +1,12 @@
 package io.tern.node.tables;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
 import io.tern.disk.ServiceRows;
 import io.tern.disk.StoreClosed;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.expressions.DynamoError;
 import io.tern.node.items.ItemCodec;
 import io.tern.node.items.ItemMachine;
@@ -43,11 +45,10 @@ final class Sequencer implements LeaderTask {
   /** What the metrics show of a table. */
   record Usage(int items, long heldBytes) {}
 
-  private record Waiting(TableCall call, CompletableFuture<TableAnswer> answer) {}
+  private record Waiting(TableCall call, CompletableFuture<ByteString> answer) {}
 
   /** A request that has run, and whose answer waits for the confirmation. */
-  private record Tentative(
-      Waiting request, TableAnswer answer, boolean writes, boolean addsItems) {}
+  private record Tentative(Waiting request, ByteString answer, boolean writes, boolean addsItems) {}
 
   private final NodeContext node;
   private final TableDirectory directory;
@@ -76,7 +77,7 @@ final class Sequencer implements LeaderTask {
         .start(this::run);
   }
 
-  CompletableFuture<TableAnswer> submit(TableCall call) {
+  CompletableFuture<ByteString> submit(TableCall call) {
     if (waiting.size() >= TableLimits.WAITING_REQUESTS) {
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("Too many requests wait for the tables"));
@@ -144,7 +145,8 @@ final class Sequencer implements LeaderTask {
 
   private ItemStore store() {
     if (copy == null) {
-      copy = new ItemStore(rows(), node.mirror().keyring());
+      copy =
+          new ItemStore(rows(), node.mirror().keyring(), HeapBudget.ofThisNode().tableItemBytes());
     }
     return copy;
   }
@@ -161,7 +163,7 @@ final class Sequencer implements LeaderTask {
       long answerBytes = 0;
       while (batch.size() < taken.size()) {
         batch.add(evaluate(taken.getLast(), store));
-        answerBytes += batch.getLast().answer().getSerializedSize();
+        answerBytes += batch.getLast().answer().size();
         if (batch.size() < TableLimits.BATCH_REQUESTS
             && answerBytes + store.pendingBytes() < TableLimits.BATCH_BYTES) {
           waiting.drainTo(taken, 1);
@@ -180,7 +182,7 @@ final class Sequencer implements LeaderTask {
     if (cause instanceof RaftFailure) {
       request.answer().completeExceptionally(cause);
     } else {
-      request.answer().complete(TableCall.answer(Failures.told(cause)));
+      request.answer().complete(TableCall.answer(Failures.told(cause)).toByteString());
     }
   }
 
@@ -191,7 +193,8 @@ final class Sequencer implements LeaderTask {
                 .allMatch(table -> store.tables().containsKey(table.id()) || exists(table))
             ? request.call().run(store, node.clock().wallMillis())
             : TableCall.answer(new TernException(DynamoError.NOT_FOUND));
-    return new Tentative(request, answer, store.pendingWrites() > before, store.addsItems(before));
+    return new Tentative(
+        request, answer.toByteString(), store.pendingWrites() > before, store.addsItems(before));
   }
 
   /** A table without items may have been deleted while the request was on its way. */

@@ -11,9 +11,11 @@ import io.tern.proto.dynamodb.TableDescription;
 import io.tern.proto.tables.TableDefinition;
 import io.tern.state.PartitionId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One revision of a table's definition, prepared for requests. It never changes. */
@@ -89,6 +91,14 @@ public final class Table {
 
   List<Index> indexes() {
     return indexes;
+  }
+
+  /** The keys of its indexes, among which the time to live counts. */
+  Set<KeySchema> indexSchemas() {
+    Set<KeySchema> schemas = new HashSet<>();
+    indexes.forEach(index -> schemas.add(index.schema()));
+    expiry().ifPresent(schemas::add);
+    return schemas;
   }
 
   /** The order in which items expire; empty while time to live is disabled. */

@@ -8,6 +8,7 @@ import io.tern.node.items.ItemMachine;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.node.service.NodeContext;
 import io.tern.proto.dynamodb.ErrorBody;
 import io.tern.proto.tables.TableAnswer;
 import io.tern.proto.tables.TableFailure;
@@ -23,12 +24,15 @@ import java.util.concurrent.Executor;
  * A request on its way to the leader of the items. Only a leader on another node parses it again.
  */
 public final class TableCall {
-  static final LeaderCall<TableCall, TableAnswer> CALL =
+  /**
+   * The answer is a {@link TableAnswer}. It stays encoded while it waits, which takes far less
+   * memory.
+   */
+  static final LeaderCall<TableCall, ByteString> CALL =
       LeaderCall.of(
           "dynamodb.items",
           new Codec<>(call -> call.question().toByteString(), TableCall::parse),
-          new Codec<>(
-              TableAnswer::toByteString, bytes -> ItemCodec.parse(TableAnswer.parser(), bytes)),
+          new Codec<>(bytes -> bytes, bytes -> bytes),
           (term, call, _) -> term.leaderTask(Sequencer.class).submit(call));
 
   private final TableQuestion request;
@@ -72,12 +76,29 @@ public final class TableCall {
     return tables;
   }
 
-  /** Asks the leader. The future completes on that executor. */
-  public CompletableFuture<TableAnswer> send(PartitionRouter router, Executor home) {
+  /**
+   * Asks the leader, once there is memory for the answer. The future completes on that executor.
+   */
+  public CompletableFuture<TableAnswer> send(NodeContext node, Executor home) {
+    long bytes = operation.answerBytes();
+    return bytes == 0
+        ? ask(node.router(), home)
+        : node.memory()
+            .tables()
+            .run(
+                "table " + tables.getFirst().id(),
+                "answers",
+                bytes,
+                home,
+                () -> ask(node.router(), home));
+  }
+
+  private CompletableFuture<TableAnswer> ask(PartitionRouter router, Executor home) {
     return router
         .ask(ItemMachine.PARTITION, CALL, this)
         .whenCompleteAsync((_, _) -> {}, home)
-        .thenApply(answer -> {
+        .thenApply(encoded -> {
+          TableAnswer answer = ItemCodec.parse(TableAnswer.parser(), encoded);
           if (answer.hasFailure()) {
             throw error(answer.getFailure());
           }

@@ -11,7 +11,9 @@ import io.tern.node.items.ItemCodec;
 import io.tern.node.items.ItemMachine;
 import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.service.NodeContext;
+import io.tern.proto.dynamodb.DescribeTableRequest;
 import io.tern.proto.tables.TableDefinition;
+import io.tern.proto.tables.TableQuestion;
 import io.tern.state.Logic;
 import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -131,10 +133,25 @@ public final class TableDirectory {
         (table, revision) -> {
           TableDefinition.Builder next = table.definition().toBuilder();
           change.accept(next);
-          return new Edit<>(
-              new PutResource(name.key(), revision, attributes(next.build())),
-              new Table(next.build()));
+          Table changed = new Table(next.build());
+          return checkIndexes(table, changed, caller.home())
+              .thenApply(_ ->
+                  new Edit<>(
+                      new PutResource(name.key(), revision, attributes(changed.definition())),
+                      changed));
         });
+  }
+
+  /** Asks the leader of the items whether new indexes fit. */
+  private CompletableFuture<?> checkIndexes(Table current, Table proposed, Executor home) {
+    return current.indexSchemas().containsAll(proposed.indexSchemas())
+        ? CompletableFuture.completedFuture(null)
+        : TableCall.of(
+                TableQuestion.newBuilder()
+                    .setDescribe(DescribeTableRequest.getDefaultInstance())
+                    .setCheckIndexes(true))
+            .on(List.of(proposed))
+            .send(node, home);
   }
 
   /**
@@ -148,18 +165,20 @@ public final class TableDirectory {
         name,
         (table, revision) -> {
           check.accept(table);
-          return new Edit<>(
-              new PutResource(name.key(), revision, ServiceDefinitions.removal(table.id())), table);
+          return CompletableFuture.completedFuture(
+              new Edit<>(
+                  new PutResource(name.key(), revision, ServiceDefinitions.removal(table.id())),
+                  table));
         });
   }
 
   private CompletableFuture<Table> replace(
-      Caller caller, TableName name, BiFunction<Table, Long, Edit<Table>> edit) {
+      Caller caller, TableName name, BiFunction<Table, Long, CompletableFuture<Edit<Table>>> edit) {
     return edits.edit(
         caller,
         () ->
             upToDate(caller.home())
-                .thenApply(_ -> {
+                .thenCompose(_ -> {
                   ResourceDefinition current =
                       mirror.resource(name.key()).orElseThrow(name::notFound);
                   return edit.apply(parse(current), current.revision());

@@ -7,7 +7,6 @@ import io.tern.proto.dynamodb.AttributeValue;
 import io.tern.proto.tables.StoredItem;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -40,23 +39,36 @@ final class TableItems {
 
   private final NavigableMap<String, Item> byKey = new TreeMap<>();
 
-  /** Each is ordered by the key of the index, and then by that of the table. */
-  private final Map<KeySchema, NavigableMap<String, Item>> indexes = new HashMap<>();
+  /** An index is always counted, but built only when it is used. */
+  private static final class Index {
+    int entries;
+    long bytes;
+
+    /** Ordered by the key of the index, and then by that of the table. */
+    @Nullable NavigableMap<String, Item> built;
+  }
+
+  private final Map<KeySchema, Index> indexes = new HashMap<>();
 
   private long nextSlot;
   private long heldBytes;
   private long billedBytes;
 
-  /** Builds and discards indexes, so that they are those of this definition. */
+  /** Makes its indexes those of this definition. */
   void follow(Table table) {
-    Set<KeySchema> wanted = new HashSet<>();
-    table.indexes().forEach(index -> wanted.add(index.schema()));
-    table.expiry().ifPresent(wanted::add);
+    follow(table.indexSchemas());
+  }
+
+  Set<KeySchema> indexSchemas() {
+    return Set.copyOf(indexes.keySet());
+  }
+
+  void follow(Set<KeySchema> wanted) {
     if (wanted.equals(indexes.keySet())) {
       return;
     }
     indexes.clear();
-    wanted.forEach(schema -> indexes.put(schema, new TreeMap<>()));
+    wanted.forEach(schema -> indexes.put(schema, new Index()));
     heldBytes = 0;
     billedBytes = 0;
     byKey.values().forEach(item -> account(item, true));
@@ -67,8 +79,41 @@ final class TableItems {
   }
 
   /** An index of the definition that it follows. */
-  NavigableMap<String, Item> by(KeySchema index) {
-    return Collections.unmodifiableNavigableMap(Objects.requireNonNull(indexes.get(index)));
+  NavigableMap<String, Item> by(KeySchema schema) {
+    Index index = index(schema);
+    if (index.built == null) {
+      index.built = new TreeMap<>();
+      for (Item item : byKey.values()) {
+        String indexKey = schema.keyOf(item.attributes());
+        if (indexKey != null) {
+          index.built.put(indexKey + item.key(), item);
+        }
+      }
+    }
+    return Collections.unmodifiableNavigableMap(index.built);
+  }
+
+  int entries(KeySchema schema) {
+    return index(schema).entries;
+  }
+
+  /** The memory that {@link #by} would add. */
+  long bytesToBuild(KeySchema schema) {
+    Index index = index(schema);
+    return index.built == null ? index.bytes : 0;
+  }
+
+  /** The memory of its items, and of the indexes that are built. */
+  long residentBytes() {
+    return heldBytes - indexes.keySet().stream().mapToLong(this::bytesToBuild).sum();
+  }
+
+  void discardBuiltIndexes() {
+    indexes.values().forEach(index -> index.built = null);
+  }
+
+  private Index index(KeySchema schema) {
+    return Objects.requireNonNull(indexes.get(schema));
   }
 
   /** The attributes of an item; empty if there is none. */
@@ -92,11 +137,18 @@ final class TableItems {
   private void account(Item item, boolean isAdded) {
     long bytes = item.heldBytes();
     Map<String, AttributeValue> attributes = indexes.isEmpty() ? Map.of() : item.attributes();
-    for (Map.Entry<KeySchema, NavigableMap<String, Item>> index : indexes.entrySet()) {
-      String indexKey = index.getKey().keyOf(attributes);
+    for (Map.Entry<KeySchema, Index> each : indexes.entrySet()) {
+      String indexKey = each.getKey().keyOf(attributes);
       if (indexKey != null) {
-        index.getValue().compute(indexKey + item.key(), (_, _) -> isAdded ? item : null);
-        bytes += (long) TableLimits.INDEX_OVERHEAD_BYTES + indexKey.length() + item.key().length();
+        Index index = each.getValue();
+        if (index.built != null) {
+          index.built.compute(indexKey + item.key(), (_, _) -> isAdded ? item : null);
+        }
+        long entryBytes =
+            (long) TableLimits.INDEX_OVERHEAD_BYTES + indexKey.length() + item.key().length();
+        index.entries += isAdded ? 1 : -1;
+        index.bytes += isAdded ? entryBytes : -entryBytes;
+        bytes += entryBytes;
       }
     }
     heldBytes += isAdded ? bytes : -bytes;
@@ -108,7 +160,7 @@ final class TableItems {
     return nextSlot;
   }
 
-  /** An estimate of its memory, which the size limits apply to. */
+  /** An estimate of its memory with all indexes built, which the size limits apply to. */
   long heldBytes() {
     return heldBytes;
   }

@@ -32,6 +32,17 @@ public final class TableLimits {
   /** A query or scan ends when it has read this much. */
   static final int PAGE_BYTES = 1 << 20;
 
+  /**
+   * It also ends when its items take this much heap once parsed, as long lists of small values do.
+   */
+  static final long PARSED_PAGE_BYTES = 8L << 20;
+
+  /** What is reserved for an encoded page, which may end with an item of the largest size. */
+  static final long PAGE_ANSWER_BYTES = 2L << 20;
+
+  /** What is reserved for an answer that may have an item. */
+  static final long ITEM_ANSWER_BYTES = 400L << 10;
+
   /** It also ends when its filter may have looked at this much, so that others get their turn. */
   static final long FILTERED_BYTES = 256L << 20;
 

@@ -23,6 +23,8 @@ final class TableUpkeep {
       if (id == Transaction.TOKENS.id()) {
         expire(store, Transaction.TOKENS, wallMillis / 1_000);
       } else if (table != null) {
+        // From here on its indexes count towards the limit of all tables.
+        var _ = store.items(table);
         expired += expire(store, table, wallMillis / 1_000);
       } else if (store.pendingWrites() < TableLimits.UPKEEP_DELETIONS) {
         store.drop(id);
@@ -36,7 +38,7 @@ final class TableUpkeep {
     String to = Values.sortable(Values.number(nowSeconds));
     List<Item> due =
         table.expiry().stream()
-            .flatMap(expiry -> store.items(table).by(expiry).subMap(from, to).values().stream())
+            .flatMap(expiry -> store.index(table, expiry).subMap(from, to).values().stream())
             .limit(TableLimits.UPKEEP_DELETIONS - store.pendingWrites())
             .toList();
     due.forEach(item -> store.write(table, item.key(), Map.of()));

@@ -79,8 +79,15 @@ final class Transaction implements ItemOperation {
         || rememberToken(tables.getFirst().name(), store, wallMillis / 1_000)) {
       Map<Table, Double> units = new TreeMap<>(Comparator.comparing(table -> table.name().arn()));
       List<CancellationReason> reasons = new ArrayList<>();
+      long returnedBytes = 0;
       for (int i = 0; i < actions.size(); i++) {
-        reasons.add(perform(actions.get(i), tables.get(i), keys.get(i), store, units));
+        CancellationReason reason =
+            perform(actions.get(i), tables.get(i), keys.get(i), store, units);
+        reasons.add(
+            returnedBytes < TableLimits.PARSED_PAGE_BYTES
+                ? reason
+                : reason.toBuilder().clearItem().build());
+        returnedBytes += reason.getSerializedSize() + Values.overheadBytes(reason.getItemMap());
       }
       if (reasons.stream().anyMatch(CancellationReason::hasMessage)) {
         throw DynamoError.TRANSACTION_CANCELED
@@ -94,6 +101,11 @@ final class Transaction implements ItemOperation {
               .ifPresent(result::addConsumedCapacity));
     }
     return TableAnswer.newBuilder().setTransaction(result).build();
+  }
+
+  @Override
+  public long answerBytes() {
+    return actions.stream().mapToLong(ItemWrite::answerBytes).sum();
   }
 
   private List<String> checkedKeys(List<Table> tables) {

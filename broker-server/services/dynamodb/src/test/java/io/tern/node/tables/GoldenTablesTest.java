@@ -62,7 +62,7 @@ class GoldenTablesTest {
     }
     Table table = ItemStoreTest.table(7);
     for (TableItems.Item item :
-        new ItemStore(replica.rows(), TestReplica.keyring(1)).items(table).byKey().values()) {
+        new ItemStore(replica.rows(), TestReplica.keyring(1), 0).items(table).byKey().values()) {
       assertThat(table.schema().keyOf(item.attributes())).isEqualTo(item.key());
       text.append("item\n");
       new TreeMap<>(item.attributes())

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.tern.node.expressions.Requests;
 import io.tern.node.items.ItemMachine;
 import io.tern.proto.dynamodb.AttributeDefinition;
+import io.tern.proto.dynamodb.DescribeTableRequest;
 import io.tern.proto.dynamodb.ItemPage;
 import io.tern.proto.dynamodb.KeySchemaElement;
 import io.tern.proto.dynamodb.PutItemRequest;
@@ -21,6 +22,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +69,7 @@ class ItemStoreTest {
   }
 
   private ItemStore load(int keys) {
-    return new ItemStore(replica.rows(), TestReplica.keyring(keys));
+    return new ItemStore(replica.rows(), TestReplica.keyring(keys), 0);
   }
 
   private static List<String> keys(ItemStore store, Table table) {
@@ -184,5 +187,75 @@ class ItemStoreTest {
 
     assertThat(page.getScannedCount()).isBetween(1, 20);
     assertThat(page.getLastEvaluatedKeyMap()).containsOnlyKeys("k");
+  }
+
+  @Test
+  void anIndexThatDoesNotFitIsRefused() {
+    ItemStore store = load(0);
+    fillWithLongKeys(store, TABLE, 1_500);
+    store.checkIndexes(indexed(TABLE, 1));
+    long before = store.items(indexed(TABLE, 1)).heldBytes();
+
+    TableCall check =
+        TableCall.of(
+            TableQuestion.newBuilder()
+                .setDescribe(DescribeTableRequest.getDefaultInstance())
+                .setCheckIndexes(true));
+    assertThat(check.on(List.of(indexed(TABLE, 5))).run(store, 0).getFailure().getOwn())
+        .isEqualTo("LIMIT_EXCEEDED");
+    assertThat(store.tables().values()).extracting(TableItems::heldBytes).containsExactly(before);
+  }
+
+  @Test
+  void indexesThatWereAddedUncheckedTakeTurnsInMemory() {
+    ItemStore store = load(0);
+    List<Table> tables = List.of(table(1), table(2));
+    tables.forEach(table -> fillWithLongKeys(store, table, 2_500));
+
+    for (Table table : tables) {
+      Table indexed = indexed(table, 5);
+      for (Table.Index index : indexed.indexes()) {
+        assertThat(store.index(indexed, index.schema()).size()).isEqualTo(2_500);
+        assertThat(store.residentBytes()).isLessThanOrEqualTo(TableLimits.TOTAL_BYTES);
+      }
+    }
+  }
+
+  @Test
+  void aPageOfManySmallValuesEndsEarly() {
+    ItemStore store = load(0);
+    for (int i = 0; i < 15; i++) {
+      put(store, TABLE, "k" + i, ",'a':{'L':[" + "{'M':{}},".repeat(5_000) + "{'N':'1'}]}");
+    }
+
+    ItemPage page =
+        new ItemSearch(ScanRequest.getDefaultInstance()).run(List.of(TABLE), store, 0).getPage();
+
+    assertThat(page.getCount()).isBetween(1, 10);
+    assertThat(page.getLastEvaluatedKeyMap()).containsOnlyKeys("k");
+  }
+
+  private static void fillWithLongKeys(ItemStore store, Table table, int items) {
+    String indexKeys =
+        IntStream.range(0, 5)
+            .mapToObj(i -> ",'a" + i + "':{'S':'x'}")
+            .collect(Collectors.joining());
+    for (int i = 0; i < items; i++) {
+      assertThat(put(store, table, i + "k".repeat(2_000), indexKeys).hasFailure()).isFalse();
+    }
+  }
+
+  /** With indexes on the attributes a0, a1 and so on. */
+  private static Table indexed(Table table, int indexes) {
+    TableDefinition.Builder next = table.definition().toBuilder();
+    for (int i = 0; i < indexes; i++) {
+      next.getDescriptionBuilder()
+          .addAttributeDefinitions(
+              AttributeDefinition.newBuilder().setAttributeName("a" + i).setAttributeType("S"))
+          .addGlobalSecondaryIndexesBuilder()
+          .addKeySchemaBuilder()
+          .setAttributeName("a" + i);
+    }
+    return new Table(next.build());
   }
 }

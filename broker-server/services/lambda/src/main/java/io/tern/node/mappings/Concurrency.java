@@ -2,21 +2,26 @@ package io.tern.node.mappings;
 
 import io.tern.node.config.WallClock;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * How many calls the mapping of a queue makes at once. The limit grows while all calls are busy and
  * the last one has succeeded, and is halved by a failure.
  */
 final class Concurrency {
-  private final CallBudget budget;
+  private final AtomicInteger nodeCalls;
   private final WallClock clock;
   private int limit = MappingLimits.FIRST_CONCURRENCY;
   private int running;
+  private int waitingForMemory;
   private boolean mayGrow = true;
   private long grewNanos;
 
-  Concurrency(CallBudget budget, WallClock clock) {
-    this.budget = budget;
+  /**
+   * @param nodeCalls counts the calls of all mappings of queues on the node
+   */
+  Concurrency(AtomicInteger nodeCalls, WallClock clock) {
+    this.nodeCalls = nodeCalls;
     this.clock = clock;
     this.grewNanos = clock.monotonicNanos();
   }
@@ -29,7 +34,9 @@ final class Concurrency {
   }
 
   synchronized boolean tryBegin(int maximum) {
-    if (running >= maximum || !budget.hasRoom(running == 0)) {
+    if (running >= maximum
+        || waitingForMemory > 0
+        || (running > 0 && nodeCalls.get() >= MappingLimits.NODE_CONCURRENCY)) {
       return false;
     }
     long nowNanos = clock.monotonicNanos();
@@ -58,6 +65,18 @@ final class Concurrency {
 
   synchronized void end() {
     running--;
+    nodeCalls.decrementAndGet();
+    notifyAll();
+  }
+
+  /** Counts a batch that has its messages, as opposed to a poll that waits for some. */
+  void started() {
+    nodeCalls.incrementAndGet();
+  }
+
+  /** No call begins while a batch waits for memory. */
+  synchronized void waitsForMemory(boolean waits) {
+    waitingForMemory += waits ? 1 : -1;
     notifyAll();
   }
 }

@@ -32,8 +32,10 @@ public final class MappingLimits {
   /** Calls of all queues on a node, beyond which each mapping has only one. */
   static final int NODE_CONCURRENCY = 512;
 
-  /** The events of all queues on a node take at most the heap divided by this. */
-  static final int HEAP_DIVISOR = 16;
+  /**
+   * Messages that wait for memory are hidden for at least this long, and again after a third of it.
+   */
+  static final long WAITING_HIDDEN_MILLIS = 30_000;
 
   /** How often a leader compares its pollers with the catalogue, if no request tells it to. */
   static final long FOLLOW_MILLIS = 1_000;

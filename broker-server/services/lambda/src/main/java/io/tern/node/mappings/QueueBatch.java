@@ -2,20 +2,29 @@ package io.tern.node.mappings;
 
 import io.tern.node.api.Failures;
 import io.tern.node.config.RandomIds;
+import io.tern.node.memory.Reservation;
 import io.tern.node.outbound.FunctionClient;
-import io.tern.node.sqs.Consuming.Received;
+import io.tern.node.queues.HeldMessage;
+import io.tern.node.queues.ReceivedMessages;
+import io.tern.proto.sqs.Message;
 import io.tern.state.Arn;
 import io.tern.state.Command;
 import io.tern.state.Command.QueueCommand;
-import io.tern.state.QueueId;
+import io.tern.state.Delivery;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -25,21 +34,32 @@ import java.util.function.Function;
 final class QueueBatch {
   private static final long LEAST_TIMEOUT_MILLIS = 1_000;
 
-  /**
-   * @param group empty unless the queue is a FIFO queue
-   */
-  private record Item(
-      QueueId part, long number, int receiveCount, String group, EventRecord event) {
+  /** Copies of a message in the heap during a call: its event, the payload and the request. */
+  private static final int COPIES = 3;
+
+  /** What an event has beside the message's content. */
+  private static final int METADATA_BYTES = 512;
+
+  private record Item(HeldMessage message) {
     QueueCommand delete() {
-      return new Command.DeleteMessage(part, number, receiveCount);
+      Delivery delivery = message.delivery();
+      return new Command.DeleteMessage(message.part(), delivery.number(), delivery.receiveCount());
     }
 
     QueueCommand hide(long millis) {
-      return new Command.ChangeVisibility(part, number, receiveCount, millis);
+      Delivery delivery = message.delivery();
+      return new Command.ChangeVisibility(
+          message.part(), delivery.number(), delivery.receiveCount(), millis);
+    }
+
+    long heapBytes() {
+      return (long) COPIES * (message.contentBytes() + METADATA_BYTES);
     }
   }
 
   private final Mapping mapping;
+  private final EventFilter filter;
+  private final Reservation memory;
   private final QueueDefinition queue;
   private final QueuePoller.Ports ports;
   private final QueuePoller.Shared shared;
@@ -50,14 +70,24 @@ final class QueueBatch {
   /** The FIFO groups of which a message stays in the queue, so that later ones must stay too. */
   private final Set<String> blocked = new HashSet<>();
 
-  private long bytes;
+  /** The events of the first waiting messages. Memory is reserved for exactly these. */
+  private final Map<Item, EventRecord> events = new HashMap<>();
+
+  private long renewalNanos;
+  private boolean hasWaited;
 
   QueueBatch(
-      Mapping mapping, QueueDefinition queue, QueuePoller.Ports ports, QueuePoller.Shared shared) {
+      Mapping mapping,
+      QueueDefinition queue,
+      EventFilter filter,
+      QueuePoller.Ports ports,
+      QueuePoller.Shared shared) {
     this.mapping = mapping;
     this.queue = queue;
     this.ports = ports;
     this.shared = shared;
+    this.filter = filter;
+    this.memory = ports.memory().reservation(mapping.uuid(), mapping.function(), shared.health());
     this.visibilityMillis =
         1_000 * QueueAttributes.number(queue.attributes(), QueueAttributes.VISIBILITY_TIMEOUT);
     this.timeoutMillis =
@@ -76,34 +106,113 @@ final class QueueBatch {
 
   /** How many more messages it takes. */
   int room() {
-    return bytes >= EventRecord.CALL_BYTES
+    return waiting.stream().mapToLong(this::callBytes).sum() >= EventRecord.CALL_BYTES
         ? 0
         : mapping.configuration().getBatchSize() - waiting.size();
   }
 
-  void add(Received message) {
-    String group =
-        Arn.isFifo(queue.name().name())
-            ? message.message().getAttributesOrDefault("MessageGroupId", "")
-            : "";
-    EventRecord event = EventRecord.of(mapping, message.message());
-    waiting.add(new Item(message.part(), message.number(), message.receiveCount(), group, event));
-    bytes += event.bytes();
-    ports.budget().take(0, event.bytes());
+  /**
+   * Takes the messages of a receive, and reads them if there is room. It is also called without
+   * any, so that a batch gives way to others while it waits for the end of its window.
+   */
+  void add(List<HeldMessage> messages) {
+    messages.forEach(message -> waiting.add(new Item(message)));
+    long bytes = heapBytes(waiting);
+    if (bytes > 0 && bytes <= memory.mostBytes() && memory.tryReserve(bytes)) {
+      load(waiting.stream().filter(item -> !events.containsKey(item)).toList());
+    } else {
+      unload();
+    }
+    if (events.isEmpty()) {
+      memory.close();
+    }
   }
 
-  /** Deletes messages that match no filter. */
-  void discard(List<Received> messages) {
-    var _ =
-        execute(
-            messages,
-            each -> new Command.DeleteMessage(each.part(), each.number(), each.receiveCount()));
-    count(MappingMetric.FILTERED, messages.size());
+  /** Makes the events, and deletes the messages that match no filter. */
+  private void load(List<Item> items) {
+    List<Item> filtered = new ArrayList<>();
+    Set<Item> gone = new HashSet<>();
+    for (Item item : items) {
+      Message message = read(item.message()).orElse(null);
+      if (message == null) {
+        gone.add(item);
+      } else if (filter.accepts(() -> EventRecord.forFilters(mapping, message))) {
+        events.put(item, EventRecord.of(mapping, message));
+      } else {
+        filtered.add(item);
+      }
+    }
+    gone.addAll(filtered);
+    waiting.removeIf(gone::contains);
+    var _ = execute(filtered, Item::delete);
+    count(MappingMetric.FILTERED, filtered.size());
+  }
+
+  private Optional<Message> read(HeldMessage held) {
+    return held.read()
+        .map(whole -> new ReceivedMessages.Messages(held.part(), List.of(whole)))
+        .map(found ->
+            ports.consuming().renderAll(queue, mapping.region(), found).getFirst().message());
+  }
+
+  private void unload() {
+    events.clear();
+    waiting.forEach(item -> item.message().unload());
+  }
+
+  /** Waits for the memory of the next call, and reads its messages. */
+  private void loadNextCall() throws InterruptedException {
+    unload();
+    memory.close();
+    Set<Item> next = Set.copyOf(nextCall());
+    hasWaited = false;
+    shared.concurrency().waitsForMemory(true);
+    try {
+      if (!memory.reserve(heapBytes(next), this::keepWaiting)) {
+        return;
+      }
+    } finally {
+      shared.concurrency().waitsForMemory(false);
+    }
+    if (hasWaited) {
+      hideAgain(hiddenMillis());
+    }
+    load(waiting.stream().filter(next::contains).toList());
+  }
+
+  /** Keeps the messages hidden, so that a wait for memory uses up none of their receives. */
+  private boolean keepWaiting() {
+    long nowNanos = ports.clock().monotonicNanos();
+    if (!hasWaited || nowNanos - renewalNanos >= 0) {
+      hasWaited = true;
+      renewalNanos =
+          nowNanos + TimeUnit.MILLISECONDS.toNanos(MappingLimits.WAITING_HIDDEN_MILLIS / 3);
+      hideAgain(MappingLimits.WAITING_HIDDEN_MILLIS);
+    }
+    return hasWork();
+  }
+
+  private boolean hasWork() {
+    return !waiting.isEmpty() && mapping.function().equals(shared.function().get());
+  }
+
+  private static long heapBytes(Collection<Item> items) {
+    return items.stream().mapToLong(Item::heapBytes).sum();
+  }
+
+  /** A lower bound until the message has been read. */
+  private long callBytes(Item item) {
+    EventRecord event = events.get(item);
+    return event == null ? item.message().contentBytes() : event.bytes();
+  }
+
+  private EventRecord event(Item item) {
+    return Objects.requireNonNull(events.get(item));
   }
 
   /** Goes on in a thread of its own, and ends the call that its poller has begun. */
   void start() {
-    ports.budget().take(1, 0);
+    shared.concurrency().started();
     Thread.ofVirtual()
         .name("mapping-call")
         .start(() -> {
@@ -112,7 +221,7 @@ final class QueueBatch {
           } catch (InterruptedException | RuntimeException failure) {
             shared.status().failed("Updating the queue: " + Failures.told(failure).getMessage());
           } finally {
-            ports.budget().take(-1, -bytes);
+            memory.close();
             shared.concurrency().end();
           }
         });
@@ -124,57 +233,78 @@ final class QueueBatch {
    */
   private void run() throws InterruptedException {
     long pausedMillis = 0;
-    while (!waiting.isEmpty() && mapping.function().equals(shared.function().get())) {
-      List<Item> items = waiting.subList(0, nextCallSize());
-      CallOutcome outcome = call(items);
-      if (outcome.ran()) {
-        settle(items, outcome);
-      } else if (pausedMillis < timeoutMillis) {
+    while (hasWork()) {
+      if (!events.containsKey(waiting.getFirst())) {
+        loadNextCall();
+        continue;
+      }
+      if (!call(nextCall())) {
+        if (pausedMillis >= timeoutMillis) {
+          return;
+        }
         long pauseMillis =
             Math.clamp(
                 pausedMillis, MappingLimits.FIRST_PAUSE_MILLIS, MappingLimits.LONGEST_PAUSE_MILLIS);
         pauseMillis = Math.min(pauseMillis, timeoutMillis - pausedMillis);
         Thread.sleep(pauseMillis);
         pausedMillis += pauseMillis;
-      } else {
-        return;
       }
-      hideAgain();
+      hideAgain(hiddenMillis());
     }
     var _ = execute(waiting, item -> item.hide(0));
   }
 
-  private int nextCallSize() {
-    int size = 1;
-    long callBytes = waiting.getFirst().event().bytes();
-    for (; size < waiting.size(); size++) {
-      callBytes += waiting.get(size).event().bytes();
-      if (callBytes > EventRecord.CALL_BYTES) {
+  /**
+   * A view of the first messages that fit one payload and one reservation; of those that are read,
+   * if any are.
+   */
+  private List<Item> nextCall() {
+    int size = 0;
+    long callBytes = 0;
+    long heapBytes = 0;
+    for (Item item : waiting) {
+      callBytes += callBytes(item);
+      heapBytes += item.heapBytes();
+      boolean fitsMemory =
+          events.isEmpty() ? heapBytes <= memory.mostBytes() : events.containsKey(item);
+      if (size > 0 && (callBytes > EventRecord.CALL_BYTES || !fitsMemory)) {
         break;
       }
+      size++;
     }
-    return size;
+    return waiting.subList(0, size);
   }
 
-  private CallOutcome call(List<Item> items) throws InterruptedException {
-    List<EventRecord> events = items.stream().map(Item::event).toList();
+  /** Returns whether the function has run. */
+  private boolean call(List<Item> items) throws InterruptedException {
+    List<EventRecord> records = items.stream().map(this::event).toList();
     CallOutcome outcome =
-        ports.functions().call(mapping, events, RandomIds.next().toString(), timeoutMillis);
-    boolean failedEntirely = events.stream().allMatch(each -> outcome.failed().contains(each.id()));
+        ports.functions().call(mapping, records, RandomIds.next().toString(), timeoutMillis);
+    boolean failedEntirely =
+        records.stream().allMatch(each -> outcome.failed().contains(each.id()));
     shared.concurrency().learn(outcome, failedEntirely);
     if (failedEntirely) {
       shared.status().failed(FunctionCalls.sentence(outcome.problem()));
     } else if (!outcome.failed().isEmpty()) {
       shared.status().report(FunctionCalls.sentence(outcome.problem()));
     }
-    return outcome;
+    if (outcome.ran()) {
+      settle(items, outcome);
+    }
+    if (failedEntirely) {
+      unload();
+      memory.failed();
+    } else {
+      shared.health().succeeded();
+    }
+    return outcome.ran();
   }
 
   /** Deletes what has succeeded, and removes all these items from the batch. */
   private void settle(List<Item> items, CallOutcome outcome) {
     List<Item> processed = new ArrayList<>();
     for (Item item : items) {
-      if (!stays(item, outcome.failed().contains(item.event().id()))) {
+      if (!stays(item, outcome.failed().contains(event(item).id()))) {
         processed.add(item);
       }
     }
@@ -186,10 +316,13 @@ final class QueueBatch {
     }
   }
 
-  /** Gives the next call its full time. A message that has become visible meanwhile is left out. */
-  private void hideAgain() {
+  /**
+   * Hides the messages for so long from now. A message that has become visible meanwhile is left
+   * out.
+   */
+  private void hideAgain(long millis) {
     List<Item> items = waiting.stream().filter(item -> !stays(item, false)).toList();
-    List<Reply> replies = execute(items, item -> item.hide(hiddenMillis()));
+    List<Reply> replies = execute(items, item -> item.hide(millis));
     waiting.clear();
     for (int i = 0; i < items.size(); i++) {
       if (!stays(items.get(i), !(replies.get(i) instanceof Reply.Done))) {
@@ -200,10 +333,11 @@ final class QueueBatch {
 
   /** Whether the message stays in the queue. Called in the order of the messages. */
   private boolean stays(Item item, boolean hasFailed) {
-    if (hasFailed && !item.group().isEmpty()) {
-      blocked.add(item.group());
+    String group = item.message().group();
+    if (hasFailed && Arn.isFifo(queue.name().name())) {
+      blocked.add(group);
     }
-    return hasFailed || blocked.contains(item.group());
+    return hasFailed || blocked.contains(group);
   }
 
   private <T> List<Reply> execute(List<T> messages, Function<T, QueueCommand> command) {

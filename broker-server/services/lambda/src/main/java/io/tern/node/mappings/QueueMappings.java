@@ -1,7 +1,6 @@
 package io.tern.node.mappings;
 
 import io.tern.disk.PeekedRows;
-import io.tern.node.config.HeapBudget;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The mappings of queues on a node. Each runs at the leader of its queue's first partition. */
 final class QueueMappings implements Tenant {
@@ -49,10 +49,16 @@ final class QueueMappings implements Tenant {
 
   /** No poller starts before this. */
   void start(Consuming consuming, FunctionClient client, FunctionCalls functions) {
-    CallBudget budget =
-        new CallBudget(HeapBudget.ofThisNode().heapBytes() / MappingLimits.HEAP_DIVISOR);
+
     ports.complete(
-        new QueuePoller.Ports(queues, consuming, client, functions, budget, node.clock()));
+        new QueuePoller.Ports(
+            queues,
+            consuming,
+            client,
+            functions,
+            node.memory().connectors(),
+            new AtomicInteger(),
+            node.clock()));
   }
 
   @Override

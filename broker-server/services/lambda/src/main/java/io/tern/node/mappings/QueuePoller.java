@@ -2,21 +2,21 @@ package io.tern.node.mappings;
 
 import io.tern.node.api.Failures;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.outbound.FunctionClient;
+import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.QueueCounts;
 import io.tern.node.queues.QueueRouter;
-import io.tern.node.queues.ReceiveRequest;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.Consuming;
-import io.tern.node.sqs.Consuming.Received;
 import io.tern.proto.lambda.ScalingConfig;
-import io.tern.protocols.TernException;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -36,7 +36,8 @@ final class QueuePoller {
       Consuming consuming,
       FunctionClient client,
       FunctionCalls functions,
-      CallBudget budget,
+      MemoryShare memory,
+      AtomicInteger calls,
       WallClock clock) {}
 
   /**
@@ -44,7 +45,11 @@ final class QueuePoller {
    *
    * @param function the one that may be called now, or empty
    */
-  record Shared(Concurrency concurrency, QueueStatus status, AtomicReference<String> function) {}
+  record Shared(
+      Concurrency concurrency,
+      DeliveryHealth health,
+      QueueStatus status,
+      AtomicReference<String> function) {}
 
   private final Mapping mapping;
   private final QueueDefinition queue;
@@ -111,10 +116,10 @@ final class QueuePoller {
     try {
       while (!isStopped) {
         shared.concurrency().begin(maximum);
-        QueueBatch batch = new QueueBatch(mapping, queue, ports, shared);
+        QueueBatch batch = new QueueBatch(mapping, queue, filter, ports, shared);
         boolean isFilled = false;
         try {
-          isFilled = fill(batch, filter);
+          isFilled = fill(batch);
         } finally {
           // Also after a failure: it has to give back its messages and its share of the budget.
           batch.start();
@@ -129,19 +134,19 @@ final class QueuePoller {
   }
 
   /** Waits for a message, then for more until the window is over. False if a receive fails. */
-  private boolean fill(QueueBatch batch, EventFilter filter) throws InterruptedException {
+  private boolean fill(QueueBatch batch) throws InterruptedException {
     try {
       while (batch.isEmpty() && !isStopped) {
         long beganMillis = nowMillis();
-        if (!receive(batch, filter, POLL_MILLIS, mapping.windowMillis())) {
+        if (!receive(batch, POLL_MILLIS, mapping.windowMillis())) {
           idle(nowMillis() - beganMillis);
         }
       }
       long endMillis = nowMillis() + mapping.windowMillis();
       for (long left = mapping.windowMillis();
-          left > 0 && batch.room() > 0 && ports.budget().hasRoom(true) && !isStopped;
+          left > 0 && batch.room() > 0 && !isStopped;
           left = endMillis - nowMillis()) {
-        if (!receive(batch, filter, Math.min(left, WINDOW_POLL_MILLIS), left)) {
+        if (!receive(batch, Math.min(left, WINDOW_POLL_MILLIS), left)) {
           Thread.sleep(Math.clamp(endMillis - nowMillis(), 0, MappingLimits.FIRST_PAUSE_MILLIS));
         }
       }
@@ -158,35 +163,20 @@ final class QueuePoller {
    * @param windowMillis how long the messages may still wait for others
    * @return whether there were any
    */
-  private boolean receive(QueueBatch batch, EventFilter filter, long waitMillis, long windowMillis)
+  private boolean receive(QueueBatch batch, long waitMillis, long windowMillis)
       throws InterruptedException {
     int most = Math.min(batch.room(), Limits.BATCH_ENTRIES);
     long hiddenMillis = Math.min(Limits.VISIBILITY_MILLIS, windowMillis + batch.hiddenMillis());
     CompletableFuture<ReceivedMessages> answer =
-        ports
-            .queues()
-            .receive(queue, new ReceiveRequest(queue.queue(), most, hiddenMillis, waitMillis, ""));
+        ports.queues().receive(queue, HeldMessage.request(queue, most, hiddenMillis, waitMillis));
     poll = answer;
     if (isStopped) {
       answer.cancel(false);
     }
     // Not interruptible: messages that arrive as it is stopped have to be given back.
-    List<Received> messages =
-        switch (answer.join()) {
-          case ReceivedMessages.Messages found ->
-              ports.consuming().renderAll(queue, mapping.region(), found);
-          case ReceivedMessages.Refused refused ->
-              throw new TernException(refused.code(), refused.detail());
-        };
-    List<Received> discarded = new ArrayList<>();
-    for (Received each : messages) {
-      if (filter.accepts(() -> EventRecord.forFilters(mapping, each.message()))) {
-        batch.add(each);
-      } else {
-        discarded.add(each);
-      }
-    }
-    batch.discard(discarded);
+    List<HeldMessage> messages = HeldMessage.of(ports.queues(), queue, answer.join());
+    poll = CompletableFuture.completedFuture(null);
+    batch.add(messages);
     return !messages.isEmpty();
   }
 

@@ -1,6 +1,7 @@
 package io.tern.node.mappings;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.partition.LeaderTask;
 import io.tern.proto.console.ReaderStats;
 import io.tern.state.PartitionId;
@@ -62,7 +63,8 @@ final class QueuePollers implements LeaderTask {
   private QueuePoller.Shared shared(Mapping mapping) {
     QueuePoller.Ports node = ports.resultNow();
     return new QueuePoller.Shared(
-        new Concurrency(node.budget(), node.clock()),
+        new Concurrency(node.calls(), node.clock()),
+        new DeliveryHealth(),
         new QueueStatus(mapping.uuid(), node.clock()),
         new AtomicReference<>(""));
   }

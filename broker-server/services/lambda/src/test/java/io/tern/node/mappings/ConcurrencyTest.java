@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.config.WallClock;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** How many calls the mapping of a queue gets. */
@@ -12,8 +13,8 @@ class ConcurrencyTest implements WallClock {
   private static final CallOutcome SUCCESS = new CallOutcome(Set.of(), true, 200, "", "");
   private static final CallOutcome THROTTLED = new CallOutcome(Set.of("a"), false, 429, "", "busy");
 
-  private final CallBudget budget = new CallBudget(1_000);
-  private final Concurrency concurrency = new Concurrency(budget, this);
+  private final AtomicInteger nodeCalls = new AtomicInteger();
+  private final Concurrency concurrency = new Concurrency(nodeCalls, this);
   private long nowMillis;
 
   @Override
@@ -44,12 +45,17 @@ class ConcurrencyTest implements WallClock {
   }
 
   @Test
-  void aMappingThatTakesTheNodesCallsOrMemoryLeavesOthersTheirFirstCall() {
+  void aMappingThatTakesTheNodesCallsLeavesOthersTheirFirstCall() {
     assertThat(begin(concurrency, 1_000, 600_000)).isEqualTo(MappingLimits.NODE_CONCURRENCY);
-    assertThat(begin(new Concurrency(budget, this), 1_000, 0)).isEqualTo(1);
+    assertThat(begin(new Concurrency(nodeCalls, this), 1_000, 0)).isEqualTo(1);
+  }
 
-    budget.take(-MappingLimits.NODE_CONCURRENCY, 600);
-    assertThat(begin(new Concurrency(budget, this), 1_000, 0)).isEqualTo(1);
+  @Test
+  void aMappingThatWaitsForMemoryReceivesNoMore() {
+    concurrency.waitsForMemory(true);
+    assertThat(begin(concurrency, 1_000, 1_000)).isZero();
+    concurrency.waitsForMemory(false);
+    assertThat(begin(concurrency, 5, 0)).isEqualTo(5);
   }
 
   /** How many calls begin in that time, if none ends. */
@@ -57,7 +63,7 @@ class ConcurrencyTest implements WallClock {
     int begun = 0;
     for (long end = nowMillis + forMillis; ; nowMillis += 100) {
       while (mapping.tryBegin(maximum)) {
-        budget.take(1, 0);
+        mapping.started();
         begun++;
       }
       if (nowMillis == end) {

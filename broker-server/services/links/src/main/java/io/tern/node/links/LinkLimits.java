@@ -14,11 +14,14 @@ final class LinkLimits {
   /** Batches that one link moves at the same time. */
   static final int LANES_OF_LINK = 8;
 
+  /** Lanes of all links of one remote on a node, beyond the first of each link. */
+  static final int LANES_OF_REMOTE = 32;
+
   /**
-   * Batches that a node holds for all links of one remote. Beyond them, a link moves one message at
-   * a time.
+   * Copies of a message in the heap while it crosses: itself, its encoding and the request or
+   * response.
    */
-  static final int BATCHES_OF_REMOTE = 32;
+  static final long COPIES = 4;
 
   /** What a batch aims at. It asks for as many messages as would fit if they were like the last. */
   static final int BATCH_BYTES = 1_048_576;
@@ -29,12 +32,12 @@ final class LinkLimits {
   /** Ten messages of the largest size, with room for the escapes of JSON. */
   static final int RESPONSE_BYTES = 32 * 1_048_576;
 
-  /** One for each link's long poll and one for its count, and one for each batch. */
-  static final int CONNECTIONS_TO_REMOTE = 2 * LINKS + BATCHES_OF_REMOTE;
+  /** One for each link's long poll and one for its count, and one for each further lane. */
+  static final int CONNECTIONS_TO_REMOTE = 2 * LINKS + LANES_OF_REMOTE;
 
   static final int POLL_SECONDS = 10;
 
-  /** How long a receive waits while the link is busy, and so holds a batch's place. */
+  /** How long a receive waits while the link is busy, and so holds a lane. */
   static final int BUSY_POLL_SECONDS = 1;
 
   static final long REQUEST_MILLIS = 15_000;

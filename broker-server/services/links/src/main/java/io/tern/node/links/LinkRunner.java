@@ -144,7 +144,10 @@ final class LinkRunner implements Tenant {
         try {
           RemoteClient remote = remotes.of(link.link().getRemote());
           LocalEnd end = new LocalEnd(local, node.mirror(), link.queue());
-          running.put(link.name(), RunningLink.start(link, end, remote, node.clock().real()));
+          running.put(
+              link.name(),
+              RunningLink.start(
+                  link, end, remote, node.memory().connectors(), node.clock().real()));
         } catch (LinkFailure failure) {
           LOG.debug("a link cannot start link={} problem={}", link.name(), failure.reason());
         }

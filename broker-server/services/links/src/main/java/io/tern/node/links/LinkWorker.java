@@ -1,6 +1,9 @@
 package io.tern.node.links;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.memory.MemoryShare;
+import io.tern.node.memory.Reservation;
 import io.tern.proto.sqs.Message;
 import io.tern.state.limits.Limits;
 import java.util.LinkedHashSet;
@@ -14,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +32,9 @@ final class LinkWorker {
   private final LinkDefinition definition;
   private final QueueEnd source;
   private final QueueEnd target;
-  private final Semaphore batches;
+  private final Semaphore remoteLanes;
+  private final MemoryShare share;
+  private final DeliveryHealth deliveries = new DeliveryHealth();
   private final WallClock clock;
   private final LinkHealth health;
   private final Semaphore moreLanes = new Semaphore(LinkLimits.LANES_OF_LINK - 1);
@@ -37,18 +43,26 @@ final class LinkWorker {
   private final SequencedSet<UUID> undeleted = new LinkedHashSet<>();
 
   /**
-   * @param batches shared by the links of one remote
+   * What a pull had no room for. It is reserved before the next receive, so that no further one is
+   * wasted.
+   */
+  private final AtomicLong lackedBytes = new AtomicLong();
+
+  /**
+   * @param remoteLanes shared by the links of one remote
    */
   LinkWorker(
       LinkDefinition definition,
       QueueEnd source,
       QueueEnd target,
-      Semaphore batches,
+      Semaphore remoteLanes,
+      MemoryShare share,
       WallClock clock) {
     this.definition = definition;
     this.source = source;
     this.target = target;
-    this.batches = batches;
+    this.remoteLanes = remoteLanes;
+    this.share = share;
     this.clock = clock;
     this.health = new LinkHealth(clock);
   }
@@ -68,14 +82,7 @@ final class LinkWorker {
     Backoff backoff = backoff();
     int most = 1;
     while (!isStopped()) {
-      boolean isBatch = most > 1 && batches.tryAcquire();
-      try {
-        most = Math.max(1, round(isBatch ? most : 1, backoff));
-      } finally {
-        if (isBatch) {
-          batches.release();
-        }
-      }
+      most = Math.max(1, round(most, backoff));
     }
   }
 
@@ -84,7 +91,7 @@ final class LinkWorker {
     if (!moreLanes.tryAcquire()) {
       return;
     }
-    if (!batches.tryAcquire()) {
+    if (!remoteLanes.tryAcquire()) {
       moreLanes.release();
       return;
     }
@@ -98,7 +105,7 @@ final class LinkWorker {
             }
           } finally {
             health.recovered();
-            batches.release();
+            remoteLanes.release();
             moreLanes.release();
           }
         });
@@ -106,43 +113,81 @@ final class LinkWorker {
 
   /** Receives and moves once. Returns how many messages to ask for next, or 0 if none came. */
   private int round(int most, Backoff backoff) {
-    try {
-      long beganNanos = clock.monotonicNanos();
-      List<Message> received =
-          source.receive(most, most > 1 ? LinkLimits.BUSY_POLL_SECONDS : LinkLimits.POLL_SECONDS);
-      health.recovered();
-      if (received.isEmpty()) {
-        // A server without long polls must not be asked in a tight loop.
-        if (clock.monotonicNanos() - beganNanos
-            < TimeUnit.MILLISECONDS.toNanos(LinkLimits.FIRST_PAUSE_MILLIS)) {
-          backoff.pause();
-        }
-        return 0;
-      }
-      int next = batchSize(received);
-      if (most > 1 && received.size() >= most) {
-        addLane(next);
-      }
-      backoff.reset();
-      if (!transfer(received)) {
-        backoff.pause();
-      }
-      return next;
+    String destination =
+        definition.isPull() ? "local queues" : "remote " + definition.link().getRemote();
+    Round round = new Round(0, true);
+    try (Reservation memory =
+        share.reservation("link " + definition.name(), destination, deliveries)) {
+      round = move(most, memory, backoff);
     } catch (LinkFailure failure) {
       health.failed(failure.reason());
+    } catch (InterruptedException _) {
+      stopped.countDown();
     } catch (RuntimeException bug) {
       LOG.error("a link failed link={}", definition.name(), bug);
       health.failed("an internal error; see the node's log");
     }
-    backoff.pause();
-    return 0;
+    if (round.needsPause()) {
+      backoff.pause();
+    }
+    return round.next();
   }
 
-  private boolean transfer(List<Message> received) {
+  private record Round(int next, boolean needsPause) {}
+
+  private Round move(int most, Reservation memory, Backoff backoff)
+      throws LinkFailure, InterruptedException {
+    long beganNanos = clock.monotonicNanos();
+    List<SourceMessage> received = receive(most, memory);
+    health.recovered();
+    if (received.isEmpty()) {
+      // A server without long polls must not be asked in a tight loop.
+      return new Round(
+          0,
+          clock.monotonicNanos() - beganNanos
+              < TimeUnit.MILLISECONDS.toNanos(LinkLimits.FIRST_PAUSE_MILLIS));
+    }
+    int next = batchSize(received);
+    if (most > 1 && received.size() >= most) {
+      addLane(next);
+    }
+    backoff.reset();
+    return new Round(next, !transfer(received, memory));
+  }
+
+  private List<SourceMessage> receive(int most, Reservation memory)
+      throws LinkFailure, InterruptedException {
+    long lacked = lackedBytes.getAndSet(0);
+    if (lacked > 0 && !memory.reserve(lacked, () -> !isStopped())) {
+      return List.of();
+    }
+    try {
+      return source.receive(
+          most,
+          most > 1 || lacked > 0 ? LinkLimits.BUSY_POLL_SECONDS : LinkLimits.POLL_SECONDS,
+          memory);
+    } catch (LinkFailure failure) {
+      if (memory.bytes() > lacked) {
+        lacked(memory.bytes());
+      }
+      throw failure;
+    }
+  }
+
+  void lacked(long bytes) {
+    lackedBytes.set(bytes);
+  }
+
+  DeliveryHealth deliveries() {
+    return deliveries;
+  }
+
+  private boolean transfer(List<SourceMessage> received, Reservation memory)
+      throws LinkFailure, InterruptedException {
     CompletableFuture<Void> settled = new CompletableFuture<>();
     transfers.put(Thread.currentThread(), settled);
     try {
-      boolean hasMoved = new Transfer(this, received).run();
+      boolean hasMoved = new Transfer(this, received, memory).run();
       health.recovered();
       return hasMoved;
     } finally {
@@ -152,8 +197,8 @@ final class LinkWorker {
   }
 
   /** At least two, which tells a busy lane from an idle one. */
-  private static int batchSize(List<Message> last) {
-    int largest = last.stream().mapToInt(Message::getSerializedSize).max().orElseThrow();
+  private static int batchSize(List<SourceMessage> last) {
+    int largest = last.stream().mapToInt(SourceMessage::bytes).max().orElseThrow();
     return Math.clamp(LinkLimits.BATCH_BYTES / largest, 2, Limits.BATCH_ENTRIES);
   }
 

@@ -3,7 +3,9 @@ package io.tern.node.links;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.memory.Reservation;
 import io.tern.node.outbound.Outcome;
+import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.sqs.Message;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -48,9 +51,10 @@ final class LocalEnd implements QueueEnd {
    * of each. So this receives on until it has groups for a full send, or a batch's bytes.
    */
   @Override
-  public List<Message> receive(int most, int waitSeconds) throws LinkFailure {
-    List<Message> last = poll(most, waitSeconds);
-    List<Message> all = new ArrayList<>(last);
+  public List<SourceMessage> receive(int most, int waitSeconds, Reservation memory)
+      throws LinkFailure {
+    List<SourceMessage> last = poll(most, waitSeconds);
+    List<SourceMessage> all = new ArrayList<>(last);
     try {
       while (last.size() == Limits.BATCH_ENTRIES && needsMoreGroups(all)) {
         last = poll(most, 0);
@@ -62,20 +66,26 @@ final class LocalEnd implements QueueEnd {
     return all;
   }
 
-  private boolean needsMoreGroups(List<Message> messages) {
+  private boolean needsMoreGroups(List<SourceMessage> messages) {
     return Arn.isFifo(name.name())
-        && messages.stream().map(OutgoingMessage::group).distinct().count() < Limits.BATCH_ENTRIES
-        && messages.stream().mapToInt(Message::getSerializedSize).sum()
-            < LinkLimits.BATCH_BYTES / 2;
+        && messages.stream()
+                .map(SourceMessage::receipt)
+                .map(OutgoingMessage::group)
+                .distinct()
+                .count()
+            < Limits.BATCH_ENTRIES
+        && messages.stream().mapToInt(SourceMessage::bytes).sum() < LinkLimits.BATCH_BYTES / 2;
   }
 
-  private List<Message> poll(int most, int waitSeconds) throws LinkFailure {
+  private List<SourceMessage> poll(int most, int waitSeconds) throws LinkFailure {
     return call(queue -> {
       CompletableFuture<ReceivedMessages> poll =
           queues.poll(queue, most, LinkLimits.HIDDEN_SECONDS, waitSeconds);
       polls.put(Thread.currentThread(), poll);
       try {
-        return queues.render(queue, poll.join());
+        return queues.held(queue, poll.join()).stream()
+            .<SourceMessage>map(held -> new Stored(queue, held))
+            .toList();
       } finally {
         polls.remove(Thread.currentThread());
       }
@@ -176,5 +186,42 @@ final class LocalEnd implements QueueEnd {
 
   private String reason(RuntimeException failure) {
     return "queue " + name.name() + ": " + Failures.told(failure).getMessage();
+  }
+
+  private final class Stored implements SourceMessage {
+    private final QueueDefinition queue;
+    private final HeldMessage held;
+    private final Message receipt;
+
+    Stored(QueueDefinition queue, HeldMessage held) {
+      this.queue = queue;
+      this.held = held;
+      this.receipt =
+          Message.newBuilder()
+              .setReceiptHandle(queues.receipt(held))
+              .putAttributes("MessageGroupId", held.group())
+              .build();
+    }
+
+    @Override
+    public Message receipt() {
+      return receipt;
+    }
+
+    @Override
+    public int bytes() {
+      return held.contentBytes();
+    }
+
+    @Override
+    public Optional<Message> read() throws LinkFailure {
+      return call(_ -> queues.read(queue, held));
+    }
+
+    @Override
+    public boolean unload() {
+      held.unload();
+      return true;
+    }
   }
 }

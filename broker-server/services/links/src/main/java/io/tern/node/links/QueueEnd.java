@@ -1,5 +1,6 @@
 package io.tern.node.links;
 
+import io.tern.node.memory.Reservation;
 import io.tern.node.outbound.Outcome;
 import io.tern.proto.sqs.Message;
 import java.util.List;
@@ -10,8 +11,9 @@ interface QueueEnd {
    * Receives messages with all their attributes, and hides them for a while.
    *
    * @param most for one request; a local FIFO queue may be asked several times
+   * @param memory for a large response of a remote
    */
-  List<Message> receive(int most, int waitSeconds) throws LinkFailure;
+  List<SourceMessage> receive(int most, int waitSeconds, Reservation memory) throws LinkFailure;
 
   /** Sends up to ten messages, and says for each what became of it. */
   List<Outcome> send(List<OutgoingMessage> batch) throws LinkFailure;

@@ -13,11 +13,13 @@ import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/** Calls the SQS API of one remote, and bounds what this node holds for that remote's links. */
+/** Calls the SQS API of one remote, and bounds the connections of that remote's links. */
 final class RemoteClient {
   private static final AwsJsonClient JSON =
       new AwsJsonClient(OperationTable.sqs(), LinkLimits.RESPONSE_BYTES);
@@ -29,7 +31,7 @@ final class RemoteClient {
   private final RemoteDefinition remote;
   private final Egress egress;
   private final WallClock clock;
-  private final Semaphore batches = new Semaphore(LinkLimits.BATCHES_OF_REMOTE);
+  private final Semaphore lanes = new Semaphore(LinkLimits.LANES_OF_REMOTE);
   private final AtomicInteger current = new AtomicInteger();
 
   RemoteClient(RemoteDefinition remote, Egress egress, WallClock clock) {
@@ -42,13 +44,20 @@ final class RemoteClient {
     return remote;
   }
 
-  /** A link needs one of these permits to receive more than one message. */
-  Semaphore batches() {
-    return batches;
+  /** A link needs one of these permits for each lane beyond its first. */
+  Semaphore lanes() {
+    return lanes;
   }
 
   /** Makes one request, and blocks. If the server is at fault, the next goes to the next URL. */
   <A extends Message> A call(String action, Message request, Class<A> result) throws LinkFailure {
+    return call(action, request, result, _ -> CompletableFuture.completedFuture(null));
+  }
+
+  /** The same for a response that may be large; see {@link Egress#fetch}. */
+  <A extends Message> A call(
+      String action, Message request, Class<A> result, IntFunction<CompletableFuture<Void>> reserve)
+      throws LinkFailure {
     int index = current.get();
     List<String> urls = remote.settings().getUrlsList();
     WebExchange.Answer answer =
@@ -56,7 +65,8 @@ final class RemoteClient {
             .fetch(
                 signed(urls.get(index), action, request),
                 LinkLimits.REQUEST_MILLIS,
-                LinkLimits.RESPONSE_BYTES)
+                LinkLimits.RESPONSE_BYTES,
+                reserve)
             .join();
     if (!(answer instanceof WebExchange.Answered answered) || answered.status() >= 500) {
       current.compareAndSet(index, (index + 1) % urls.size());

@@ -1,5 +1,6 @@
 package io.tern.node.links;
 
+import io.tern.node.memory.Reservation;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.sqs.BatchResultErrorEntry;
@@ -17,10 +18,12 @@ import io.tern.proto.sqs.ReceiveMessageResult;
 import io.tern.proto.sqs.SendMessageBatchRequest;
 import io.tern.proto.sqs.SendMessageBatchResult;
 import io.tern.state.Arn;
+import io.tern.state.limits.Limits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -61,7 +64,8 @@ final class RemoteEnd implements QueueEnd {
   }
 
   @Override
-  public List<Message> receive(int most, int waitSeconds) throws LinkFailure {
+  public List<SourceMessage> receive(int most, int waitSeconds, Reservation memory)
+      throws LinkFailure {
     ReceiveMessageRequest request =
         ReceiveMessageRequest.newBuilder()
             .setQueueUrl(url())
@@ -73,14 +77,22 @@ final class RemoteEnd implements QueueEnd {
             .addAllMessageAttributeNames(LinkedQueues.ATTRIBUTE_NAMES)
             .build();
     List<Message> messages =
-        client.call("ReceiveMessage", request, ReceiveMessageResult.class).getMessagesList();
+        client
+            .call(
+                "ReceiveMessage",
+                request,
+                ReceiveMessageResult.class,
+                bytes ->
+                    memory.request(
+                        LinkLimits.COPIES * Math.min(bytes, (long) most * Limits.MESSAGE_BYTES)))
+            .getMessagesList();
     if (messages.size() > most
         || messages.stream().anyMatch(each -> each.getMessageId().isEmpty())) {
       throw new LinkFailure(
           client.problem(
               "ReceiveMessage", "the response has too many messages, or one without an id"));
     }
-    return messages;
+    return messages.stream().<SourceMessage>map(Fetched::new).toList();
   }
 
   @Override
@@ -186,5 +198,22 @@ final class RemoteEnd implements QueueEnd {
 
   private String reason(String action, BatchResultErrorEntry error) {
     return client.problem(action, error.getCode() + ": " + error.getMessage());
+  }
+
+  private record Fetched(Message receipt) implements SourceMessage {
+    @Override
+    public int bytes() {
+      return receipt.getSerializedSize();
+    }
+
+    @Override
+    public Optional<Message> read() {
+      return Optional.of(receipt);
+    }
+
+    @Override
+    public boolean unload() {
+      return false;
+    }
   }
 }

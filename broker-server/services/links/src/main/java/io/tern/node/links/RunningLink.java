@@ -1,6 +1,7 @@
 package io.tern.node.links;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
@@ -29,12 +30,16 @@ final class RunningLink {
 
   /** Starts the link, unless it is paused. */
   static RunningLink start(
-      LinkDefinition definition, LocalEnd local, RemoteClient remote, WallClock clock) {
+      LinkDefinition definition,
+      LocalEnd local,
+      RemoteClient remote,
+      MemoryShare memory,
+      WallClock clock) {
     RemoteEnd far = new RemoteEnd(remote, definition.link().getRemoteQueue());
     LinkWorker worker =
         definition.isPull()
-            ? new LinkWorker(definition, far, local, remote.batches(), clock)
-            : new LinkWorker(definition, local, far, remote.batches(), clock);
+            ? new LinkWorker(definition, far, local, remote.lanes(), memory, clock)
+            : new LinkWorker(definition, local, far, remote.lanes(), memory, clock);
     if (!definition.link().getPaused()) {
       worker.start();
     }

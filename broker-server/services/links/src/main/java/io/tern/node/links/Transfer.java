@@ -1,10 +1,14 @@
 package io.tern.node.links;
 
+import io.tern.node.memory.Reservation;
 import io.tern.node.outbound.Outcome;
 import io.tern.proto.sqs.Message;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -14,51 +18,136 @@ import java.util.concurrent.TimeUnit;
  */
 final class Transfer {
   private final LinkWorker link;
+  private final Reservation memory;
+  private final List<SourceMessage> received;
+
+  /** The messages that are still to be sent, by their receipt handles. */
+  private final Map<String, SourceMessage> unsent = new LinkedHashMap<>();
+
+  /** The first of them, which have been read into reserved memory. */
   private final List<OutgoingMessage> waiting = new ArrayList<>();
+
   private final List<Message> arrived = new ArrayList<>();
   private final Backoff backoff;
   private long hiddenNanos;
   private int mostInSend = Limits.BATCH_ENTRIES;
   private boolean hasMoved;
 
-  Transfer(LinkWorker link, List<Message> received) {
+  Transfer(LinkWorker link, List<SourceMessage> received, Reservation memory) {
     this.link = link;
+    this.memory = memory;
+    this.received = received;
     this.backoff = link.backoff();
     this.hiddenNanos = link.clock().monotonicNanos();
-    for (Message message : received) {
-      OutgoingMessage outgoing = link.outgoing(message);
-      if (link.wasMoved(message) && !outgoing.isLooping()) {
-        arrived.add(message);
-      } else {
-        waiting.add(outgoing);
+    received.forEach(message -> unsent.put(message.receipt().getReceiptHandle(), message));
+  }
+
+  /**
+   * Returns when the batch is done with, or the link has stopped; false if nothing was moved.
+   *
+   * @throws LinkFailure if it has given the batch back before that
+   */
+  boolean run() throws LinkFailure, InterruptedException {
+    try {
+      while (!unsent.isEmpty() && mayGoOn()) {
+        if (waiting.isEmpty()) {
+          if (!load()) {
+            break;
+          }
+        } else {
+          attempt();
+        }
       }
+    } finally {
+      if (unload()) {
+        memory.close();
+      }
+      deleteArrived();
+      if (!unsent.isEmpty()) {
+        var _ = hide(0);
+      }
+    }
+    return hasMoved;
+  }
+
+  private boolean mayGoOn() {
+    return !link.isStopped() && keepHidden();
+  }
+
+  private void attempt() throws LinkFailure {
+    Optional<String> failure = send(nextSend());
+    if (failure.isEmpty()) {
+      link.deliveries().succeeded();
+      link.health().recovered();
+      backoff.reset();
+      return;
+    }
+    link.health().failed(failure.get());
+    if (unload()) {
+      memory.failed();
+    } else {
+      // A remote's messages may stay in memory only within the quota of failing connectors.
+      link.deliveries().failed();
+      if (!memory.tryReserve(heapBytes(unsent.values()))) {
+        link.lacked(heapBytes(unsent.values()));
+        throw new LinkFailure(failure.get());
+      }
+    }
+    backoff.pause();
+  }
+
+  /** Waits for memory, and reads the next messages into it. False if the transfer is to end. */
+  private boolean load() throws LinkFailure, InterruptedException {
+    List<SourceMessage> next = new ArrayList<>();
+    long bytes = 0;
+    for (SourceMessage message : unsent.values()) {
+      bytes += message.bytes();
+      if (next.isEmpty() || bytes <= LinkLimits.BATCH_BYTES || !message.unload()) {
+        next.add(message);
+      }
+    }
+    memory.reduceTo(heapBytes(next));
+    if (!memory.request(heapBytes(next)).isDone()) {
+      var _ = unload();
+      if (!memory.reserve(heapBytes(next), this::mayGoOn)) {
+        return false;
+      }
+    }
+    for (SourceMessage message : next) {
+      String receipt = message.receipt().getReceiptHandle();
+      if (unsent.containsKey(receipt)) {
+        message.read().ifPresentOrElse(this::sort, () -> unsent.remove(receipt));
+      }
+    }
+    return true;
+  }
+
+  private void sort(Message message) {
+    OutgoingMessage outgoing = link.outgoing(message);
+    if (outgoing.isLooping()) {
+      link.health().looping(message);
+      holdBack(outgoing);
+    } else if (link.wasMoved(message)) {
+      arrived(message);
+    } else {
+      waiting.add(outgoing);
     }
   }
 
-  /** Returns when the batch is done with, or the link has stopped; false if nothing was moved. */
-  boolean run() {
-    hasMoved = !arrived.isEmpty();
-    for (OutgoingMessage outgoing : List.copyOf(waiting)) {
-      if (outgoing.isLooping() && waiting.contains(outgoing)) {
-        link.health().looping(outgoing.message());
-        holdBack(outgoing);
-      }
-    }
-    while (!waiting.isEmpty() && !link.isStopped() && keepHidden()) {
-      Optional<String> failure = send(nextSend());
-      if (failure.isPresent()) {
-        link.health().failed(failure.get());
-        backoff.pause();
-      } else {
-        link.health().recovered();
-        backoff.reset();
-      }
-    }
-    deleteArrived();
-    if (!waiting.isEmpty()) {
-      var _ = hide(waiting.stream().map(OutgoingMessage::message).toList(), 0);
-    }
-    return hasMoved;
+  /** Returns whether the batch holds no contents now. */
+  private boolean unload() {
+    waiting.clear();
+    return received.stream().allMatch(SourceMessage::unload);
+  }
+
+  private static long heapBytes(Collection<SourceMessage> messages) {
+    return LinkLimits.COPIES * messages.stream().mapToLong(SourceMessage::bytes).sum();
+  }
+
+  private void arrived(Message message) {
+    unsent.remove(message.getReceiptHandle());
+    arrived.add(message.toBuilder().clearBody().clearMessageAttributes().build());
+    hasMoved = true;
   }
 
   /**
@@ -109,9 +198,8 @@ final class Transfer {
 
   private void delivered(OutgoingMessage outgoing) {
     waiting.remove(outgoing);
-    arrived.add(outgoing.message());
+    arrived(outgoing.message());
     link.moved(outgoing.message());
-    hasMoved = true;
   }
 
   private void refused(OutgoingMessage outgoing, String reason) {
@@ -126,9 +214,15 @@ final class Transfer {
 
   /** Leaves a message hidden in the source, with those that follow it in its group. */
   private void holdBack(OutgoingMessage outgoing) {
-    int index = waiting.indexOf(outgoing);
-    waiting.remove(index);
-    waiting.subList(index, waiting.size()).removeIf(later -> later.follows(outgoing));
+    String receipt = outgoing.message().getReceiptHandle();
+    unsent.values().stream()
+        .map(SourceMessage::receipt)
+        .dropWhile(each -> !each.getReceiptHandle().equals(receipt))
+        .filter(each -> link.outgoing(each).follows(outgoing))
+        .toList()
+        .forEach(each -> unsent.remove(each.getReceiptHandle()));
+    unsent.remove(receipt);
+    waiting.removeIf(each -> !unsent.containsKey(each.message().getReceiptHandle()));
   }
 
   /** False if the source no longer has the batch for this link, as after a purge. */
@@ -138,16 +232,16 @@ final class Transfer {
       return true;
     }
     deleteArrived();
-    boolean isHeld =
-        hide(waiting.stream().map(OutgoingMessage::message).toList(), LinkLimits.HIDDEN_SECONDS);
+    boolean isHeld = hide(LinkLimits.HIDDEN_SECONDS);
     hiddenNanos = link.clock().monotonicNanos();
     return isHeld;
   }
 
   /** If the source does not answer, the messages become visible by themselves. */
-  private boolean hide(List<Message> messages, int seconds) {
+  private boolean hide(int seconds) {
     try {
-      return link.source().hide(messages, seconds);
+      return link.source()
+          .hide(unsent.values().stream().map(SourceMessage::receipt).toList(), seconds);
     } catch (LinkFailure sourceIsAway) {
       return true;
     }

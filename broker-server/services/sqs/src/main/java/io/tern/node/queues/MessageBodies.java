@@ -68,29 +68,43 @@ final class MessageBodies {
     return bodies.find(topic, number);
   }
 
-  /** The messages as receivers get them. */
-  CompletableFuture<ReceivedMessages> plain(QueueId queue, List<Delivery> deliveries) {
+  /** The messages as receivers get them; see {@link ReceiveRequest#contentBytes}. */
+  CompletableFuture<ReceivedMessages> plain(
+      QueueId queue, List<Delivery> deliveries, int contentBytes) {
     List<ReceivedMessages.Message> messages = new ArrayList<>(deliveries.size());
     for (Delivery delivery : deliveries) {
       Optional<StoredMessage> stored = recent.find(queue, delivery.number());
       if (stored.isEmpty() || !(stored.get().content() instanceof StoredContent.Plain)) {
         return CompletableFuture.supplyAsync(
-            () -> new ReceivedMessages.Messages(queue, read(queue, deliveries)), diskReads);
+            () -> new ReceivedMessages.Messages(queue, read(queue, deliveries, contentBytes)),
+            diskReads);
       }
-      messages.add(new ReceivedMessages.Message(delivery, stored.get()));
+      add(messages, new ReceivedMessages.Message(delivery, stored.get()), contentBytes);
     }
     return CompletableFuture.completedFuture(new ReceivedMessages.Messages(queue, messages));
   }
 
   /** A message deleted in the meantime is left out: its receiver is too late. */
-  private List<ReceivedMessages.Message> read(QueueId queue, List<Delivery> deliveries) {
+  private List<ReceivedMessages.Message> read(
+      QueueId queue, List<Delivery> deliveries, int contentBytes) {
     List<ReceivedMessages.Message> messages = new ArrayList<>(deliveries.size());
     for (Delivery delivery : deliveries) {
       find(queue, delivery.number())
           .flatMap(stored -> plain(queue, stored))
-          .ifPresent(stored -> messages.add(new ReceivedMessages.Message(delivery, stored)));
+          .ifPresent(stored ->
+              add(messages, new ReceivedMessages.Message(delivery, stored), contentBytes));
     }
     return messages;
+  }
+
+  private static void add(
+      List<ReceivedMessages.Message> messages, ReceivedMessages.Message next, int contentBytes) {
+    boolean fits =
+        contentBytes == 0
+            || messages.stream().mapToInt(ReceivedMessages.Message::contentBytes).sum()
+                    + next.contentBytes()
+                <= contentBytes;
+    messages.add(fits ? next : next.withoutContent());
   }
 
   /**

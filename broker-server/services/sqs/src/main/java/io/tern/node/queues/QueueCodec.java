@@ -30,6 +30,7 @@ final class QueueCodec {
         .setVisibilityMillis(request.visibilityMillis())
         .setWaitMillis((int) request.waitMillis())
         .setAttemptId(request.attemptId())
+        .setContentBytes(request.contentBytes())
         .build();
   }
 
@@ -39,7 +40,8 @@ final class QueueCodec {
         call.getMaxMessages(),
         call.getVisibilityMillis(),
         call.getWaitMillis(),
-        call.getAttemptId());
+        call.getAttemptId(),
+        call.getContentBytes());
   }
 
   static ReceiveAnswer received(ReceivedMessages received) {
@@ -67,6 +69,7 @@ final class QueueCodec {
             .setFirstReceivedMillis(message.delivery().firstReceivedMillis())
             .setSentMillis(stored.sentMillis())
             .setGroup(stored.group())
+            .setOmittedBytes(message.omittedBytes())
             .setContent(UnsafeByteOperations.unsafeWrap(stored.plainContent().array()));
     QueueName source = stored.deadLetterSource();
     if (source != null) {
@@ -101,7 +104,8 @@ final class QueueCodec {
             message.hasDeadLetterSource()
                 ? MoveTaskCodec.name(message.getDeadLetterSource())
                 : null,
-            Bytes.of(message.getContent().toByteArray())));
+            Bytes.of(message.getContent().toByteArray())),
+        message.getOmittedBytes());
   }
 
   static InspectAnswer inspected(Optional<QueueCounts> counts) {

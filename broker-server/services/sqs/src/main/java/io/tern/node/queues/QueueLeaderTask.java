@@ -83,13 +83,13 @@ public final class QueueLeaderTask implements LeaderTask {
       ReceiveRequest request, CompletableFuture<Void> enough) {
     QueueId queue = request.queue();
     if (!takesReceive(queue)) {
-      return withBodies(queue, AdmissionControl.MEMORY_REFUSAL);
+      return withBodies(request, AdmissionControl.MEMORY_REFUSAL);
     }
     CompletableFuture<Reply> reply = polls.receive(request, enough);
     CompletableFuture<ReceivedMessages> answer =
         reply
             .thenCompose(taken -> deadLetters.ofQueue(queue).thenApply(_ -> taken))
-            .thenCompose(taken -> withBodies(queue, taken));
+            .thenCompose(taken -> withBodies(request, taken));
     var _ =
         answer.whenComplete((_, _) -> {
           if (answer.isCancelled() && !reply.cancel(false) && !reply.isCompletedExceptionally()) {
@@ -100,7 +100,8 @@ public final class QueueLeaderTask implements LeaderTask {
     return answer;
   }
 
-  private CompletableFuture<ReceivedMessages> withBodies(QueueId queue, Reply reply) {
+  private CompletableFuture<ReceivedMessages> withBodies(ReceiveRequest request, Reply reply) {
+    QueueId queue = request.queue();
     if (reply instanceof Reply.Rejected rejected) {
       return CompletableFuture.completedFuture(
           new ReceivedMessages.Refused(rejected.code(), rejected.detail()));
@@ -113,7 +114,7 @@ public final class QueueLeaderTask implements LeaderTask {
       return CompletableFuture.completedFuture(ReceivedMessages.Messages.none(queue));
     }
     return bodies
-        .plain(queue, received.deliveries())
+        .plain(queue, received.deliveries(), request.contentBytes())
         .thenApply(found -> receives.fitting(queue, found));
   }
 

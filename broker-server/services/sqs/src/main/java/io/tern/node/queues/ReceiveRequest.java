@@ -11,14 +11,26 @@ import io.tern.state.QueueId;
  * @param visibilityMillis or Command.QUEUE_DEFAULT
  * @param waitMillis 0 for a short poll
  * @param attemptId on a FIFO queue, the same id gets the same messages again; empty for none
+ * @param contentBytes contents beyond this many bytes are left out of the answer; 0 for no limit
  */
 public record ReceiveRequest(
-    QueueId queue, int maxMessages, long visibilityMillis, long waitMillis, String attemptId)
+    QueueId queue,
+    int maxMessages,
+    long visibilityMillis,
+    long waitMillis,
+    String attemptId,
+    int contentBytes)
     implements LeaderCall.Waiting<ReceiveRequest> {
+  /** A receive of whole messages. */
+  public ReceiveRequest(
+      QueueId queue, int maxMessages, long visibilityMillis, long waitMillis, String attemptId) {
+    this(queue, maxMessages, visibilityMillis, waitMillis, attemptId, 0);
+  }
 
   @Override
   public ReceiveRequest waiting(long millis) {
-    return new ReceiveRequest(queue, maxMessages, visibilityMillis, millis, attemptId);
+    return new ReceiveRequest(
+        queue, maxMessages, visibilityMillis, millis, attemptId, contentBytes);
   }
 
   /** Only waits until there is something to receive, and leaves it there. */

@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import io.tern.disk.StoredMessage;
+import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
@@ -32,6 +33,22 @@ public sealed interface ReceivedMessages {
   /** Nothing was done, and why. */
   record Refused(ErrorCode code, String detail) implements ReceivedMessages {}
 
-  /** One message with what the receive made of it. */
-  record Message(Delivery delivery, StoredMessage stored) {}
+  /**
+   * One message with what the receive made of it.
+   *
+   * @param omittedBytes the size of its content if that was left out, else 0
+   */
+  record Message(Delivery delivery, StoredMessage stored, int omittedBytes) {
+    public Message(Delivery delivery, StoredMessage stored) {
+      this(delivery, stored, 0);
+    }
+
+    int contentBytes() {
+      return omittedBytes + stored.plainContent().size();
+    }
+
+    Message withoutContent() {
+      return new Message(delivery, MessageBodies.with(stored, Bytes.EMPTY), contentBytes());
+    }
+  }
 }

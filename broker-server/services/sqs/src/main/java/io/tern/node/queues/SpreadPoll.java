@@ -115,7 +115,8 @@ final class SpreadPoll {
                 request.maxMessages(),
                 request.visibilityMillis(),
                 0,
-                request.attemptId()));
+                request.attemptId(),
+                request.contentBytes()));
     attempt = receive;
     if (answer.isDone()) {
       cancelAttempt();

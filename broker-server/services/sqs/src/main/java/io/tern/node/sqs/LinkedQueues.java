@@ -1,8 +1,8 @@
 package io.tern.node.sqs;
 
 import io.tern.node.api.QueueDirectory;
+import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.QueueRouter;
-import io.tern.node.queues.ReceiveRequest;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.sqs.Message;
@@ -11,13 +11,13 @@ import io.tern.protocols.MessageDigests;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -46,11 +46,12 @@ public final class LinkedQueues {
   private final NewMessages outgoing;
   private final MessageContents contents;
   private final Settling settling;
+  private final ReceiptHandles receipts;
   private final AttributeSelection everything;
 
   public LinkedQueues(QueueRouter queues, QueueDirectory directory, Bytes clusterKey) {
     MessageDigests digests = new MessageDigests();
-    ReceiptHandles receipts = new ReceiptHandles(clusterKey);
+    this.receipts = new ReceiptHandles(clusterKey);
     this.queues = queues;
     this.outgoing = new NewMessages(digests, directory.keyring());
     this.contents = new MessageContents(digests, receipts, directory.keyring());
@@ -68,24 +69,27 @@ public final class LinkedQueues {
   public CompletableFuture<ReceivedMessages> poll(
       QueueDefinition queue, int most, int hideSeconds, int waitSeconds) {
     return queues.receive(
-        queue,
-        new ReceiveRequest(queue.queue(), most, 1_000L * hideSeconds, 1_000L * waitSeconds, ""));
+        queue, HeldMessage.request(queue, most, 1_000L * hideSeconds, 1_000L * waitSeconds));
   }
 
   /**
-   * What a poll has found, with all attributes.
+   * What a poll has found.
    *
    * @throws TernException if it was refused
    */
-  public List<Message> render(QueueDefinition queue, ReceivedMessages found) {
-    return switch (found) {
-      case ReceivedMessages.Messages(QueueId part, List<ReceivedMessages.Message> messages) ->
-          messages.stream()
-              .map(each -> contents.received(queue, part, each, everything, RequestTrace.NONE))
-              .toList();
-      case ReceivedMessages.Refused(ErrorCode code, String detail) ->
-          throw new TernException(code, detail);
-    };
+  public List<HeldMessage> held(QueueDefinition queue, ReceivedMessages found) {
+    return HeldMessage.of(queues, queue, found);
+  }
+
+  /** The receipt handle that {@link #read} gives the message. */
+  public String receipt(HeldMessage held) {
+    return receipts.seal(held.part(), held.delivery().number(), held.delivery().receiveCount());
+  }
+
+  /** The message with all attributes; empty if it has left the queue. It blocks. */
+  public Optional<Message> read(QueueDefinition queue, HeldMessage held) {
+    return held.read()
+        .map(whole -> contents.received(queue, held.part(), whole, everything, RequestTrace.NONE));
   }
 
   /**
