@@ -8,6 +8,7 @@ import io.tern.node.api.Resources;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.deliverystreams.DeliveryStreamName;
+import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import io.tern.proto.firehose.ProcessorParameter;
 import io.tern.proto.firehose.UpdateDestinationRequest;
@@ -51,14 +52,15 @@ record DeliveryStreamResolver(
             if (create.getTagsCount() > 0) {
               needed.add(about("firehose:TagDeliveryStream", name));
             }
-            reading(caller, create.getKinesisStreamSourceConfiguration().getKinesisStreamArn())
-                .ifPresent(needed::add);
+            if (create.hasKinesisStreamSourceConfiguration()) {
+needed.add(reading(caller, create.getKinesisStreamSourceConfiguration().getKinesisStreamArn()));
+}
           } else if (request instanceof UpdateDestinationRequest) {
             // Whoever chooses the destination can read the source.
             directory
                 .known(name)
                 .flatMap(DeliveryStream::sourceArn)
-                .flatMap(arn -> reading(caller, arn))
+                .map(arn -> reading(caller, arn))
                 .ifPresent(needed::add);
           }
           addFunctions(caller, request, needed);
@@ -83,8 +85,8 @@ record DeliveryStreamResolver(
                     : List.of(about(action, name))));
   }
 
-  private Optional<AccessRequest> reading(Caller caller, String streamArn) {
-    return streams.byArn("kinesis:GetRecords", caller, streamArn);
+  private AccessRequest reading(Caller caller, String streamArn) {
+    return streams.byArn("kinesis:GetRecords", caller, streamArn).orElseThrow(() -> FirehoseError.INVALID_ARGUMENT.with(streamArn + " is not the ARN of a stream."));
   }
 
   private static void addFunctions(Caller caller, Object member, List<AccessRequest> needed) {

@@ -5,7 +5,6 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.streams.KinesisError;
 import io.tern.node.streams.StreamName;
-import java.util.Optional;
 
 /** Finds out which stream a request means. Operations and permission checks both ask here. */
 final class StreamNames {
@@ -25,7 +24,7 @@ final class StreamNames {
       return new StreamName(caller.region(), caller.account(), name);
     }
     StreamName named =
-        parse(arn)
+        StreamName.ofArn(arn)
             .orElseThrow(
                 () -> KinesisError.INVALID_ARGUMENT.with(arn + " is not the ARN of a stream."));
     if (!name.isEmpty() && !name.equals(named.name())) {
@@ -40,10 +39,7 @@ final class StreamNames {
     return of(caller, text(request, "stream_name"), text(request, "stream_arn"));
   }
 
-  /** Empty if the text is not the ARN of a stream, as that of a consumer is not. */
-  static Optional<StreamName> parse(String arn) {
-    return StreamName.ofArn(arn).filter(_ -> arn.indexOf('/') == arn.lastIndexOf('/'));
-  }
+  
 
   static boolean has(Message request, String field) {
     return request.getDescriptorForType().findFieldByName(field) != null;

@@ -27,7 +27,7 @@ record StreamResource(StreamName stream, @Nullable ConsumerName consumer) {
   static Optional<StreamResource> parse(String arn) {
     return ConsumerName.parse(arn)
         .map(StreamResource::of)
-        .or(() -> StreamNames.parse(arn).map(StreamResource::of));
+        .or(() -> StreamName.ofArn(arn).map(StreamResource::of));
   }
 
   static StreamResource ofArn(String arn) {

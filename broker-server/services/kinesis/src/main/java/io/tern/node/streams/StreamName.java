@@ -7,6 +7,7 @@ import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What a stream is called. Each account has its own streams in each region. */
 public record StreamName(String region, String account, String name) {
@@ -16,18 +17,13 @@ public record StreamName(String region, String account, String name) {
   /** Begins the names of streams that other services keep for themselves. They sort last. */
   public static final String HIDDEN = "~";
 
-  /** The stream that an ARN names, or whose consumer it names. */
-  public static Optional<StreamName> ofArn(String text) {
-    return Arn.parse("kinesis", text)
-        .filter(
-            arn -> arn.resource().startsWith(PREFIX) && !arn.resource().startsWith(PREFIX + HIDDEN))
-        .map(arn -> {
-          String rest = arn.resource().substring(PREFIX.length());
-          int slash = rest.indexOf('/');
-          return new StreamName(
-              arn.region(), arn.account(), slash < 0 ? rest : rest.substring(0, slash));
-        });
-  }
+  private static final Pattern RESOURCE = Pattern.compile(PREFIX + "[a-zA-Z0-9_.-]+");
+
+/** Empty unless the whole text is the ARN of a stream. That of a consumer is not. */
+public static Optional<StreamName> ofArn(String text) {
+return Arn.parse("kinesis", text).filter(arn -> RESOURCE.matcher(arn.resource()).matches())
+.map(arn -> new StreamName(arn.region(), arn.account(), arn.resource().substring(PREFIX.length())));
+}
 
   static StreamName of(ResourceKey key) {
     return new StreamName(

@@ -13,7 +13,6 @@ import io.tern.node.mappings.MappingLimits;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.service.NodeContext;
 import io.tern.node.streams.KinesisStream;
-import io.tern.node.streams.StreamName;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.lambda.CreateEventSourceMappingRequest;
 import io.tern.proto.lambda.DeleteEventSourceMappingRequest;
@@ -94,7 +93,7 @@ final class MappingApi {
   private static void checkSourceArn(Caller caller, String source) {
     require(!source.isEmpty(), "Unrecognized event source.");
     require(
-        Arn.queue(source).isPresent() || StreamName.ofArn(source).isPresent(),
+        Arn.queue(source).isPresent() || Mapping.streamOf(source).isPresent(),
         "Unrecognized event source, must be an SQS queue or a Kinesis stream. Unsupported source arn : "
             + source);
     Arn arn = Arn.split(source).orElseThrow();

@@ -1,5 +1,6 @@
 package io.tern.node.mappings;
 
+import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
@@ -58,8 +59,12 @@ public record Mapping(MappingDefinition definition) {
 
   /** Empty if the source is a queue. */
   public Optional<StreamName> stream() {
-    return StreamName.ofArn(sourceArn());
-  }
+    return streamOf(sourceArn()); }
+
+/** The stream that an ARN names, or whose consumer it names. */
+public static Optional<StreamName> streamOf(String arn) {
+return StreamName.ofArn(arn).or(() -> ConsumerName.parse(arn).map(ConsumerName::stream));
+}
 
   /** An ARN or a URL. */
   public String function() {
