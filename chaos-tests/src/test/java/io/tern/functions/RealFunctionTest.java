@@ -83,7 +83,7 @@ class RealFunctionTest {
       lambda.send(queue, "throw");
       until(() -> !lastError(uuid).startsWith("The function reported"));
       assertThat(lastError(uuid))
-          .startsWith("The function failed: ")
+          .startsWith("The function failed")
           .contains("IllegalStateException");
 
       lambda.send(queue, "coffee");

@@ -50,7 +50,11 @@ public enum Logic {
       17,
       "2026-12-27",
       "The catalogue may hold readers of the logs, and entries carry the catalogue's index."),
-  BACKUP_RECORD(18, "2026-12-27", "The catalogue may hold the time of the newest backup.");
+  BACKUP_RECORD(18, "2026-12-27", "The catalogue may hold the time of the newest backup."),
+  CONNECTOR_ACCESS(
+      19,
+      "2026-12-28",
+      "A connector's definition may say whom it acts as, and have filters beyond SNS's limits.");
 
   private final int level;
   private final String since;

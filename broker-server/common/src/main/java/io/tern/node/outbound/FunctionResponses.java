@@ -12,6 +12,7 @@ import io.tern.node.outbound.WebExchange.Unanswered;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +30,14 @@ public final class FunctionResponses {
   /** Runtimes write at least two of these for an error. */
   private static final Set<String> ERROR_MEMBERS =
       Set.of("errorType", "errorMessage", "stackTrace", "trace");
+
+  private static final String SERVICE_ERROR = "x-amzn-errortype";
+
+  /** A type goes into the log, so it must look like the name of a class. */
+  private static final Pattern ERROR_TYPE =
+      Pattern.compile("\"errorType\"\\s*:\\s*\"([A-Za-z][A-Za-z.]{0,63})\"");
+
+  private static final Pattern SERVICE_TYPE = Pattern.compile("\\w{1,64}Exception");
 
   private static final int REASON_CHARACTERS = 300;
 
@@ -57,7 +66,8 @@ public final class FunctionResponses {
     int status = answer.status();
     // From the Invoke API, 202 and 204 mean that the function has not run.
     if (isInvokeApi ? status != 200 : status / 100 != 2) {
-      Cause cause = cause(isInvokeApi, status);
+      Cause cause =
+          isInvokeApi && isServiceError(answer) ? Cause.UNAVAILABLE : cause(isInvokeApi, status);
       return failed(cause, answer, cause.ran() ? UNHANDLED : "", "the endpoint answered " + status);
     }
     if (answer.text().startsWith(TIMED_OUT)) {
@@ -66,6 +76,16 @@ public final class FunctionResponses {
     return isErrorDocument(answer.body().array())
         ? failed(Cause.FUNCTION_ERROR, answer, UNHANDLED, "the function failed")
         : new FunctionResult.Returned(answer.body());
+  }
+
+  /**
+   * Lambda names its own errors in a header, and has not run the function then. Throttling has a
+   * cause of its own, and a payload that is too large would be refused for ever.
+   */
+  private static boolean isServiceError(Answered answer) {
+    return !answer.header(SERVICE_ERROR).isEmpty()
+        && answer.status() != 429
+        && answer.status() != 413;
   }
 
   private static Cause cause(boolean isInvokeApi, int status) {
@@ -103,8 +123,17 @@ public final class FunctionResponses {
   }
 
   private static Failed failed(Cause cause, Answered answer, String functionError, String what) {
-    String reason = answer.text().isEmpty() ? what : what + ": " + shortened(answer.text());
+    String reason = Quotes.added(what + errorType(answer), shortened(answer.text()));
     return new Failed(cause, answer.status(), functionError, reason);
+  }
+
+  private static String errorType(Answered answer) {
+    Matcher ofService = SERVICE_TYPE.matcher(answer.header(SERVICE_ERROR));
+    if (ofService.lookingAt()) {
+      return " with " + ofService.group();
+    }
+    Matcher ofFunction = ERROR_TYPE.matcher(answer.text());
+    return ofFunction.find() ? " with " + ofFunction.group(1) : "";
   }
 
   private static String shortened(String text) {

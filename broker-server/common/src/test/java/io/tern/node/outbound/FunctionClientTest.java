@@ -83,6 +83,42 @@ class FunctionClientTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "500, ServiceException, UNAVAILABLE",
+    "502, EC2ThrottledException, UNAVAILABLE",
+    "409, ResourceConflictException, UNAVAILABLE",
+    "408, EFSMountTimeoutException, UNAVAILABLE",
+    "429, TooManyRequestsException, THROTTLED",
+    "413, RequestTooLargeException, FUNCTION_ERROR"
+  })
+  void errorsOfLambdaItselfAreNotTheFunctions(int status, String type, Cause expected)
+      throws IOException {
+    function =
+        request ->
+            request.response().setStatusCode(status).putHeader("x-amzn-ErrorType", type).end();
+
+    Failed failed = (Failed) invoke(ARN, PATIENT_MILLIS);
+
+    assertThat(failed.cause()).isEqualTo(expected);
+    assertThat(failed.reason()).endsWith(status + " with " + type);
+  }
+
+  @Test
+  void withoutItsQuoteAReasonHasOnlyStatusAndErrorType() throws IOException {
+    function =
+        request ->
+            request
+                .response()
+                .setStatusCode(500)
+                .end("{\"errorMessage\":\"card 4711\",\"errorType\":\"ValueError\"}");
+
+    String reason = ((Failed) invoke(ARN, PATIENT_MILLIS)).reason();
+
+    assertThat(reason).contains("card 4711");
+    assertThat(Quotes.removed(reason)).isEqualTo("the endpoint answered 500 with ValueError");
+  }
+
   @Test
   void aCallIsSynchronousAndReturnsTheWholeResponse() throws IOException {
     String filler = "x".repeat(100_000);
@@ -105,7 +141,8 @@ class FunctionClientTest {
     function = request -> request.response().putHeader("X-Amz-Function-Error", "Handled").end("no");
 
     assertThat(invoke(ARN, PATIENT_MILLIS))
-        .isEqualTo(new Failed(Cause.FUNCTION_ERROR, 200, "Handled", "the function failed: no"));
+        .isEqualTo(
+            new Failed(Cause.FUNCTION_ERROR, 200, "Handled", "the function failed; details: no"));
   }
 
   @Test

@@ -6,6 +6,12 @@ final class FilterLimits {
   /** Depth of a filter policy. */
   static final int POLICY_DEPTH = 128;
 
+  /** Combinations of the branches of $or in an EventBridge pattern. */
+  static final int PATTERN_COMBINATIONS = 1_000;
+
+  /** Of the wildcards of one key in an EventBridge pattern. AWS is known to refuse 11. */
+  static final int WILDCARD_COMPLEXITY = 10;
+
   /** Depth of a body, or of an attribute's array, that filter policies look into. */
   static final int MESSAGE_DEPTH = 1_000;
 

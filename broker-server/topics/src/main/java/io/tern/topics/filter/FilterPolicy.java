@@ -1,6 +1,7 @@
 package io.tern.topics.filter;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,6 +11,28 @@ import java.util.function.Function;
  * is what callers are shown; parsing that text gives an equal policy.
  */
 public final class FilterPolicy implements ParsedPolicy {
+
+  /** What differs between the policies of SNS and the patterns of EventBridge. */
+  private record Dialect(
+      Function<Json.Members, Optional<String>> size,
+      Function<Json.Members, Optional<String>> wildcards,
+      Precision precision) {}
+
+  private static final Dialect SNS =
+      new Dialect(PolicySize::problem, WildcardPoints::problem, Precision.FIVE_DECIMALS);
+
+  /** Stored patterns may have any wildcards that SNS allows. */
+  private static final Dialect EVENTS =
+      new Dialect(
+          tree -> PolicySize.problemOfPattern(tree, FilterLimits.PATTERN_COMBINATIONS),
+          tree -> WildcardPoints.problem(tree).flatMap(_ -> WildcardComplexity.problem(tree)),
+          Precision.DOUBLE);
+
+  private static final Dialect EVENTS_WITHIN_SNS =
+      new Dialect(
+          tree -> PolicySize.problemOfPattern(tree, Limits.FILTER_COMBINATIONS),
+          WildcardPoints::problem,
+          Precision.FIVE_DECIMALS);
 
   private final FilterScope scope;
   private final String text;
@@ -36,16 +59,24 @@ public final class FilterPolicy implements ParsedPolicy {
 
   /** The text must not be empty: callers remove the policy with an empty one. */
   public static ParsedPolicy parse(String text, FilterScope scope) {
-    return parse(text, scope, PolicySize::problem);
+    return parse(text, scope, SNS);
   }
 
-  /** An EventBridge pattern: a policy on the body, without SNS's limits on keys and values. */
+  /** An EventBridge pattern: a policy on the body, for {@link EventPatterns}. */
   public static ParsedPolicy parseEventPattern(String text) {
-    return parse(text, FilterScope.MESSAGE_BODY, PolicySize::problemOfPattern);
+    return parse(text, FilterScope.MESSAGE_BODY, EVENTS);
   }
 
-  private static ParsedPolicy parse(
-      String text, FilterScope scope, Function<Json.Members, Optional<String>> limits) {
+  /** Whether this pattern is also valid with SNS's limits on $or, wildcards and decimals. */
+  public boolean isPatternWithinSnsLimits() {
+    return parse(text, scope, EVENTS_WITHIN_SNS) instanceof FilterPolicy;
+  }
+
+  FilterPolicy only(Rule rule) {
+    return new FilterPolicy(scope, text, List.of(rule));
+  }
+
+  private static ParsedPolicy parse(String text, FilterScope scope, Dialect dialect) {
     Optional<String> tooLong = PolicySize.problem(text);
     if (tooLong.isPresent()) {
       return new PolicyRefusal.Malformed(tooLong.get());
@@ -57,12 +88,11 @@ public final class FilterPolicy implements ParsedPolicy {
       return new PolicyRefusal.Malformed("failed to parse JSON. " + PolicyGrammar.textOf(e));
     }
     return tree instanceof Json.Members members
-        ? check(members, scope, limits)
+        ? check(members, scope, dialect)
         : new PolicyRefusal.Malformed(PolicyGrammar.problem(tree).orElseThrow());
   }
 
-  private static ParsedPolicy check(
-      Json.Members tree, FilterScope scope, Function<Json.Members, Optional<String>> limits) {
+  private static ParsedPolicy check(Json.Members tree, FilterScope scope, Dialect dialect) {
     if (scope == FilterScope.MESSAGE_ATTRIBUTES && PolicySize.isNested(tree)) {
       return nested(tree);
     }
@@ -71,15 +101,16 @@ public final class FilterPolicy implements ParsedPolicy {
       return new FilterPolicy(scope, text, List.of(new Rule(List.of())));
     }
     Optional<String> problem =
-        limits
+        dialect
+            .size()
             .apply(tree)
             .or(() -> PolicyGrammar.problem(tree))
-            .or(() -> WildcardPoints.problem(tree));
+            .or(() -> dialect.wildcards().apply(tree));
     if (problem.isPresent()) {
       return new PolicyRefusal.Malformed(problem.get());
     }
     try {
-      return new FilterPolicy(scope, text, RuleReader.read(tree));
+      return new FilterPolicy(scope, text, RuleReader.read(tree, dialect.precision()));
     } catch (PolicyException e) {
       return new PolicyRefusal.Malformed(e.text());
     }

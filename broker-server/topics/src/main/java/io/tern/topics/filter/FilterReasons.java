@@ -33,7 +33,10 @@ public final class FilterReasons {
     ScopeIndex index = ScopeIndex.of(numbered, FilterScope.MESSAGE_BODY);
     this.given = attributes;
     this.attributes = MessageValues.ofAttributes(attributes, _ -> true);
-    this.body = index.isEmpty() ? null : MessageValues.ofBody(body, index::wants).orElse(null);
+    this.body =
+        index.isEmpty()
+            ? null
+            : MessageValues.ofBody(body, index::wants, Precision.FIVE_DECIMALS).orElse(null);
   }
 
   /** Empty when the message matches. Of the branches of "$or", each has its reason. */

@@ -52,15 +52,18 @@ final class MessageValues {
   record Located(Value value, @Nullable Element element) {}
 
   private final Map<String, List<Located>> values = new HashMap<>();
+  private final Precision precision;
   private int arrays;
   private boolean hasElements;
   private boolean hasInvalidAttribute;
 
-  private MessageValues() {}
+  private MessageValues(Precision precision) {
+    this.precision = precision;
+  }
 
   /** The attributes as flat keys; a dot in a name means nothing. */
   static MessageValues ofAttributes(List<ContentAttribute> attributes, Predicate<String> wanted) {
-    MessageValues document = new MessageValues();
+    MessageValues document = new MessageValues(Precision.FIVE_DECIMALS);
     for (ContentAttribute attribute : attributes) {
       if (wanted.test(attribute.getName())) {
         document.attribute(attribute);
@@ -70,7 +73,8 @@ final class MessageValues {
   }
 
   /** The members of the body's object; empty if the body is none, or is too deep or too long. */
-  static Optional<MessageValues> ofBody(String body, Predicate<String> wanted) {
+  static Optional<MessageValues> ofBody(
+      String body, Predicate<String> wanted, Precision precision) {
     if (body.length() > Limits.MESSAGE_BYTES) {
       return Optional.empty();
     }
@@ -78,7 +82,7 @@ final class MessageValues {
       if (!(JsonTree.readMessage(body, wanted) instanceof Json.Members members)) {
         return Optional.empty();
       }
-      MessageValues document = new MessageValues();
+      MessageValues document = new MessageValues(precision);
       document.members(members, null, null);
       return Optional.of(document);
     } catch (JsonProcessingException e) {
@@ -94,7 +98,7 @@ final class MessageValues {
     } else if (isOf(type, "String")) {
       add(name, new Value.Text(attribute.getText()), null);
     } else if (isOf(type, "Number")) {
-      Value value = Value.number(attribute.getText());
+      Value value = Value.number(attribute.getText(), precision);
       hasInvalidAttribute |= !(value instanceof Value.Numeric);
       add(name, value, null);
     }
@@ -157,10 +161,10 @@ final class MessageValues {
     }
   }
 
-  private static Value valueOf(Json leaf) {
+  private Value valueOf(Json leaf) {
     return switch (leaf) {
       case Json.Text(String text) -> new Value.Text(text);
-      case Json.Numeral(String text) -> Value.number(text);
+      case Json.Numeral(String text) -> Value.number(text, precision);
       case Json.Literal(String text) -> new Value.Literal(text);
       case Json.Members _, Json.Elements _ -> throw new IllegalArgumentException("Not a leaf");
     };

@@ -11,9 +11,13 @@ import java.util.Set;
 /** Turns the alternatives of one key of a valid filter policy into a test; for RuleReader. */
 final class PatternReader {
 
-  private PatternReader() {}
+  private final Precision precision;
 
-  static FieldTest read(String path, Json.Elements alternatives) throws PolicyException {
+  PatternReader(Precision precision) {
+    this.precision = precision;
+  }
+
+  FieldTest read(String path, Json.Elements alternatives) throws PolicyException {
     List<Pattern> patterns = new ArrayList<>();
     boolean absent = false;
     for (Json alternative : alternatives.inOrder()) {
@@ -31,7 +35,7 @@ final class PatternReader {
         && new Json.Literal("false").equals(byName.get("exists"));
   }
 
-  private static Pattern pattern(Json alternative) throws PolicyException {
+  private Pattern pattern(Json alternative) throws PolicyException {
     return switch (alternative) {
       case Json.Members(Map<String, Json> byName) -> {
         Map.Entry<String, Json> only = byName.entrySet().iterator().next();
@@ -47,11 +51,11 @@ final class PatternReader {
     };
   }
 
-  private static Pattern operator(String name, Json operand) throws PolicyException {
+  private Pattern operator(String name, Json operand) throws PolicyException {
     return switch (name) {
       case "exactly" -> new Pattern.Equal(valueOf(operand));
       case "prefix", "suffix", "equals-ignore-case", "wildcard" -> ofText(name, operand);
-      case "numeric" -> NumericReader.read(operand);
+      case "numeric" -> numeric(operand);
       case "anything-but" -> anythingBut(operand);
       case "exists" -> new Pattern.Present();
       case "cidr" -> network(text(operand));
@@ -76,7 +80,7 @@ final class PatternReader {
     };
   }
 
-  private static Pattern anythingBut(Json operand) throws PolicyException {
+  private Pattern anythingBut(Json operand) throws PolicyException {
     if (operand instanceof Json.Members(Map<String, Json> byName)) {
       Map.Entry<String, Json> only = byName.entrySet().iterator().next();
       List<Pattern> excluded = new ArrayList<>();
@@ -135,10 +139,10 @@ final class PatternReader {
     throw new PolicyException("match pattern must be a string");
   }
 
-  private static Value valueOf(Json operand) throws PolicyException {
+  private Value valueOf(Json operand) throws PolicyException {
     return switch (operand) {
       case Json.Text(String text) -> new Value.Text(text);
-      case Json.Numeral(String text) -> Value.number(text);
+      case Json.Numeral(String text) -> Value.number(text, precision);
       case Json.Literal(String text) -> new Value.Literal(text);
       case Json.Members _, Json.Elements _ ->
           throw new PolicyException("Match value must be String, number, true, false, or null");
@@ -146,40 +150,34 @@ final class PatternReader {
   }
 
   /** Reads the comparisons of the operator numeric. */
-  private static final class NumericReader {
+  private Pattern numeric(Json operand) throws PolicyException {
+    List<Json> terms = listOf(operand);
+    BigDecimal first = number(terms.get(1));
+    return switch (text(terms.getFirst())) {
+      case "=" -> new Pattern.Equal(new Value.Numeric(first));
+      case "<" -> new Pattern.Range(null, false, first, true);
+      case "<=" -> new Pattern.Range(null, false, first, false);
+      case ">" -> above(first, true, terms);
+      case ">=" -> above(first, false, terms);
+      default -> throw new PolicyException("Unrecognized numeric range operator");
+    };
+  }
 
-    private NumericReader() {}
-
-    static Pattern read(Json operand) throws PolicyException {
-      List<Json> terms = listOf(operand);
-      BigDecimal first = number(terms.get(1));
-      return switch (text(terms.getFirst())) {
-        case "=" -> new Pattern.Equal(new Value.Numeric(first));
-        case "<" -> new Pattern.Range(null, false, first, true);
-        case "<=" -> new Pattern.Range(null, false, first, false);
-        case ">" -> above(first, true, terms);
-        case ">=" -> above(first, false, terms);
-        default -> throw new PolicyException("Unrecognized numeric range operator");
-      };
+  private Pattern above(BigDecimal bottom, boolean open, List<Json> terms) throws PolicyException {
+    if (terms.size() == 2) {
+      return new Pattern.Range(bottom, open, null, false);
     }
-
-    private static Pattern above(BigDecimal bottom, boolean open, List<Json> terms)
-        throws PolicyException {
-      if (terms.size() == 2) {
-        return new Pattern.Range(bottom, open, null, false);
-      }
-      BigDecimal top = number(terms.get(3));
-      if (bottom.compareTo(top) >= 0) {
-        throw new PolicyException("Bottom must be less than top");
-      }
-      return new Pattern.Range(bottom, open, top, text(terms.get(2)).equals("<"));
+    BigDecimal top = number(terms.get(3));
+    if (bottom.compareTo(top) >= 0) {
+      throw new PolicyException("Bottom must be less than top");
     }
+    return new Pattern.Range(bottom, open, top, text(terms.get(2)).equals("<"));
+  }
 
-    private static BigDecimal number(Json term) throws PolicyException {
-      if (valueOf(term) instanceof Value.Numeric(BigDecimal number)) {
-        return number;
-      }
-      throw new PolicyException("Value must be numeric");
+  private BigDecimal number(Json term) throws PolicyException {
+    if (valueOf(term) instanceof Value.Numeric(BigDecimal number)) {
+      return number;
     }
+    throw new PolicyException("Value must be numeric");
   }
 }

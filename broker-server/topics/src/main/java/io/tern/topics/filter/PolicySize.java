@@ -31,16 +31,16 @@ final class PolicySize {
     if (policy.byName().size() > Limits.FILTER_KEYS) {
       return Optional.of("Filter policy can not have more than " + Limits.FILTER_KEYS + " keys");
     }
-    return tooComplex(combinations(policy, 1));
+    return tooComplex(combinations(policy, 1), Limits.FILTER_COMBINATIONS);
   }
 
   /** In an EventBridge pattern only the branches of $or count. */
-  static Optional<String> problemOfPattern(Json.Members pattern) {
-    return tooComplex(combinations(pattern, 0));
+  static Optional<String> problemOfPattern(Json.Members pattern, int most) {
+    return tooComplex(combinations(pattern, 0), most);
   }
 
-  private static Optional<String> tooComplex(long combinations) {
-    return combinations > Limits.FILTER_COMBINATIONS ? Optional.of(TOO_COMPLEX) : Optional.empty();
+  private static Optional<String> tooComplex(long combinations, int most) {
+    return combinations > most ? Optional.of(TOO_COMPLEX) : Optional.empty();
   }
 
   /** Whether a key holds other keys, which only the scope of the body allows. */
@@ -64,7 +64,7 @@ final class PolicySize {
   }
 
   /**
-   * At most one more than the limit, so that it cannot overflow.
+   * At most one more than the highest limit, so that it cannot overflow.
    *
    * @param depth counts from 1; with 0, values do not count
    */
@@ -78,7 +78,7 @@ final class PolicySize {
             case Json.Elements values -> (long) values.inOrder().size() * depth;
             case Json.Text _, Json.Numeral _, Json.Literal _ -> 1;
           };
-      product = Math.min(product * Math.max(1, factor), Limits.FILTER_COMBINATIONS + 1L);
+      product = Math.min(product * Math.max(1, factor), FilterLimits.PATTERN_COMBINATIONS + 1L);
     }
     return product;
   }
@@ -87,7 +87,7 @@ final class PolicySize {
     long sum = 0;
     for (Json branch : branches.inOrder()) {
       long one = branch instanceof Json.Members members ? combinations(members, depth) : 1;
-      sum = Math.min(sum + one, Limits.FILTER_COMBINATIONS + 1L);
+      sum = Math.min(sum + one, FilterLimits.PATTERN_COMBINATIONS + 1L);
     }
     return sum;
   }

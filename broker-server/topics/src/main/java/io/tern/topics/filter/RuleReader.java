@@ -14,10 +14,14 @@ final class RuleReader {
 
   private List<Map<String, FieldTest>> rules = new ArrayList<>();
 
-  private RuleReader() {}
+  private final PatternReader patterns;
 
-  static List<Rule> read(Json.Members policy) throws PolicyException {
-    RuleReader reader = new RuleReader();
+  private RuleReader(Precision precision) {
+    this.patterns = new PatternReader(precision);
+  }
+
+  static List<Rule> read(Json.Members policy, Precision precision) throws PolicyException {
+    RuleReader reader = new RuleReader(precision);
     reader.rules.add(new TreeMap<>());
     reader.members(policy, null);
     List<Rule> rules = new ArrayList<>();
@@ -34,7 +38,7 @@ final class RuleReader {
       switch (member.getValue()) {
         case Json.Elements branches when name.equals(PolicySize.OR) -> branches(branches, path);
         case Json.Elements values -> {
-          FieldTest test = PatternReader.read(memberPath, values);
+          FieldTest test = patterns.read(memberPath, values);
           for (Map<String, FieldTest> rule : rules) {
             rule.put(memberPath, test);
           }

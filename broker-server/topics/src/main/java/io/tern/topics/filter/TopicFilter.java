@@ -122,7 +122,8 @@ public final class TopicFilter {
       return true;
     }
     matched.addAll(index.unconditional());
-    Optional<MessageValues> document = MessageValues.ofBody(body, index::wants);
+    Optional<MessageValues> document =
+        MessageValues.ofBody(body, index::wants, Precision.FIVE_DECIMALS);
     if (document.isEmpty()) {
       return false;
     }

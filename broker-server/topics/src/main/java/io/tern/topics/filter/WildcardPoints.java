@@ -91,6 +91,12 @@ final class WildcardPoints {
   }
 
   private int wildcards(String pattern) {
+    int wildcards = count(pattern);
+    withinPatterns &= wildcards <= Limits.FILTER_WILDCARDS;
+    return wildcards;
+  }
+
+  static int count(String pattern) {
     int wildcards = 0;
     for (int i = 0; i < pattern.length(); i++) {
       char c = pattern.charAt(i);
@@ -100,7 +106,7 @@ final class WildcardPoints {
         wildcards++;
       }
     }
-    withinPatterns &= wildcards <= Limits.FILTER_WILDCARDS;
+
     return wildcards;
   }
 }

@@ -53,8 +53,10 @@ record DeliveryStreamResolver(
               needed.add(about("firehose:TagDeliveryStream", name));
             }
             if (create.hasKinesisStreamSourceConfiguration()) {
-needed.add(reading(caller, create.getKinesisStreamSourceConfiguration().getKinesisStreamArn()));
-}
+              needed.add(
+                  reading(
+                      caller, create.getKinesisStreamSourceConfiguration().getKinesisStreamArn()));
+            }
           } else if (request instanceof UpdateDestinationRequest) {
             // Whoever chooses the destination can read the source.
             directory
@@ -86,7 +88,10 @@ needed.add(reading(caller, create.getKinesisStreamSourceConfiguration().getKines
   }
 
   private AccessRequest reading(Caller caller, String streamArn) {
-    return streams.byArn("kinesis:GetRecords", caller, streamArn).orElseThrow(() -> FirehoseError.INVALID_ARGUMENT.with(streamArn + " is not the ARN of a stream."));
+    return streams
+        .byArn("kinesis:GetRecords", caller, streamArn)
+        .orElseThrow(
+            () -> FirehoseError.INVALID_ARGUMENT.with(streamArn + " is not the ARN of a stream."));
   }
 
   private static void addFunctions(Caller caller, Object member, List<AccessRequest> needed) {

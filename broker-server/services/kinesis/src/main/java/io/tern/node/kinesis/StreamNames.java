@@ -39,8 +39,6 @@ final class StreamNames {
     return of(caller, text(request, "stream_name"), text(request, "stream_arn"));
   }
 
-  
-
   static boolean has(Message request, String field) {
     return request.getDescriptorForType().findFieldByName(field) != null;
   }

@@ -19,11 +19,13 @@ public record StreamName(String region, String account, String name) {
 
   private static final Pattern RESOURCE = Pattern.compile(PREFIX + "[a-zA-Z0-9_.-]+");
 
-/** Empty unless the whole text is the ARN of a stream. That of a consumer is not. */
-public static Optional<StreamName> ofArn(String text) {
-return Arn.parse("kinesis", text).filter(arn -> RESOURCE.matcher(arn.resource()).matches())
-.map(arn -> new StreamName(arn.region(), arn.account(), arn.resource().substring(PREFIX.length())));
-}
+  /** Empty unless the whole text is the ARN of a stream. That of a consumer is not. */
+  public static Optional<StreamName> ofArn(String text) {
+    return Arn.parse("kinesis", text)
+        .filter(arn -> RESOURCE.matcher(arn.resource()).matches())
+        .map(arn ->
+            new StreamName(arn.region(), arn.account(), arn.resource().substring(PREFIX.length())));
+  }
 
   static StreamName of(ResourceKey key) {
     return new StreamName(

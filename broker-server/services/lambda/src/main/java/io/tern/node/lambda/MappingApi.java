@@ -6,6 +6,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.config.RandomIds;
 import io.tern.node.kinesis.ConsumerName;
+import io.tern.node.mappings.EventFilter;
 import io.tern.node.mappings.LambdaError;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingDirectory;
@@ -24,6 +25,7 @@ import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.proto.readers.ReaderStart;
 import io.tern.state.Arn;
+import io.tern.state.Logic;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -67,6 +69,7 @@ final class MappingApi {
             .setState(state(!request.hasEnabled() || request.getEnabled()))
             .setLastModified(node.clock().wallMillis());
     MappingSettings.apply(request, settings);
+    checkFilters(settings);
     MappingSettings.checkTags(request.getTagsMap());
     settings.setFunctionArn(function(caller, request.getFunctionName()));
     MappingDefinition.Builder definition =
@@ -103,6 +106,15 @@ final class MappingApi {
     require(
         arn.account().equals(caller.account()),
         "Tern does not support an event source in another account.");
+  }
+
+  /** An older node could not run the mapping. A cluster at level 0 is new. */
+  private void checkFilters(EventSourceMappingConfiguration.Builder settings) {
+    EventFilter filter = new EventFilter(settings.getFilterCriteria());
+    int level = node.mirror().cluster().logic();
+    require(
+        level == 0 || Logic.CONNECTOR_ACCESS.in(level) || filter.isWithinSnsLimits(),
+        "This filter pattern can be used once all nodes have been upgraded.");
   }
 
   /** Whether an ARN can be called depends on the options of the node that runs the mapping. */
@@ -161,6 +173,7 @@ final class MappingApi {
                   definition.getConfigurationBuilder();
               wasEnabled.set(settings.getState().equals(Mapping.ENABLED));
               MappingSettings.apply(request, settings);
+              checkFilters(settings);
               if (request.hasFunctionName()) {
                 settings.setFunctionArn(function(caller, request.getFunctionName()));
               }

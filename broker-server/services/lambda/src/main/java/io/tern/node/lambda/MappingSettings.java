@@ -5,7 +5,6 @@ import static io.tern.node.mappings.LambdaError.require;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
-import io.tern.node.mappings.EventFilter;
 import io.tern.node.mappings.LambdaError;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingLimits;
@@ -112,7 +111,7 @@ final class MappingSettings {
     require(
         settings.getFilterCriteria().getFiltersCount() <= MappingLimits.FILTERS,
         "A mapping can have at most " + MappingLimits.FILTERS + " filters.");
-    var _ = new EventFilter(settings.getFilterCriteria());
+
     if (Arn.queue(settings.getEventSourceArn()).isPresent()) {
       checkQueue(settings);
     } else {

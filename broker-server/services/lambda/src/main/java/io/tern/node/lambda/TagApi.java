@@ -3,6 +3,7 @@ package io.tern.node.lambda;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.mappings.LambdaError;
+import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingDirectory;
 import io.tern.node.mappings.Mappings;
 import io.tern.proto.lambda.ListTagsRequest;
@@ -37,30 +38,37 @@ record TagApi(Mappings mappings) {
   }
 
   private CompletableFuture<ListTagsResult> list(Caller caller, ListTagsRequest request) {
-    return mappings
-        .directory()
-        .fresh(caller, own(caller, request.getResource()))
+    return find(caller, request.getResource())
         .thenApply(mapping ->
             ListTagsResult.newBuilder().putAllTags(mapping.definition().getTagsMap()).build());
   }
 
   private CompletableFuture<NoResult> edit(
       Caller caller, String arn, Consumer<MappingDefinition.Builder> change) {
-    return mappings
-        .directory()
-        .edit(
-            caller,
-            own(caller, arn),
-            change.andThen(mapping -> MappingSettings.checkTags(mapping.getTagsMap())))
+    return find(caller, arn)
+        .thenCompose(_ ->
+            mappings
+                .directory()
+                .edit(
+                    caller,
+                    arn,
+                    change.andThen(mapping -> MappingSettings.checkTags(mapping.getTagsMap()))))
         .thenCompose(mapping -> caller.bringHome(mappings.awaitLeaders(mapping)))
         .thenApply(_ -> NoResult.getDefaultInstance());
   }
 
-  private static String own(Caller caller, String arn) {
+  private CompletableFuture<Mapping> find(Caller caller, String arn) {
     if (!arn.startsWith(MappingDirectory.arn(caller, ""))) {
       throw LambdaError.NOT_FOUND.with(
           arn + " is not an event source mapping of this account and region.");
     }
-    return arn;
+    MappingDirectory directory = mappings.directory();
+    return directory
+        .upToDate(caller)
+        .thenApply(_ ->
+            directory
+                .known(arn)
+                .orElseThrow(
+                    () -> LambdaError.NOT_FOUND.with("Event source mapping not found: " + arn)));
   }
 }

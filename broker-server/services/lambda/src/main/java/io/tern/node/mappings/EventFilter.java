@@ -5,18 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.proto.lambda.Filter;
 import io.tern.proto.lambda.FilterCriteria;
 import io.tern.state.Bytes;
+import io.tern.topics.filter.EventPatterns;
 import io.tern.topics.filter.FilterPolicy;
-import io.tern.topics.filter.FilteredOut;
-import io.tern.topics.filter.ScopeMatches;
-import io.tern.topics.filter.TopicFilter;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The filter criteria of a mapping: EventBridge patterns, of which an event must match one. */
 public final class EventFilter {
-  private final boolean isEmpty;
-  private final TopicFilter patterns;
+  /**
+   * An event as filters see it.
+   *
+   * @param member the one that has the message's body or the record's data, which has that format
+   */
+  record Event(Bytes json, String member, JsonDocument.Format format) {}
+
+  private final List<FilterPolicy> policies = new ArrayList<>();
+  private final EventPatterns patterns;
 
   /**
    * Compiles the patterns.
@@ -24,27 +29,37 @@ public final class EventFilter {
    * @throws io.tern.protocols.TernException if one is not valid
    */
   public EventFilter(FilterCriteria criteria) {
-    Map<Long, FilterPolicy> policies = new HashMap<>();
     for (Filter filter : criteria.getFiltersList()) {
       if (!(FilterPolicy.parseEventPattern(filter.getPattern()) instanceof FilterPolicy policy)) {
         throw LambdaError.INVALID_PARAMETER.with("Invalid filter pattern definition.");
       }
-      policies.put((long) policies.size(), policy);
+      policies.add(policy);
     }
-    this.isEmpty = policies.isEmpty();
-    this.patterns = TopicFilter.of(policies);
+    this.patterns = new EventPatterns(policies);
+  }
+
+  /** Whether nodes that apply SNS's limits to patterns can read these. */
+  public boolean isWithinSnsLimits() {
+    return policies.stream().allMatch(FilterPolicy::isPatternWithinSnsLimits);
   }
 
   /**
-   * @param event as filters see it; it is rendered only if there are any
+   * As on AWS, a pattern for JSON does not match plain text, nor the other way round. An event that
+   * cannot be compared may match, so it is accepted.
+   *
+   * @param rendering runs only if there are filters
    */
-  boolean accepts(Supplier<Bytes> event) {
-    if (isEmpty) {
+  boolean accepts(Supplier<Event> rendering) {
+    if (policies.isEmpty()) {
       return true;
     }
-    ScopeMatches matches = patterns.matchBody(new String(event.get().array(), UTF_8));
-    // An event that is too large to be compared may match, so it must not be discarded.
-    return !matches.subscriptions().isEmpty()
-        || matches.others() == FilteredOut.INVALID_MESSAGE_BODY;
+    Event event = rendering.get();
+    String json = new String(event.json().array(), UTF_8);
+    return switch (event.format()) {
+      case OBJECT -> patterns.mayMatch(json, event.member()::equals);
+      case TEXT -> patterns.mayMatch(json, path -> path.startsWith(event.member() + "."));
+      case OTHER_JSON -> patterns.mayMatch(json, _ -> false);
+      case UNREADABLE -> true;
+    };
   }
 }

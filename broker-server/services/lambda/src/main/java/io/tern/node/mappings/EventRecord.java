@@ -3,6 +3,7 @@ package io.tern.node.mappings;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tern.node.mappings.JsonDocument.Format;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.streams.StoredRecord;
 import io.tern.proto.sqs.Message;
@@ -23,6 +24,9 @@ import java.util.Map;
 record EventRecord(String id, Bytes json) {
   private static final byte[] START = "{\"Records\":[".getBytes(US_ASCII);
   private static final byte[] END = "]}".getBytes(US_ASCII);
+
+  /** Stands in for the function's execution role, which Tern does not know. */
+  private static final String ROLE = "role/TernMapping";
 
   /** What the records of one call may take together, by {@link #bytes}. */
   static final int CALL_BYTES = FunctionClient.PAYLOAD_BYTES - START.length - END.length + 1;
@@ -45,8 +49,10 @@ record EventRecord(String id, Bytes json) {
   }
 
   /** What filters see: the same, but a body that is a JSON object is not quoted. */
-  static Bytes forFilters(Mapping mapping, Message message) {
-    return message(mapping, message, JsonDocument.isObject(message.getBody()));
+  static EventFilter.Event forFilters(Mapping mapping, Message message) {
+    Format format = JsonDocument.format(message.getBody());
+    return new EventFilter.Event(
+        message(mapping, message, format == Format.OBJECT), "body", format);
   }
 
   private static Bytes message(Mapping mapping, Message message, boolean embedsBody) {
@@ -103,18 +109,21 @@ record EventRecord(String id, Bytes json) {
           json.writeStringField("eventVersion", "1.0");
           json.writeStringField("eventID", shardId + ":" + sequenceNumber);
           json.writeStringField("eventName", "aws:kinesis:record");
-          json.writeStringField("invokeIdentityArn", Arn.ofAccount(mapping.account()));
+          json.writeStringField("invokeIdentityArn", Arn.of("iam", "", mapping.account(), ROLE));
           writeSource(json, mapping, "aws:kinesis");
         }));
   }
 
   /** What filters see: the members of "kinesis", with the data decoded. */
-  static Bytes forFilters(String sequenceNumber, StoredRecord record) {
+  static EventFilter.Event forFilters(String sequenceNumber, StoredRecord record) {
     String data = record.data().toStringUtf8();
-    return JsonDocument.object(json -> {
-      writeMetadata(json, sequenceNumber, record);
-      writeContent(json, "data", data, JsonDocument.isObject(data));
-    });
+    Format format = JsonDocument.format(data);
+    Bytes event =
+        JsonDocument.object(json -> {
+          writeMetadata(json, sequenceNumber, record);
+          writeContent(json, "data", data, format == Format.OBJECT);
+        });
+    return new EventFilter.Event(event, "data", format);
   }
 
   private static void writeMetadata(JsonGenerator json, String sequenceNumber, StoredRecord record)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.tern.state.Bytes;
 import java.io.ByteArrayOutputStream;
@@ -46,13 +47,27 @@ final class JsonDocument {
     return FACTORY.createParser(document.array());
   }
 
-  /** Whether the text is one JSON object and nothing else. */
-  static boolean isObject(String text) {
+  /** What a body or a record's data is, for filters. */
+  enum Format {
+    OBJECT,
+    OTHER_JSON,
+    TEXT,
+    /** It may be an object, but exceeds the parser's limits. */
+    UNREADABLE
+  }
+
+  static Format format(String text) {
+    JsonToken first = null;
     try (JsonParser parser = FACTORY.createParser(text)) {
-      return parser.nextToken() == JsonToken.START_OBJECT
-          && parser.skipChildren().nextToken() == null;
+      first = parser.nextToken();
+      if (first == null || parser.skipChildren().nextToken() != null) {
+        return Format.TEXT;
+      }
+      return first == JsonToken.START_OBJECT ? Format.OBJECT : Format.OTHER_JSON;
+    } catch (StreamConstraintsException tooLarge) {
+      return first == JsonToken.START_OBJECT ? Format.UNREADABLE : Format.OTHER_JSON;
     } catch (IOException notJson) {
-      return false;
+      return Format.TEXT;
     }
   }
 }

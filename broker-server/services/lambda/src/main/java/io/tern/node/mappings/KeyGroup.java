@@ -3,6 +3,7 @@ package io.tern.node.mappings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.mappings.FailedRecords.Condition;
+import io.tern.node.mappings.UserRecord.Place;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.readers.Batch;
 import io.tern.node.readers.DeliveryFailure;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,40 +35,80 @@ final class KeyGroup implements Callable<Optional<String>> {
   private final EventSourceMappingConfiguration settings;
   private final Batch batch;
   private final StreamMapping.Ports ports;
-  private final long firstNumber;
-  private final Deque<StoredRecord> waiting = new ArrayDeque<>();
-  private final Deque<Long> ends;
+  private final Function<StoredRecord, List<UserRecord>> unpacking;
+  private final Place start;
+
+  /** Aggregates are unpacked only when their turn comes, because their parts take more heap. */
+  private final Deque<StoredRecord> packed = new ArrayDeque<>();
+
+  private final Deque<UserRecord> waiting = new ArrayDeque<>();
+  private final Deque<Place> ends = new ArrayDeque<>();
+
+  /** A part of the first waiting aggregate has been given up. */
+  private boolean isPartGivenUp;
 
   /** Only the fields about failed calls are set. */
   private final KeyGroupProgress.Builder calls;
 
-  KeyGroup(Mapping mapping, Batch batch, StreamMapping.Ports ports, KeyGroupProgress saved) {
+  KeyGroup(
+      Mapping mapping,
+      Batch batch,
+      StreamMapping.Ports ports,
+      KeyGroupProgress saved,
+      Function<StoredRecord, List<UserRecord>> unpacking) {
     this.mapping = mapping;
     this.settings = mapping.configuration();
     this.batch = batch;
     this.ports = ports;
-    this.firstNumber = saved.getNext();
-    this.ends = new ArrayDeque<>(saved.getEndsList());
-    this.calls = saved.toBuilder().clearNext().clearEnds();
+    this.unpacking = unpacking;
+    this.start = new Place(saved.getNext(), saved.getNextPart());
+    this.isPartGivenUp = saved.getPartGivenUp();
+    for (int i = 0; i < saved.getEndsCount(); i++) {
+      ends.add(
+          new Place(saved.getEnds(i), i < saved.getEndPartsCount() ? saved.getEndParts(i) : 0));
+    }
+    this.calls =
+        KeyGroupProgress.newBuilder()
+            .setAttempts(saved.getAttempts())
+            .setStatus(saved.getStatus())
+            .setFunctionError(saved.getFunctionError());
   }
 
   void add(StoredRecord record) {
-    if (record.number() >= firstNumber) {
-      waiting.add(record);
+    if (record.number() >= start.number()) {
+      packed.add(record);
     }
   }
 
   KeyGroupProgress progress() {
-    return waiting.isEmpty()
-        ? KeyGroupProgress.newBuilder().setNext(Long.MAX_VALUE).build()
-        : calls.clone().setNext(waiting.getFirst().number()).addAllEnds(ends).build();
+    if (!fill()) {
+      return KeyGroupProgress.newBuilder().setNext(Long.MAX_VALUE).build();
+    }
+    Place next = waiting.getFirst().place();
+    KeyGroupProgress.Builder progress =
+        calls.clone().setNext(next.number()).setNextPart(next.part()).setPartGivenUp(isPartGivenUp);
+    ends.forEach(end -> progress.addEnds(end.number()));
+    if (ends.stream().anyMatch(end -> end.part() > 0)) {
+      ends.forEach(end -> progress.addEndParts(end.part()));
+    }
+    return progress.build();
+  }
+
+  /** Unpacks enough for a call, and returns whether anything is left. */
+  private boolean fill() {
+    while (waiting.size() < settings.getBatchSize() && !packed.isEmpty()) {
+      unpacking.apply(packed.removeFirst()).stream()
+          .filter(each -> !each.place().isBefore(start))
+          .forEach(waiting::add);
+    }
+    return !waiting.isEmpty();
   }
 
   /** Goes on until no record is left, or until a failure, which it returns, needs a pause. */
   @Override
   public Optional<String> call() throws InterruptedException {
     try {
-      while (!waiting.isEmpty()) {
+      while (fill()) {
         step();
       }
       return Optional.empty();
@@ -91,14 +133,15 @@ final class KeyGroup implements Callable<Optional<String>> {
 
   /** At least one record. */
   private List<EventRecord> nextCall() {
-    while (!ends.isEmpty() && ends.getLast() < waiting.getFirst().number()) {
+    while (!ends.isEmpty() && ends.getLast().isBefore(waiting.getFirst().place())) {
       ends.removeLast();
     }
-    long end = ends.isEmpty() ? Long.MAX_VALUE : ends.getLast();
+    Place end = ends.isEmpty() ? new Place(Long.MAX_VALUE, 0) : ends.getLast();
     List<EventRecord> events = new ArrayList<>();
     long bytes = 0;
-    for (StoredRecord record : waiting) {
-      if (record.number() > end || events.size() == settings.getBatchSize()) {
+    for (UserRecord each : waiting) {
+      StoredRecord record = each.record();
+      if (end.isBefore(each.place()) || events.size() == settings.getBatchSize()) {
         break;
       }
       EventRecord event =
@@ -118,7 +161,7 @@ final class KeyGroup implements Callable<Optional<String>> {
     return (int)
         waiting.stream()
             .limit(among)
-            .takeWhile(each -> each.arrivalMillis() < oldestMillis)
+            .takeWhile(each -> each.record().arrivalMillis() < oldestMillis)
             .count();
   }
 
@@ -133,7 +176,7 @@ final class KeyGroup implements Callable<Optional<String>> {
     int processed =
         (int) events.stream().takeWhile(event -> !outcome.failed().contains(event.id())).count();
     if (processed == events.size()) {
-      remove(processed, MappingMetric.PROCESSED);
+      remove(processed, false);
       return;
     }
     String problem = FunctionCalls.sentence(outcome.problem());
@@ -143,7 +186,7 @@ final class KeyGroup implements Callable<Optional<String>> {
     endCallsAfter(events.size());
     if (processed > 0) {
       // As on AWS, the rest is a new batch with retries of its own.
-      remove(processed, MappingMetric.PROCESSED);
+      remove(processed, false);
     } else if (settings.getBisectBatchOnFunctionError() && events.size() > 1) {
       endCallsAfter(events.size() / 2);
     } else {
@@ -165,8 +208,8 @@ final class KeyGroup implements Callable<Optional<String>> {
 
   /** Keeps later records out of the calls for the next ones. */
   private void endCallsAfter(int records) {
-    long end = first(records).getLast().number();
-    if (ends.isEmpty() || end < ends.getLast()) {
+    Place end = first(records).getLast().place();
+    if (ends.isEmpty() || end.isBefore(ends.getLast())) {
       ends.addLast(end);
     }
   }
@@ -183,7 +226,7 @@ final class KeyGroup implements Callable<Optional<String>> {
                   condition,
                   requestId(events),
                   batch.shardId(),
-                  first(events.size()),
+                  first(events.size()).stream().map(UserRecord::record).toList(),
                   events,
                   calls.build(),
                   ports.clock().wallMillis()));
@@ -202,24 +245,41 @@ final class KeyGroup implements Callable<Optional<String>> {
           "Skipped %d records of %s from sequence number %s: %s"
               .formatted(events.size(), batch.shardId(), events.getFirst().id(), condition.text()));
     }
-    remove(events.size(), hasDestination ? MappingMetric.REPORTED : MappingMetric.DROPPED);
+    remove(events.size(), true);
   }
 
-  private List<StoredRecord> first(int records) {
+  private List<UserRecord> first(int records) {
     return waiting.stream().limit(records).toList();
   }
 
-  private void remove(int records, MappingMetric counted) {
+  /** An aggregate is counted once, with its last part: as given up if any part was. */
+  private void remove(int records, boolean isGivenUp) {
+    int processed = 0;
+    int givenUp = 0;
     for (int i = 0; i < records; i++) {
-      waiting.removeFirst();
+      long number = waiting.removeFirst().record().number();
+      isPartGivenUp |= isGivenUp;
+      if (waiting.isEmpty() || waiting.getFirst().record().number() != number) {
+        processed += isPartGivenUp ? 0 : 1;
+        givenUp += isPartGivenUp ? 1 : 0;
+        isPartGivenUp = false;
+      }
     }
     calls.clear();
-    ports.functions().counts().add(mapping, counted, records);
+    MappingCounts counts = ports.functions().counts();
+    counts.add(mapping, MappingMetric.PROCESSED, processed);
+    counts.add(
+        mapping,
+        mapping.failureDestination().isEmpty() ? MappingMetric.DROPPED : MappingMetric.REPORTED,
+        givenUp);
   }
 
   /** The same for each call with these records, on any node. */
   private String requestId(List<EventRecord> events) {
     String name = batch.id() + " " + events.getFirst().id() + " " + events.getLast().id();
-    return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
+    int firstPart = waiting.getFirst().part();
+    int lastPart = first(events.size()).getLast().part();
+    String parts = firstPart + lastPart == 0 ? "" : " " + firstPart + " " + lastPart;
+    return UUID.nameUUIDFromBytes((name + parts).getBytes(UTF_8)).toString();
   }
 }

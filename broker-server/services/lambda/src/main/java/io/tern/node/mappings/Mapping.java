@@ -59,12 +59,18 @@ public record Mapping(MappingDefinition definition) {
 
   /** Empty if the source is a queue. */
   public Optional<StreamName> stream() {
-    return streamOf(sourceArn()); }
+    return streamOf(sourceArn());
+  }
 
-/** The stream that an ARN names, or whose consumer it names. */
-public static Optional<StreamName> streamOf(String arn) {
-return StreamName.ofArn(arn).or(() -> ConsumerName.parse(arn).map(ConsumerName::stream));
-}
+  /** The stream that an ARN names, or whose consumer it names. */
+  public static Optional<StreamName> streamOf(String arn) {
+    return StreamName.ofArn(arn).or(() -> ConsumerName.parse(arn).map(ConsumerName::stream));
+  }
+
+  /** Whether the source is a registered consumer of a stream. */
+  boolean hasConsumer() {
+    return ConsumerName.parse(sourceArn()).isPresent();
+  }
 
   /** An ARN or a URL. */
   public String function() {

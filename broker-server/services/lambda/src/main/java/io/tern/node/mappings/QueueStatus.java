@@ -1,6 +1,7 @@
 package io.tern.node.mappings;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.outbound.Quotes;
 import io.tern.proto.console.ReaderStats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ final class QueueStatus {
       LOG.warn(
           "a mapping could not process messages, which stay in their queue mapping={}: {}",
           uuid,
-          problem);
+          Quotes.removed(problem));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.tern.node.readers.Batch;
 import io.tern.node.readers.Buffering;
 import io.tern.node.readers.DeliveryFailure;
 import io.tern.node.readers.Reader;
+import io.tern.node.streams.KplAggregate;
 import io.tern.node.streams.StoredRecord;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.mappings.BatchProgress;
@@ -48,10 +49,12 @@ final class StreamMapping implements Reader {
   private final Ports ports;
   private final StreamName stream;
   private final EventFilter filter;
+  private final boolean unpacks;
 
   StreamMapping(Mapping mapping, Ports ports) {
     this.mapping = mapping;
     this.ports = ports;
+    this.unpacks = mapping.hasConsumer();
     this.stream = mapping.stream().orElseThrow();
     this.filter = new EventFilter(mapping.configuration().getFilterCriteria());
   }
@@ -118,16 +121,20 @@ final class StreamMapping implements Reader {
 
   private List<KeyGroup> divide(Batch batch) {
     List<KeyGroupProgress> saved = NOTE.decode().apply(batch.note()).getGroupsList();
+    List<StoredRecord> records = new ArrayList<>();
+    batch.records().forEach(records::add);
+    // An aggregate has records of many keys, which stay in order only within one group.
+    int parallel = records.stream().anyMatch(this::isAggregate) ? 1 : factor();
     List<KeyGroup> groups = new ArrayList<>();
     for (KeyGroupProgress progress :
         saved.isEmpty()
-            ? Collections.nCopies(factor(), KeyGroupProgress.getDefaultInstance())
+            ? Collections.nCopies(parallel, KeyGroupProgress.getDefaultInstance())
             : saved) {
-      groups.add(new KeyGroup(mapping, batch, ports, progress));
+      groups.add(new KeyGroup(mapping, batch, ports, progress, record -> unpack(batch, record)));
     }
     int filtered = 0;
-    for (StoredRecord record : batch.records()) {
-      if (filter.accepts(() -> EventRecord.forFilters(batch.sequenceNumber(record), record))) {
+    for (StoredRecord record : records) {
+      if (isAggregate(record) ? !unpack(batch, record).isEmpty() : matches(batch, record)) {
         // Saved progress depends on this hash, which is the same in every version of Java.
         int hash = Arrays.hashCode(record.key().toByteArray());
         groups.get(Math.floorMod(hash, groups.size())).add(record);
@@ -137,6 +144,23 @@ final class StreamMapping implements Reader {
     }
     ports.functions().counts().add(mapping, MappingMetric.FILTERED, saved.isEmpty() ? filtered : 0);
     return groups;
+  }
+
+  /** As on AWS, only the mapping of a registered consumer looks into aggregates. */
+  private boolean isAggregate(StoredRecord record) {
+    return unpacks && KplAggregate.hasMagic(record.data());
+  }
+
+  /** The matching parts of an aggregate. One that cannot be read may match, so it stays whole. */
+  private List<UserRecord> unpack(Batch batch, StoredRecord record) {
+    List<UserRecord> parts = isAggregate(record) ? UserRecord.unpack(record) : List.of();
+    return parts.isEmpty()
+        ? List.of(new UserRecord(record, 0))
+        : parts.stream().filter(part -> matches(batch, part.record())).toList();
+  }
+
+  private boolean matches(Batch batch, StoredRecord record) {
+    return filter.accepts(() -> EventRecord.forFilters(batch.sequenceNumber(record), record));
   }
 
   /** The problem of a group that could not finish. */

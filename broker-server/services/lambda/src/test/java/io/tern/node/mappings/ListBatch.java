@@ -28,6 +28,10 @@ final class ListBatch implements Batch {
             .toList();
   }
 
+  ListBatch(StoredRecord... records) {
+    this.records = List.of(records);
+  }
+
   @Override
   public Iterable<StoredRecord> records() {
     return records.stream().filter(each -> each.number() >= doneBefore).toList();
