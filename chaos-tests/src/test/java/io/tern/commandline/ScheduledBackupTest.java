@@ -59,7 +59,7 @@ class ScheduledBackupTest {
     }
     List<Path> before = entries(set);
     try (TernCluster empty = start("scheduled-empty")) {
-      assertThat(backUp(empty, set.toString()).err()).contains("this cluster never had");
+      assertThat(backUp(empty, set.toString()).err()).contains("belongs to the cluster");
     }
     assertThat(entries(set)).isEqualTo(before);
     assertRestoredAndContinued(newest, set.toString());
@@ -74,7 +74,11 @@ class ScheduledBackupTest {
       try (TernCluster cluster = start("scheduled-bucket")) {
         newest = backUpThreeTimes(cluster, minio.url);
       }
-      assertThat(minio.segments().stream().map(name -> name.split("/", -1)[0]).distinct())
+      assertThat(
+              minio.segments().stream()
+                  .filter(name -> name.startsWith("backup-"))
+                  .map(name -> name.split("/", -1)[0])
+                  .distinct())
           .hasSize(2);
       assertRestoredAndContinued(newest, minio.url);
     }
@@ -146,13 +150,25 @@ class ScheduledBackupTest {
                 (_, data) -> tern.run("cluster", "restore", backup, "--data=" + data).done());
         GrpcStream stream = new GrpcStream(restored.grpcTargets().getFirst())) {
       assertThat(stream.readAll(records.getFirst().shard())).isEqualTo(records);
+      assertThat(backUp(restored, set).err()).contains("--take-over");
+      tern.run(
+              "cluster",
+              "backup",
+              set,
+              "--take-over",
+              "--endpoint",
+              restored.grpcTargets().getFirst())
+          .done();
       assertThat(backUp(restored, set).json().get("deleted")).hasSize(1);
     }
   }
 
   private static List<Path> entries(Path set) throws IOException {
     try (Stream<Path> entries = Files.list(set)) {
-      return entries.sorted().toList();
+      return entries
+          .filter(entry -> entry.toFile().getName().startsWith("backup-"))
+          .sorted()
+          .toList();
     }
   }
 }

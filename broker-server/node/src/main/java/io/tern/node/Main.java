@@ -47,7 +47,10 @@ public final class Main {
             new Branch.Leaf(
                 "restore", () -> new CommandLine(new RestoreCommand(console, Services.machines()))),
             new Branch.Leaf(
-                "rescue", () -> new CommandLine(new RescueCommand(console, Services.machines()))),
+                "rescue",
+                () ->
+                    new CommandLine(
+                        new RescueCommand(console, Services.machines(), Services.losses()))),
             new Branch.Leaf(
                 "certificates",
                 () ->

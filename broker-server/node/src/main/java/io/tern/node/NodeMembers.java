@@ -136,7 +136,9 @@ final class NodeMembers {
       RaftNode raft, CatalogueMirror mirror, PartitionRouter router, WallClock clock) {
     RetryingBarrier caughtUp =
         new RetryingBarrier(() -> raft.barrier(PartitionId.CATALOGUE), clock);
-    BackupRecord backups = new BackupRecord(router, mirror::resource, caughtUp, clock::wallMillis);
+    BackupRecord backups =
+        new BackupRecord(
+            router, mirror::resource, caughtUp, clock::wallMillis, () -> mirror.cluster().logic());
     return new ClusterOperations(router, mirror::cluster, caughtUp, backups);
   }
 

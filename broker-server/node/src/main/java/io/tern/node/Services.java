@@ -6,6 +6,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
+import io.tern.node.backup.ServiceLosses;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
@@ -28,6 +29,7 @@ import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
+import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
 import io.tern.node.webhooks.WebhookService;
 import io.tern.protocols.OperationTable;
@@ -130,6 +132,11 @@ final class Services implements AutoCloseable {
 
   static MachineFactory machines() {
     return MachineFactory.withServices(STORAGES);
+  }
+
+  /** Only streams reach their partitions without a crossing, which a rescue would notice itself. */
+  static ServiceLosses losses() {
+    return RescuedStreams::losses;
   }
 
   List<Service> all() {

@@ -54,7 +54,9 @@ public enum Logic {
   CONNECTOR_ACCESS(
       19,
       "2026-12-28",
-      "A connector's definition may say whom it acts as, and have filters beyond SNS's limits.");
+      "A connector's definition may say whom it acts as, and have filters beyond SNS's limits."),
+  CLUSTER_IDENTITY(
+      20, "2026-12-28", "The catalogue may hold the ID of the cluster, which a restore removes.");
 
   private final int level;
   private final String since;

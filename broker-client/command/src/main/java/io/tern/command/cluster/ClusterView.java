@@ -72,9 +72,14 @@ final class ClusterView {
             .with("moves", moves)
             .with("queues", queues)
             .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""))
+            .withIf(!clusterId().isEmpty(), "clusterId", clusterId())
             .with("logic", cluster.getLogic())
             .with("nodeId", cluster.getNodeId())
             .with("version", cluster.getVersion()));
+  }
+
+  private String clusterId() {
+    return cluster.getBackups().getClusterId();
   }
 
   private Optional<String> newestBackup() {

@@ -42,7 +42,7 @@ public final class BackupCommand implements Callable<Integer> {
       paramLabel = "PLACE",
       description =
           "A local directory, or the URL of an S3-compatible bucket with a prefix. It must"
-              + " not contain a backup yet, except with --keep, --verify or --follow.")
+              + " not contain a backup yet, except with --keep, --verify, --follow or --take-over.")
   private String place = "";
 
   @CommandLine.Option(
@@ -88,6 +88,13 @@ public final class BackupCommand implements Callable<Integer> {
               + " archive needs one.")
   private boolean follow;
 
+  @CommandLine.Option(
+      names = "--take-over",
+      description =
+          "Makes this cluster the owner of the backup set PLACE, and takes no backup. From then on"
+              + " the previous owner is refused, and --keep deletes its backups as they become old.")
+  private boolean takeOver;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public BackupCommand(Console console) {
@@ -97,16 +104,21 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     checkOptions();
+    BackupJob job = new BackupJob(console, client, place);
+    if (takeOver) {
+      takeOver(job).print(client.output(), console.out());
+      return 0;
+    }
     if (follow) {
       BackupStore set = store(place);
       ManifestFile.requireAbsent(set);
-      return new LogFollower(console, client, set).run();
+      return new LogFollower(console, client, job, set).run();
     }
     if (verify && keep == null) {
       new Verification(console).run(place, store(place), client.output());
       return 0;
     }
-    BackupJob job = new BackupJob(console, client);
+
     // First of all, so that the alert also covers a schedule that never succeeds.
     if (maxAge != null || keep != null) {
       job.expect(maxAge == null ? DEFAULT_MAX_AGE_SECONDS : maxAge.count());
@@ -123,6 +135,15 @@ public final class BackupCommand implements Callable<Integer> {
     return 0;
   }
 
+  private Answer takeOver(BackupJob job) throws IOException {
+    BackupStore set = store(place);
+    ManifestFile.requireAbsent(set);
+    String cluster = new SetOwner(set).takeOver(job);
+    return Answer.of(
+        place + " now belongs to the cluster " + cluster,
+        Value.fields().with("place", place).with("clusterId", cluster));
+  }
+
   private Answer single(BackupJob job, BackupStore target) throws IOException {
     BackupSet.requireUnused(target);
     BackupJob.Copy copy = job.copy(target, base == null ? null : store(base), _ -> {});
@@ -131,7 +152,12 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    if (follow && (keep != null || verify || base != null || maxAge != null)) {
+    boolean hasBackupOption = keep != null || verify || base != null || maxAge != null;
+    // In a schedule, it would be copied to a practice cluster with all other settings.
+    if (takeOver && (follow || hasBackupOption)) {
+      throw CommandFailure.usage("--take-over only changes the owner; run it once, by itself");
+    }
+    if (follow && hasBackupOption) {
       throw CommandFailure.usage(
           "--follow only archives the log; run --keep, --verify, --base and --max-age separately");
     }

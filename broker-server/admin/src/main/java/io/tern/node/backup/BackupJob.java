@@ -8,13 +8,17 @@ import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Session;
+import io.tern.disk.Folders;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.CompletedBackup;
 import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.RecordBackupRequest;
 import io.tern.state.Logic;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +28,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of {@code tern cluster backup} that talk to the cluster. */
-final class BackupJob {
+final class BackupJob implements BackupSource {
   private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 
   /** A backup whose files are all in their place. It still lacks its manifest file. */
@@ -53,31 +57,82 @@ final class BackupJob {
 
   private final Console console;
   private final ClientOptions client;
+  private final boolean writesToBucket;
 
-  BackupJob(Console console, ClientOptions client) {
+  BackupJob(Console console, ClientOptions client, String place) {
     this.console = console;
     this.client = client;
+    this.writesToBucket = BackupStore.isBucket(place);
+  }
+
+  @Override
+  public DescribeClusterResult identify() throws IOException {
+    DescribeClusterResult cluster = describe();
+    for (int attempt = 1;
+        attempt < ClusterLimits.BACKUP_ATTEMPTS && isAboutToRise(cluster);
+        attempt++) {
+      RetryPauses.after(attempt);
+      cluster = describe();
+    }
+    if (cluster.getBackups().getClusterId().isEmpty()
+        && Logic.CLUSTER_IDENTITY.in(cluster.getLogic())) {
+      record(RecordBackupRequest.getDefaultInstance(), "its ID");
+      return describe();
+    }
+    return cluster;
   }
 
   /**
-   * Copies the cluster, and starts over when a node goes away.
-   *
-   * @param check sees the checkpoints before they are copied, and may refuse them
+   * A new cluster raises its level a moment after its start. A node that has not registered has 0.
    */
-  Copy copy(BackupStore target, @Nullable BackupStore base, Consumer<BackupManifest> check)
+  private static boolean isAboutToRise(DescribeClusterResult cluster) {
+    return !Logic.CLUSTER_IDENTITY.in(cluster.getLogic())
+        && cluster.getNodesList().stream()
+            .allMatch(node ->
+                node.getReachable()
+                    && (node.getKnownLogic() == 0
+                        || Logic.CLUSTER_IDENTITY.in(node.getKnownLogic())));
+  }
+
+  private DescribeClusterResult describe() throws IOException {
+    return ask(
+        session -> session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance()));
+  }
+
+  @Override
+  public void copyCatalogue(Path into) throws IOException {
+    var _ =
+        ask(session -> {
+          Folders.delete(into);
+          BackupRun.copyCatalogue(session, into);
+          return into;
+        });
+  }
+
+  @Override
+  public Copy copy(BackupStore target, @Nullable BackupStore base, Consumer<BackupManifest> check)
       throws IOException {
     SegmentBackup segments = new SegmentBackup(target, base);
     BackupRun run = new BackupRun(target, segments, ProgressBar.on(console), check);
-    AtomicReference<BackupManifest> copied = new AtomicReference<>();
+    BackupManifest manifest = ask(run::attempt);
+    return new Copy(manifest, run.heldMillis(), segments.reusedBytes());
+  }
+
+  private interface Attempt<T> {
+    T make(Session session) throws IOException;
+  }
+
+  /** Starts over when a node goes away. */
+  private <T> T ask(Attempt<T> work) throws IOException {
+    AtomicReference<T> result = new AtomicReference<>();
     for (int attempt = 1; ; attempt++) {
       try {
         var _ =
             client.run(session -> {
-              copied.set(run.attempt(session));
+              result.set(work.make(session));
               return 0;
             });
-        return new Copy(
-            Objects.requireNonNull(copied.get()), run.heldMillis(), segments.reusedBytes());
+        return Objects.requireNonNull(result.get());
       } catch (BackupInterrupted interrupted) {
         String reason = String.valueOf(interrupted.getMessage());
         if (attempt == ClusterLimits.BACKUP_ATTEMPTS) {
@@ -90,15 +145,15 @@ final class BackupJob {
         if (failure.exit() != Exit.UNREACHABLE
             || attempt == 1
             || attempt == ClusterLimits.BACKUP_ATTEMPTS) {
-          throw target instanceof BucketBackupStore ? withKeyAdvice(failure) : failure;
+          throw writesToBucket ? withKeyAdvice(failure) : failure;
         }
       }
       RetryPauses.after(attempt);
     }
   }
 
-  /** Makes the backup complete, and tells the cluster. */
-  void complete(BackupStore target, Copy copy, boolean verified) throws IOException {
+  @Override
+  public void complete(BackupStore target, Copy copy, boolean verified) throws IOException {
     ManifestFile.write(target, copy.manifest());
     CompletedBackup.Builder backup =
         CompletedBackup.newBuilder()

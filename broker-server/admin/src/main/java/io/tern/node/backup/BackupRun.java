@@ -89,7 +89,7 @@ final class BackupRun {
         calls.add(PartitionCall.open(leader, partition.getNumber()));
       }
       calls.sort(Comparator.comparingInt(PartitionCall::partition));
-      BackupManifest taken = take(calls, cluster.getVersion());
+      BackupManifest taken = take(calls, cluster);
       requireAll(session, taken);
       check.accept(taken);
       BackupManifest manifest = copy(calls, taken);
@@ -100,6 +100,30 @@ final class BackupRun {
       progress.end();
       calls.forEach(PartitionCall::close);
       nodes.values().forEach(Session::close);
+    }
+  }
+
+  /** Copies a checkpoint of the catalogue alone into that directory. */
+  static void copyCatalogue(Session session, Path into) throws IOException {
+    DescribeClusterResult cluster =
+        session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
+    Partition catalogue =
+        cluster.getPartitionsList().stream()
+            .filter(each -> each.getNumber() == 0)
+            .findFirst()
+            .orElse(Partition.getDefaultInstance());
+    try (Session leader = connect(session, leaderOf(catalogue, cluster));
+        PartitionCall call = PartitionCall.open(leader, 0)) {
+      each(List.of(call), PartitionCall::begin);
+      each(List.of(call), PartitionCall::hold);
+      call.take();
+      BackupCheckpoint checkpoint = call.awaitCheckpoint();
+      each(List.of(call), PartitionCall::release);
+      for (BackupFile file : checkpoint.getFilesList()) {
+        try (OutputStream out = Restore.create(into, file, "the cluster")) {
+          call.copy(file, out);
+        }
+      }
     }
   }
 
@@ -140,7 +164,8 @@ final class BackupRun {
    * those of the data partitions first. The catalogue comes last, so that it knows whatever the
    * others know from it.
    */
-  private BackupManifest take(List<PartitionCall> calls, String version) throws IOException {
+  private BackupManifest take(List<PartitionCall> calls, DescribeClusterResult cluster)
+      throws IOException {
     each(calls, PartitionCall::begin);
     long heldNanos = clock.monotonicNanos();
     each(calls, PartitionCall::hold);
@@ -166,7 +191,8 @@ final class BackupRun {
     return BackupManifest.newBuilder()
         .setMarkMillis(
             checkpoints.stream().mapToLong(BackupCheckpoint::getMarkMillis).min().orElse(0))
-        .setVersion(version)
+        .setVersion(cluster.getVersion())
+        .setClusterId(cluster.getBackups().getClusterId())
         .addAllPartitions(checkpoints)
         .build();
   }

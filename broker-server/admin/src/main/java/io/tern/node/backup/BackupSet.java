@@ -2,6 +2,7 @@ package io.tern.node.backup;
 
 import io.tern.command.output.CommandFailure;
 import io.tern.node.config.RandomIds;
+import io.tern.node.outbound.BucketFailure;
 import io.tern.proto.cluster.BackupManifest;
 import java.io.IOException;
 import java.time.Instant;
@@ -35,7 +36,10 @@ final class BackupSet {
       return ManifestFile.read(store);
     }
 
-    /** Empty if the backup is incomplete, or its manifest is damaged or of a newer version. */
+    /**
+     * Empty if the backup is incomplete, or its manifest is damaged or of a newer version. A
+     * manifest that cannot be read is none of these, and fails.
+     */
     Optional<BackupManifest> usableManifest() throws IOException {
       try {
         return Optional.of(manifest());
@@ -56,35 +60,47 @@ final class BackupSet {
    * set whose mark is not after that time. A damaged manifest is reported, never skipped.
    */
   static BackupStore resolve(BackupStore place, long untilMillis) throws IOException {
-    List<Member> members = membersOf(place);
-    for (Member member : members.reversed()) {
-      if (member.manifest().getMarkMillis() <= untilMillis) {
-        return member.store();
+    long oldestMillis = -1;
+    for (Member member : candidatesIn(place).reversed()) {
+      if (ManifestFile.isIn(member.store())) {
+        oldestMillis = member.manifest().getMarkMillis();
+        if (oldestMillis <= untilMillis) {
+          return member.store();
+        }
       }
     }
-    if (members.isEmpty()) {
+    if (oldestMillis < 0) {
       return place;
     }
     throw CommandFailure.refused(
         "the oldest backup in %s is from %s, which is after %s"
             .formatted(
                 place.show(""),
-                Instant.ofEpochMilli(members.getFirst().manifest().getMarkMillis()),
+                Instant.ofEpochMilli(oldestMillis),
                 Instant.ofEpochMilli(untilMillis)));
   }
 
-  /** The complete backups of a location, oldest first; none if it is a single backup. */
-  static List<Member> membersOf(BackupStore place) throws IOException {
+  /** The backups of a location, complete or not, oldest first; none if it is a single backup. */
+  static List<Member> candidatesIn(BackupStore place) throws IOException {
     if (ManifestFile.isIn(place)) {
       return List.of();
     }
     try {
-      return new BackupSet(place).complete();
-    } catch (CommandFailure unlisted) {
+      BackupSet set = new BackupSet(place);
+      return set.names().stream().map(set::member).toList();
+    } catch (BucketFailure unlisted) {
       throw CommandFailure.refused(
           "%s is missing, and a backup set cannot be listed there: %s"
-              .formatted(place.show(ManifestFile.NAME), unlisted.line()));
+              .formatted(place.show(ManifestFile.NAME), unlisted.getMessage()));
     }
+  }
+
+  /** The failure of a set whose listing lacks what was just written. */
+  static CommandFailure unlisted(BackupStore place) {
+    return CommandFailure.refused(
+        ("listing %s does not show what was written there, so it cannot be a backup set;"
+                + " the URL of a bucket must have the bucket's name in its path")
+            .formatted(place.show("")));
   }
 
   /** Refuses a location that has a backup, or a set that a single backup there would hide. */
@@ -96,10 +112,13 @@ final class BackupSet {
     }
   }
 
-  private static boolean isSet(BackupStore place) {
+  private static boolean isSet(BackupStore place) throws IOException {
     try {
-      return !new BackupSet(place).names().isEmpty();
-    } catch (IOException | CommandFailure unlisted) {
+      return !new BackupSet(place).names().isEmpty() || !new SetOwner(place).current().isEmpty();
+    } catch (BucketFailure unlisted) {
+      if (unlisted.isOutage()) {
+        throw unlisted;
+      }
       // A single backup needs no permission to list a bucket.
       return false;
     }

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** Where a backup is kept. The commands write to one and read from it, file by file. */
+/**
+ * Where a backup is kept. The commands write to one and read from it, file by file. What cannot be
+ * read is an {@link IOException}, and what was read and is wrong is a {@link CommandFailure}.
+ */
 sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
 
   /**
@@ -21,7 +24,7 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
    * @param environment has the keys of the bucket, as the AWS tools look for them
    */
   static BackupStore of(String text, Map<String, String> environment) {
-    if (text.startsWith("http://") || text.startsWith("https://")) {
+    if (isBucket(text)) {
       return BucketBackupStore.of(text, environment);
     }
     if (text.matches("[A-Za-z][A-Za-z0-9+.-]*://.*")) {
@@ -31,6 +34,10 @@ sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
               + text);
     }
     return new FolderBackupStore(Path.of(text));
+  }
+
+  static boolean isBucket(String place) {
+    return place.startsWith("http://") || place.startsWith("https://");
   }
 
   /** The file as people find it. */

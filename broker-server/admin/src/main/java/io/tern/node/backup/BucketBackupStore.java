@@ -29,7 +29,11 @@ final class BucketBackupStore implements BackupStore {
 
   private final Bucket bucket;
 
-  private BucketBackupStore(Bucket bucket) {
+  /** Whether it is part of a backup set, whose key must be allowed to list the bucket. */
+  private final boolean isInSet;
+
+  private BucketBackupStore(Bucket bucket, boolean isInSet) {
+    this.isInSet = isInSet;
     this.bucket = bucket;
   }
 
@@ -40,7 +44,7 @@ final class BucketBackupStore implements BackupStore {
             key(environment, "AWS_SECRET_ACCESS_KEY"),
             Bucket.regionIn(environment),
             environment.getOrDefault("AWS_SESSION_TOKEN", ""));
-    return new BucketBackupStore(new Bucket(url, () -> credentials, ANSWERS_WITHIN, null));
+    return new BucketBackupStore(new Bucket(url, () -> credentials, ANSWERS_WITHIN, null), false);
   }
 
   private static String key(Map<String, String> environment, String name) {
@@ -96,7 +100,7 @@ final class BucketBackupStore implements BackupStore {
 
   @Override
   public BackupStore child(String name) {
-    return new BucketBackupStore(bucket.below(name));
+    return new BucketBackupStore(bucket.below(name), true);
   }
 
   @Override
@@ -174,11 +178,28 @@ final class BucketBackupStore implements BackupStore {
     try {
       return Optional.of(bucket.get(object, ClusterLimits.BACKUP_PIECE_BYTES));
     } catch (BucketFailure failure) {
-      // Without the permission to list a bucket, a missing object is reported as forbidden.
-      if (failure.status() == Bucket.NOT_FOUND || failure.status() == Bucket.FORBIDDEN) {
+      if (failure.status() == Bucket.NOT_FOUND || (isDenied(failure) && !isListed(object))) {
         return Optional.empty();
       }
       throw failure;
+    }
+  }
+
+  /** S3 also answers so for a missing object, unless the key may list the whole bucket. */
+  private static boolean isDenied(BucketFailure failure) {
+    return failure.status() == Bucket.FORBIDDEN
+        && (failure.code().isEmpty() || failure.code().equals("AccessDenied"));
+  }
+
+  private boolean isListed(String object) throws IOException {
+    try {
+      BucketListing page = bucket.list(object, "");
+      return page.names().contains(object) || !page.next().isEmpty();
+    } catch (BucketFailure unlisted) {
+      if (isInSet || unlisted.isOutage()) {
+        throw unlisted;
+      }
+      return false;
     }
   }
 
@@ -205,7 +226,7 @@ final class BucketBackupStore implements BackupStore {
         return question.ask();
       } catch (BucketFailure failure) {
         if (!failure.isTemporary() || attempt == ClusterLimits.BACKUP_ATTEMPTS) {
-          throw CommandFailure.refused(String.valueOf(failure.getMessage()));
+          throw failure;
         }
       }
       RetryPauses.after(attempt);

@@ -47,7 +47,7 @@ final class FirstBackup {
   private long findOrTake(LogRun run) {
     try {
       Optional<BackupSet.Member> found = new BackupSet(place).newest();
-      if (found.isPresent() && found.get().manifest().getMarkMillis() >= run.startMillis()) {
+      if (found.isPresent() && run.mayContinue(found.get().manifest(), run.cluster(run.list()))) {
         return found.get().manifest().getMarkMillis();
       }
       ScheduledBackup.Added added = new ScheduledBackup(console, job, place, false).add();

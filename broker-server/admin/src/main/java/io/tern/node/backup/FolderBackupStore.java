@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -155,9 +156,11 @@ final class FolderBackupStore implements BackupStore {
   }
 
   private List<String> names(Predicate<Path> kind, String prefix) throws IOException {
-    if (!Files.isDirectory(folder)) {
+    if (Files.notExists(folder) || Files.isRegularFile(folder)) {
       return List.of();
     }
+    // Without this permission, every entry would look as if it were of another kind.
+    folder.getFileSystem().provider().checkAccess(folder, AccessMode.EXECUTE);
     try (Stream<Path> entries = Files.list(folder)) {
       return entries
           .filter(kind)

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code tern cluster backup --follow}: copies the logs of all partitions into a {@link LogArchive}
- * until it is stopped. Once it has written an object, it outlasts every failure and connects again.
+ * until it is stopped. Once it has written an object, it outlasts every failure and connects again,
+ * for as long as its cluster owns the set.
  */
 final class LogFollower {
   /** A replica whose log does not have the entries that the archive needs. */
@@ -37,7 +38,8 @@ final class LogFollower {
   private final Console console;
   private final ClientOptions client;
   private final WallClock clock = WallClock.system();
-  private final BackupSet backups;
+  private final BackupJob job;
+  private final SetOwner owner;
   private final LogArchive archive;
   private final FirstBackup firstBackup;
   private final Set<Lacking> lacking = new HashSet<>();
@@ -51,21 +53,32 @@ final class LogFollower {
   private int failures;
   private long dueNanos;
 
-  LogFollower(Console console, ClientOptions client, BackupStore place) {
+  LogFollower(Console console, ClientOptions client, BackupJob job, BackupStore place) {
     this.console = console;
     this.client = client;
-    this.backups = new BackupSet(place);
+    this.job = job;
+    this.owner = new SetOwner(place);
     this.archive = new LogArchive(place);
-    this.firstBackup = new FirstBackup(console, new BackupJob(console, client), place);
+    this.firstBackup = new FirstBackup(console, job, place);
     this.name = place.location();
     this.dueNanos = clock.monotonicNanos();
   }
 
-  /** Ends only with a failure at the start, which is most likely a mistake in the options. */
+  /**
+   * Ends if the set has another owner, or with a failure at the start: most likely a wrong option.
+   */
   int run() throws IOException {
     while (true) {
       try {
-        var _ = client.run(this::follow);
+        // A wrong URL or key fails here, before the cluster has a reader that never comes back.
+        String id = owner.claim(job);
+        if (writer != null && !writer.cluster().equals(id)) {
+          writer = null;
+          mayResume = true;
+        }
+        var _ = client.run(session -> follow(session, id));
+      } catch (SetOwner.Refusal refusal) {
+        throw refusal;
       } catch (IOException | CommandFailure failure) {
         failures++;
         if (Thread.currentThread().isInterrupted() || !(hasWritten || mayPass(failure))) {
@@ -88,9 +101,12 @@ final class LogFollower {
   }
 
   /** One connection to the cluster. Returns when the feeds have to be opened anew. */
-  private int follow(Session session) throws IOException {
+  private int follow(Session session, String id) throws IOException {
     DescribeClusterResult cluster =
         session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
+    if (!cluster.getBackups().getClusterId().equals(id)) {
+      throw new BackupInterrupted("the ID of the cluster has changed");
+    }
     try (FeedCalls feeds = new FeedCalls(session, clock)) {
       LogWriter open = writer == null ? start(session, cluster) : writer;
       writer = open;
@@ -138,25 +154,29 @@ final class LogFollower {
 
   /** Continues the run that the cluster remembers, if this location has it, or begins a new one. */
   private LogWriter start(Session session, DescribeClusterResult cluster) throws IOException {
+    String id = cluster.getBackups().getClusterId();
     Optional<Long> start =
         reader(cluster).filter(_ -> mayResume).flatMap(known -> LogRun.millis(known.getCursor()));
     if (start.isPresent()) {
       LogRun run = archive.run(start.get());
-      List<LogRun.Name> objects = run.list();
-      if (!objects.isEmpty() && run.find(objects.getLast()).isPresent()) {
+      Optional<LogWriter> resumed = archive.resume(id, run);
+      if (resumed.isPresent()) {
         console.out().println("continuing the log archive in " + run.store().show(""));
-        return LogWriter.resume(archive, run, objects.getLast());
+        return resumed.get();
       }
-      console.err().println("tern: the end of " + run.store().show("") + " is missing or damaged");
+      console
+          .err()
+          .println(
+              "tern: the end of "
+                  + run.store().show("")
+                  + " is missing or damaged, or another cluster wrote after it");
     }
-    // A wrong URL or key fails here, before the cluster has a reader that never comes back.
-    var _ = backups.newest();
     var _ =
         session
             .cluster()
             .recordLogReader(
                 RecordLogReaderRequest.newBuilder().setName(name).setBegins(true).build());
-    return LogWriter.begin(archive, cluster.getPartitionsCount());
+    return LogWriter.begin(archive, id, cluster.getPartitionsCount());
   }
 
   private int abandon(String why) {

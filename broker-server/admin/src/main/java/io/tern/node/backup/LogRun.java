@@ -72,6 +72,29 @@ record LogRun(String name, long startMillis, BackupStore store) {
     return store.files().stream().flatMap(file -> Name.parse(file).stream()).toList();
   }
 
+  /** The ID in the newest of these objects that is intact; empty if it has none. */
+  String cluster(List<Name> objects) throws IOException {
+    for (Name name : objects.reversed()) {
+      Optional<LogObject> object = find(name);
+      if (object.isPresent()) {
+        return object.get().getClusterId();
+      }
+    }
+    return "";
+  }
+
+  /**
+   * Whether the backup was taken after the run of that cluster began, and is not another cluster's.
+   */
+  boolean mayContinue(BackupManifest backup, String cluster) {
+    return startMillis <= backup.getMarkMillis() && !differ(cluster, backup.getClusterId());
+  }
+
+  /** Whether these are known to be two clusters. What an older version wrote names none. */
+  static boolean differ(String cluster, String other) {
+    return !cluster.isEmpty() && !other.isEmpty() && !cluster.equals(other);
+  }
+
   void write(LogObject object) throws IOException {
     store.complete(object.getName(), LogObjectFile.encode(object));
   }

@@ -31,19 +31,22 @@ final class LogWriter {
   }
 
   private final LogArchive archive;
+  private final String cluster;
   private final List<Feed> feeds = new ArrayList<>();
   private final List<LogBatch> batches = new ArrayList<>();
   private long bytes;
+  private int checkedClaim;
   private @Nullable LogRun run;
   private LogRun.Name written = new LogRun.Name(0, 0);
 
-  private LogWriter(LogArchive archive) {
+  private LogWriter(LogArchive archive, String cluster) {
+    this.cluster = cluster;
     this.archive = archive;
   }
 
   /** Begins a new run where the logs end now. */
-  static LogWriter begin(LogArchive archive, int partitions) {
-    LogWriter writer = new LogWriter(archive);
+  static LogWriter begin(LogArchive archive, String cluster, int partitions) {
+    LogWriter writer = new LogWriter(archive, cluster);
     while (writer.feeds.size() < partitions) {
       writer.feeds.add(new Feed(-1, 0));
     }
@@ -51,8 +54,9 @@ final class LogWriter {
   }
 
   /** Continues a run after its last object. */
-  static LogWriter resume(LogArchive archive, LogRun run, LogRun.Name last) throws IOException {
-    LogWriter writer = new LogWriter(archive);
+  static LogWriter resume(LogArchive archive, String cluster, LogRun run, LogRun.Name last)
+      throws IOException {
+    LogWriter writer = new LogWriter(archive, cluster);
     writer.run = run;
     writer.written = last;
     LogObject object = run.read(last);
@@ -62,6 +66,10 @@ final class LogWriter {
     object.getBatchesList().forEach(writer::add);
     writer.emptied();
     return writer;
+  }
+
+  String cluster() {
+    return cluster;
   }
 
   int partitions() {
@@ -114,6 +122,14 @@ final class LogWriter {
 
   /** Writes the next object. If that fails, another call writes the same one. */
   void write() throws IOException {
+    int claim = archive.requireOwner(cluster);
+    if (claim != checkedClaim && run != null && archive.isSuperseded(cluster, run)) {
+      throw new SetOwner.Refusal(
+          "another cluster has archived its log after "
+              + run.store().show("")
+              + "; start the log archive again");
+    }
+    checkedClaim = claim;
     LogRun.Name name = new LogRun.Name(written.number() + 1, markMillis());
     LogRun into = run == null ? archive.run(name.markMillis()) : run;
     into.write(
@@ -122,6 +138,7 @@ final class LogWriter {
             .setPrevious(written.number() == 0 ? "" : written.text())
             .addAllFirstIndexes(firstIndexes())
             .addAllBatches(batches)
+            .setClusterId(cluster)
             .build());
     run = into;
     written = name;

@@ -32,6 +32,8 @@ final class ManifestFile {
   private static final int FORMAT_WITHOUT_SEGMENTS = 1;
   private static final Pattern FIRST_LINE = Pattern.compile("tern-backup (\\d{1,9})(?: (\\w+))?");
 
+  private static final String CLUSTER = "# Cluster ";
+
   private ManifestFile() {}
 
   static boolean isIn(BackupStore place) throws IOException {
@@ -49,12 +51,14 @@ final class ManifestFile {
   }
 
   static void write(BackupStore place, BackupManifest manifest) throws IOException {
-    // A comment, so that the format stays the same for older versions.
+    String cluster = manifest.getClusterId();
+    // Comments, so that the format stays the same for older versions.
     String text =
-        "# Contains every message acknowledged before %s\n%s"
+        "# Contains every message acknowledged before %s\n%s%s"
             .formatted(
                 Instant.ofEpochMilli(manifest.getMarkMillis()),
-                TextFormat.printer().printToString(manifest));
+                cluster.isEmpty() ? "" : CLUSTER + cluster + "\n",
+                TextFormat.printer().printToString(manifest.toBuilder().clearClusterId()));
     int format =
         manifest.getPartitionsList().stream()
             .flatMap(each -> each.getSegmentsList().stream())
@@ -89,6 +93,10 @@ final class ManifestFile {
       }
       BackupManifest.Builder manifest = BackupManifest.newBuilder();
       TextFormat.merge(text, manifest);
+      text.lines()
+          .filter(line -> line.startsWith(CLUSTER))
+          .findFirst()
+          .ifPresent(line -> manifest.setClusterId(line.substring(CLUSTER.length())));
       return manifest.build();
     } catch (CharacterCodingException noText) {
       throw damaged(file);

@@ -6,7 +6,6 @@ import io.tern.disk.Folders;
 import io.tern.disk.RocksSettings;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.RestoredReplica;
-import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.LogBatch;
 import io.tern.proto.cluster.LogObject;
 import io.tern.state.PartitionId;
@@ -61,28 +60,21 @@ final class PointInTime {
   /** Finds the backup and the objects for that time, or says which times can be restored. */
   static PointInTime find(BackupStore place, long untilMillis, MachineFactory machines)
       throws IOException {
-    List<LogArchive.Window> windows = new LogArchive(place).windows();
-    for (LogArchive.Window window : windows.reversed()) {
-      if (window.fromMillis() <= untilMillis && untilMillis <= window.toMillis()) {
-        BackupSet.Member base = window.backups().getFirst();
-        for (BackupSet.Member later : window.backups()) {
-          if (later.manifest().getMarkMillis() + BACKUP_SPAN_MILLIS <= untilMillis) {
-            base = later;
-          }
-        }
-        BackupManifest manifest = base.manifest();
-        List<LogRun.Name> objects =
-            window.objects().subList(0, LogRun.firstAt(untilMillis, window.objects()) + 1);
-        int first = window.run().firstAfter(manifest, objects);
-        return new PointInTime(
-            untilMillis,
-            machines,
-            base.store(),
-            window.run(),
-            objects.subList(first, objects.size()));
-      }
+    LogArchive archive = new LogArchive(place);
+    LogArchive.Window window =
+        archive.windowAt(untilMillis, untilMillis - BACKUP_SPAN_MILLIS).orElse(null);
+    if (window == null) {
+      throw outside(place, untilMillis, archive.windows());
     }
-    throw outside(place, untilMillis, windows);
+    List<LogRun.Name> objects =
+        window.objects().subList(0, LogRun.firstAt(untilMillis, window.objects()) + 1);
+    int first = window.run().firstAfter(window.backup().manifest(), objects);
+    return new PointInTime(
+        untilMillis,
+        machines,
+        window.backup().store(),
+        window.run(),
+        objects.subList(first, objects.size()));
   }
 
   private static CommandFailure outside(

@@ -38,7 +38,7 @@ final class Rescue {
    *
    * @param data the folder that it came from; null if none has it
    * @param lastMillis the time of its last entry
-   * @param damage the damaged files of that replica
+   * @param damage the damaged files of that replica, and what its services lose
    */
   record Report(
       int partition,
@@ -61,6 +61,7 @@ final class Rescue {
   private final List<Path> folders;
   private final RescuedSegments segments;
   private final MachineFactory machines;
+  private final ServiceLosses losses;
   private final Map<PartitionId, Source> sources = new TreeMap<>();
 
   /**
@@ -72,12 +73,14 @@ final class Rescue {
       Path work,
       List<Path> folders,
       boolean keepsDamaged,
-      MachineFactory machines) {
+      MachineFactory machines,
+      ServiceLosses losses) {
     this.place = place;
     this.work = work;
     this.folders = folders;
     this.segments = new RescuedSegments(place, work, folders, keepsDamaged);
     this.machines = machines;
+    this.losses = losses;
   }
 
   Result run() throws IOException {
@@ -144,32 +147,24 @@ final class Rescue {
 
   private Report report(PartitionId id, Replay replay, CrossingRepair repair) {
     Source source = sources.get(id);
-    return source == null
-        ? new Report(id.number(), null, 0, Map.of(), List.of())
-        : new Report(
-            id.number(),
-            source.data(),
-            replay.partition(id).clock().wallMillis(),
-            repair.findings(id),
-            source.replica().damage());
+    if (source == null) {
+      return new Report(id.number(), null, 0, Map.of(), List.of());
+    }
+    List<String> damage = new ArrayList<>(source.replica().damage());
+    if (!id.isCatalogue()) {
+      damage.addAll(losses.of(replay.catalogue(), replay.partition(id).machine()));
+    }
+    return new Report(
+        id.number(),
+        source.data(),
+        replay.partition(id).clock().wallMillis(),
+        repair.findings(id),
+        damage);
   }
 
   private BackupCheckpoint upload(Report report, Path checkpoint) throws IOException {
-    CheckpointManifest manifest = CheckpointManifest.read(checkpoint);
     BackupCheckpoint.Builder partition =
-        BackupCheckpoint.newBuilder()
-            .setPartition(report.partition())
-            .setTerm(manifest.applied().term())
-            .setIndex(manifest.applied().index())
-            .setMarkMillis(report.lastMillis());
-    for (CheckpointManifest.FileMark file : manifest.filesWithManifest(checkpoint)) {
-      upload(checkpoint.resolve(file.name()), BackupRun.name(report.partition(), file.name()));
-      partition.addFiles(
-          BackupFile.newBuilder()
-              .setName(file.name())
-              .setBytes(file.bytes())
-              .setDigest(file.digest()));
-    }
+        uploadCheckpoint(place, report.partition(), checkpoint).setMarkMillis(report.lastMillis());
     Path data = Objects.requireNonNullElse(report.data(), work);
     for (Segment segment : SegmentRows.of(checkpoint)) {
       partition.addSegments(segments.upload(data, new PartitionId(report.partition()), segment));
@@ -177,9 +172,25 @@ final class Rescue {
     return partition.setSegmentCount(partition.getSegmentsCount()).build();
   }
 
-  private void upload(Path file, String name) throws IOException {
-    try (OutputStream out = place.create(name)) {
-      Files.copy(file, out);
+  /** Copies the files of a checkpoint into a backup, without its segments. */
+  static BackupCheckpoint.Builder uploadCheckpoint(BackupStore place, int number, Path checkpoint)
+      throws IOException {
+    CheckpointManifest manifest = CheckpointManifest.read(checkpoint);
+    BackupCheckpoint.Builder partition =
+        BackupCheckpoint.newBuilder()
+            .setPartition(number)
+            .setTerm(manifest.applied().term())
+            .setIndex(manifest.applied().index());
+    for (CheckpointManifest.FileMark file : manifest.filesWithManifest(checkpoint)) {
+      try (OutputStream out = place.create(BackupRun.name(number, file.name()))) {
+        Files.copy(checkpoint.resolve(file.name()), out);
+      }
+      partition.addFiles(
+          BackupFile.newBuilder()
+              .setName(file.name())
+              .setBytes(file.bytes())
+              .setDigest(file.digest()));
     }
+    return partition;
   }
 }

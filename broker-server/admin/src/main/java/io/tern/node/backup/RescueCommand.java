@@ -33,6 +33,7 @@ import picocli.CommandLine;
 public final class RescueCommand implements Callable<Integer> {
   private final Console console;
   private final MachineFactory machines;
+  private final ServiceLosses losses;
 
   @CommandLine.Parameters(
       paramLabel = "PLACE",
@@ -66,9 +67,10 @@ public final class RescueCommand implements Callable<Integer> {
 
   @CommandLine.Mixin private OutputOption output = new OutputOption();
 
-  public RescueCommand(Console console, MachineFactory machines) {
+  public RescueCommand(Console console, MachineFactory machines, ServiceLosses losses) {
     this.console = console;
     this.machines = machines;
+    this.losses = losses;
   }
 
   @Override
@@ -87,7 +89,7 @@ public final class RescueCommand implements Callable<Integer> {
         locks.add(StoppedFolders.keepStopped(folder));
       }
       StoppedFolders.requireOneCluster(folders);
-      answer(new Rescue(target, work, folders, keepsDamaged, machines).run())
+      answer(new Rescue(target, work, folders, keepsDamaged, machines, losses).run())
           .print(output.format(), console.out());
       return 0;
     } catch (RuntimeException failure) {

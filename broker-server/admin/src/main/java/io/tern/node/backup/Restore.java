@@ -8,6 +8,7 @@ import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.disk.StorageFailure;
 import io.tern.disk.UnreadableBytes;
+import io.tern.node.cluster.BackupRecord;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
 import io.tern.node.raft.RestoredReplica;
@@ -113,7 +114,7 @@ final class Restore {
     for (BackupCheckpoint partition : manifest.getPartitionsList()) {
       Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
       for (BackupFile file : partition.getFilesList()) {
-        copy(partition.getPartition(), file, checkpoint);
+        copy(place, partition.getPartition(), file, checkpoint);
         advance(file.getBytes());
       }
       PartitionId id = new PartitionId(partition.getPartition());
@@ -124,9 +125,11 @@ final class Restore {
     return checkpoints;
   }
 
-  /** The log of the new cluster is another one, which no reader of the old one may continue. */
+  /** The new cluster has another identity and another log, which no old reader may continue. */
   private boolean keeps(ResourceDefinition resource) {
-    return resource.key().kind() != ResourceKind.LOG_READER && access.keeps(resource);
+    return resource.key().kind() != ResourceKind.LOG_READER
+        && !resource.key().equals(BackupRecord.IDENTITY)
+        && access.keeps(resource);
   }
 
   static RuntimeException inOneLine(Exception failure) throws IOException {
@@ -141,17 +144,23 @@ final class Restore {
     };
   }
 
-  private void copy(int partition, BackupFile file, Path checkpoint) throws IOException {
+  /** Copies a file of a backup's checkpoint into that directory, and verifies it. */
+  static void copy(BackupStore place, int partition, BackupFile file, Path checkpoint)
+      throws IOException {
     String name = BackupRun.name(partition, file.getName());
-    Path target = checkpoint.resolve(file.getName());
-    if (!checkpoint.normalize().equals(target.normalize().getParent())) {
-      throw CommandFailure.refused(
-          place.show(ManifestFile.NAME) + " names a file outside the backup");
-    }
-    Files.createDirectories(checkpoint);
-    try (OutputStream out = Files.newOutputStream(target)) {
+    try (OutputStream out = create(checkpoint, file, place.show(ManifestFile.NAME))) {
       place.copyOut(name, file.getBytes(), file.getDigest(), out);
     }
+  }
+
+  /** Creates a file of a checkpoint, unless its name leads out of the directory. */
+  static OutputStream create(Path checkpoint, BackupFile file, String namedBy) throws IOException {
+    Path target = checkpoint.resolve(file.getName());
+    if (!checkpoint.normalize().equals(target.normalize().getParent())) {
+      throw CommandFailure.refused(namedBy + " names a file outside the backup");
+    }
+    Files.createDirectories(checkpoint);
+    return Files.newOutputStream(target);
   }
 
   private void advance(long bytes) {

@@ -9,6 +9,7 @@ import io.tern.node.backup.BackupSet.Member;
 import io.tern.node.config.WallClock;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.proto.cluster.LogReader;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScheduledBackup {
   private final Console console;
-  private final BackupJob job;
+  private final BackupSource job;
   private final BackupStore place;
   private final BackupSet set;
+  private final SetOwner owner;
   private final boolean verify;
 
-  ScheduledBackup(Console console, BackupJob job, BackupStore place, boolean verify) {
+  ScheduledBackup(Console console, BackupSource job, BackupStore place, boolean verify) {
     this.console = console;
     this.job = job;
     this.place = place;
     this.set = new BackupSet(place);
+    this.owner = new SetOwner(place);
     this.verify = verify;
   }
 
@@ -41,11 +44,14 @@ final class ScheduledBackup {
 
   /** Takes the next backup, and deletes no other. */
   Added add() throws IOException {
+    String cluster = owner.claim(job);
     Member base = set.newest().orElse(null);
     Member next = set.next(WallClock.system().wallMillis());
     BackupJob.Copy copy;
     try {
-      copy = copy(next, base);
+      copy = copy(next, base, cluster);
+      // The set may have been taken over meanwhile.
+      owner.require(copy.manifest().getClusterId());
     } catch (IOException | CommandFailure failure) {
       discard(next, failure);
       throw failure;
@@ -55,8 +61,9 @@ final class ScheduledBackup {
   }
 
   Answer run(int keep) throws IOException {
+    List<LogReader> readers = job.identify().getLogReadersList();
     Added added = add();
-    List<String> deleted = prune(keep);
+    List<String> deleted = prune(keep, readers);
     Value.Fields fields =
         Value.fields().with("verified", verify).with("deleted", Value.texts(deleted));
     Answer answer = added.copy().answer(place.show(added.member().name()), added.base(), fields);
@@ -69,13 +76,14 @@ final class ScheduledBackup {
     return answer;
   }
 
-  private BackupJob.Copy copy(Member next, @Nullable Member base) throws IOException {
+  private BackupJob.Copy copy(Member next, @Nullable Member base, String cluster)
+      throws IOException {
     BackupManifest previous = base == null ? BackupManifest.getDefaultInstance() : base.manifest();
     BackupJob.Copy copy =
         job.copy(
             next.store(),
             base == null ? null : base.store(),
-            taken -> requireSuccessor(previous, taken));
+            taken -> requireSuccessor(cluster, previous, taken));
     try {
       if (verify) {
         BackupVerifier.verify(next.store(), copy.manifest(), ProgressBar.on(console));
@@ -92,12 +100,18 @@ final class ScheduledBackup {
               "tern: copying everything again, because %s may be damaged: %s"
                   .formatted(place.show(base.name()), damaged.line()));
       set.delete(next.name());
-      return copy(next, null);
+      return copy(next, null, cluster);
     }
   }
 
-  /** Otherwise a cluster that was lost and started empty would replace its own good backups. */
-  private void requireSuccessor(BackupManifest previous, BackupManifest taken) {
+  /** A cluster that was started from snapshots of its disks has the same ID, but shorter logs. */
+  private void requireSuccessor(String cluster, BackupManifest previous, BackupManifest taken) {
+    if (!cluster.isEmpty() && !cluster.equals(taken.getClusterId())) {
+      throw CommandFailure.refused("the node that answers now is not in the cluster " + cluster);
+    }
+    if (!previous.getClusterId().equals(cluster)) {
+      return;
+    }
     for (BackupCheckpoint partition : previous.getPartitionsList()) {
       int number = partition.getPartition();
       if (number >= taken.getPartitionsCount()
@@ -120,15 +134,15 @@ final class ScheduledBackup {
   }
 
   /** Returns the names of the backups that it deleted. */
-  private List<String> prune(int keep) throws IOException {
+  private List<String> prune(int keep, List<LogReader> readers) throws IOException {
     BackupSet.Retention retention = set.keep(keep);
     if (retention.kept().isEmpty()) {
-      throw CommandFailure.refused(
-          ("the backup is complete, but listing %s does not show it, so old backups cannot be"
-                  + " deleted; the URL of a bucket must have the bucket's name in its path")
-              .formatted(place.show("")));
+      throw BackupSet.unlisted(place);
     }
-    new LogArchive(place).prune(retention.kept().getFirst().manifest());
+    new LogArchive(place)
+        .prune(
+            retention.kept().getFirst().manifest(),
+            readers.stream().map(LogReader::getCursor).toList());
     return retention.deleted();
   }
 }

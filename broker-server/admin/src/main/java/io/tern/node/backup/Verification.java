@@ -30,38 +30,42 @@ final class Verification {
    * @throws CommandFailure after that, if one of them is damaged
    */
   void run(String shown, BackupStore place, OutputFormat format) throws IOException {
-    List<BackupSet.Member> members = BackupSet.membersOf(place);
-    if (members.isEmpty()) {
-      check(shown, place);
-    }
     int damaged = 0;
-    for (BackupSet.Member member : members) {
+    for (BackupSet.Member member : BackupSet.candidatesIn(place)) {
       String name = place.show(member.name());
       try {
-        check(name, member.store());
-      } catch (CommandFailure failure) {
+        if (ManifestFile.isIn(member.store())) {
+          check(name, member.store());
+        }
+      } catch (IOException | CommandFailure failure) {
         damaged++;
-        lines.add(failure.line());
-        results.add(result(name, false).with("error", failure.line()));
+        results.add(failed(name, failure));
       }
     }
-    List<LogArchive.Window> windows = new LogArchive(place).windows();
+    if (results.isEmpty()) {
+      check(shown, place);
+    }
     int damagedWindows = 0;
-    for (LogArchive.Window window : windows) {
-      damagedWindows += check(window) ? 0 : 1;
+    try {
+      for (LogArchive.Window window : new LogArchive(place).windows()) {
+        damagedWindows += check(window) ? 0 : 1;
+      }
+    } catch (IOException unreadable) {
+      damagedWindows++;
+      runs.add(failed(place.show("log"), unreadable));
     }
     new Answer(lines, Value.fields().with("backups", results).with("logArchive", runs))
         .print(format, console.out());
     if (damaged > 0) {
       throw CommandFailure.refused(
-          "%d of %d backups failed the verification".formatted(damaged, members.size()));
+          "%d of %d backups failed the verification".formatted(damaged, results.size()));
     }
     if (damagedWindows > 0) {
       throw CommandFailure.refused("the log archive failed the verification");
     }
   }
 
-  private boolean check(LogArchive.Window window) throws IOException {
+  private boolean check(LogArchive.Window window) {
     String name = window.run().store().show("");
     try {
       window.verify();
@@ -71,9 +75,8 @@ final class Verification {
               .with("from", Instant.ofEpochMilli(window.fromMillis()).toString())
               .with("until", Instant.ofEpochMilli(window.toMillis()).toString()));
       return true;
-    } catch (CommandFailure failure) {
-      lines.add(failure.line());
-      runs.add(result(name, false).with("error", failure.line()));
+    } catch (IOException | CommandFailure failure) {
+      runs.add(failed(name, failure));
       return false;
     }
   }
@@ -96,9 +99,16 @@ final class Verification {
     }
     results.add(
         result(name, true)
+            .withIf(!manifest.getClusterId().isEmpty(), "clusterId", manifest.getClusterId())
             .with("mark", mark)
             .with("bytes", bytes)
             .with("damagedSegments", damaged));
+  }
+
+  private Value failed(String name, Exception failure) {
+    String line = String.valueOf(failure.getMessage());
+    lines.add(line);
+    return result(name, false).with("error", line);
   }
 
   private static Value.Fields result(String name, boolean intact) {

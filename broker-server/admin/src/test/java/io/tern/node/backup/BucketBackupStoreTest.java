@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.tern.command.output.CommandFailure;
+import io.tern.node.outbound.BucketFailure;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,6 +68,15 @@ class BucketBackupStoreTest {
         .hasMessageContaining("s3:GetObject");
   }
 
+  @ParameterizedTest
+  @CsvSource({"AccessDenied, 200", "AccessDenied, 403", "InvalidObjectState, 200"})
+  void anUnreadableManifestOfASetIsNotAMissingOne(String code, int listing) {
+    answers.add(new Answer(403, "<Error><Code>" + code + "</Code></Error>"));
+    answers.add(new Answer(listing, "<Key>monday/a/tern-backup.txt/0</Key></ListBucketResult>"));
+    assertThatThrownBy(new BackupSet.Member("a", place().child("a"))::usableManifest)
+        .hasMessageContaining(listing == 200 ? code : "403");
+  }
+
   @Test
   void passingRefusalsAreTriedAgain() throws IOException {
     answers.add(new Answer(429, ""));
@@ -81,7 +90,7 @@ class BucketBackupStoreTest {
   void otherRefusalsAreNamedAtOnce() {
     answers.add(new Answer(403, "<Error><Code>AccessDenied</Code></Error>"));
     assertThatThrownBy(() -> place().complete("manifest", new byte[1]))
-        .isInstanceOf(CommandFailure.class)
+        .isInstanceOf(BucketFailure.class)
         .hasMessageContaining("answers 403 to PUT");
     assertThat(requests).hasSize(1);
   }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +35,7 @@ class LogArchiveTest {
     this.folder = folder;
     this.place = new FolderBackupStore(folder);
     this.archive = new LogArchive(place);
-    this.writer = LogWriter.begin(archive, 2);
+    this.writer = LogWriter.begin(archive, "", 2);
   }
 
   private static LogBatch batch(int partition, long index, long markSeconds, int dataPartitions) {
@@ -119,22 +120,22 @@ class LogArchiveTest {
   @Test
   void pruningGoesByIndexesAndNotByClocks() throws IOException {
     write(writer, 1, 7);
-    archive.prune(backUp(6, 3));
+    archive.prune(backUp(6, 3), List.of());
     assertThat(archive.run(1_000).list())
         .extracting(LogRun.Name::number)
         .containsExactly(4L, 5L, 6L, 7L);
     verify();
-    archive.prune(backUp(60, 50));
+    archive.prune(backUp(60, 50), List.of());
     assertThat(archive.run(1_000).list()).extracting(LogRun.Name::number).containsExactly(7L);
   }
 
   @Test
   void aRunGoesWhenTheOldestBackupBelongsToALaterOne() throws IOException {
     write(writer, 1, 3);
-    write(LogWriter.begin(archive, 2), 10, 12);
-    archive.prune(backUp(2, 2));
+    write(LogWriter.begin(archive, "", 2), 10, 12);
+    archive.prune(backUp(2, 2), List.of());
     assertThat(object(3)).exists();
-    archive.prune(backUp(11, 11));
+    archive.prune(backUp(11, 11), List.of());
     assertThat(folder.resolve("log").toFile().list()).containsExactly("19700101T000010.000Z");
   }
 
@@ -142,7 +143,7 @@ class LogArchiveTest {
   void aTimeInAGapOrAfterTheEndIsRefused() throws IOException {
     write(writer, 1, 3);
     backUp(2, 2);
-    write(LogWriter.begin(archive, 2), 10, 12);
+    write(LogWriter.begin(archive, "", 2), 10, 12);
     backUp(11, 11);
     for (long millis : new long[] {1_999, 3_001, 10_999, 12_001}) {
       assertThatThrownBy(() -> PointInTime.find(place, millis, MachineFactory::real))
@@ -177,10 +178,35 @@ class LogArchiveTest {
     writer.write();
 
     LogRun run = writer.run().orElseThrow();
-    LogWriter resumed = LogWriter.resume(archive, run, run.list().getLast());
+    LogWriter resumed = LogWriter.resume(archive, "", run, run.list().getLast());
     assertThat(resumed.firstIndexes()).containsExactly(3L, 3L, 0L);
     assertThat(resumed.hasAdvanced()).isFalse();
     resumed.add(batch(2, 0, 2, 2));
     assertThat(resumed.hasAdvanced()).isTrue();
+  }
+
+  @Test
+  void aStrayRunOfAnOlderVersionDoesNotCostTheLiveOne() throws IOException {
+    write(writer, 1, 9);
+    write(LogWriter.begin(archive, "", 2), 3, 4);
+    archive.prune(backUp(6, 6), List.of());
+    verify();
+    archive.prune(backUp(10, 10), List.of(archive.run(1_000).name()));
+    assertThat(object(9)).as("the end of a run that is behind").exists();
+  }
+
+  @Test
+  void aRunIsNeitherPairedWithNorPrunedByTheBackupOfAnotherCluster() throws IOException {
+    write(LogWriter.begin(archive, "a", 2), 1, 7);
+    BackupManifest other = backUp(5, 5).toBuilder().setClusterId("b").build();
+    BackupStore backup = BackupSet.resolve(place, Long.MAX_VALUE);
+    ManifestFile.write(backup, other);
+    archive.prune(other, List.of());
+    assertThat(archive.windows()).isEmpty();
+    assertThat(Files.readAllBytes(object(1))).endsWith(0x2a, 1, 'a');
+    assertThat(Files.readString(Path.of(backup.show(ManifestFile.NAME))))
+        .startsWith("tern-backup 1 ")
+        .contains("\n# Cluster b\n")
+        .doesNotContain("cluster_id");
   }
 }

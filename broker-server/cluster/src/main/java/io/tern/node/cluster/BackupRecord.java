@@ -1,5 +1,6 @@
 package io.tern.node.cluster;
 
+import io.tern.node.config.RandomIds;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CommandSender;
@@ -8,6 +9,7 @@ import io.tern.proto.cluster.CompletedBackup;
 import io.tern.proto.cluster.RecordBackupRequest;
 import io.tern.proto.cluster.RecordBackupResult;
 import io.tern.protocols.TernException;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -21,14 +23,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * When the newest backup was taken, and how old it may get. The backup command reports both, and
- * the catalogue keeps them, so that every node can tell the age, also after a restart.
+ * the catalogue keeps them, so that every node can tell the age, also after a restart. It also
+ * keeps the ID under which the cluster owns its backup sets.
  */
 public final class BackupRecord {
+  /** A restore leaves this out, so the new cluster agrees on an ID of its own through its log. */
+  public static final ResourceKey IDENTITY =
+      new ResourceKey(ResourceKind.BACKUP_RECORD, "", "", "identity");
+
+  private static final String ID = "id";
   private static final ResourceKey KEY = new ResourceKey(ResourceKind.BACKUP_RECORD, "", "", "");
   private static final String MARK = "markMillis";
   private static final String BYTES = "bytes";
@@ -39,6 +48,7 @@ public final class BackupRecord {
   private final Function<ResourceKey, Optional<ResourceDefinition>> resources;
   private final Supplier<CompletableFuture<Void>> caughtUp;
   private final LongSupplier wallMillis;
+  private final IntSupplier logic;
 
   /**
    * @param caughtUp ends when this node knows all that the catalogue took before the call
@@ -47,17 +57,20 @@ public final class BackupRecord {
       CommandSender sender,
       Function<ResourceKey, Optional<ResourceDefinition>> resources,
       Supplier<CompletableFuture<Void>> caughtUp,
-      LongSupplier wallMillis) {
+      LongSupplier wallMillis,
+      IntSupplier logic) {
     this.sender = sender;
     this.resources = resources;
     this.caughtUp = caughtUp;
     this.wallMillis = wallMillis;
+    this.logic = logic;
   }
 
   public BackupStatus status() {
     Map<String, String> stored = attributes(resources.apply(KEY));
     BackupStatus.Builder status =
         BackupStatus.newBuilder()
+            .setClusterId(attributes(resources.apply(IDENTITY)).getOrDefault(ID, ""))
             .setMaxAgeSeconds(Integer.parseInt(stored.getOrDefault(MAX_AGE, "0")));
     if (stored.containsKey(MARK)) {
       status
@@ -75,7 +88,16 @@ public final class BackupRecord {
       throw new TernException(
           ErrorCode.INVALID_PARAMETER_VALUE, "The mark, the size or the maximum age is too large.");
     }
-    return record(request, 1);
+    return caughtUp.get().thenCompose(_ -> identify()).thenCompose(_ -> record(request, 1));
+  }
+
+  /** Of several nodes that propose an ID at once, the first one wins. */
+  private CompletableFuture<?> identify() {
+    if (!Logic.CLUSTER_IDENTITY.in(logic.getAsInt()) || resources.apply(IDENTITY).isPresent()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Map<String, String> id = Map.of(ID, RandomIds.next().toString());
+    return sender.send(PartitionId.CATALOGUE, new PutResource(IDENTITY, 0, new TreeMap<>(id)));
   }
 
   private CompletableFuture<RecordBackupResult> record(RecordBackupRequest request, int attempt) {

@@ -18,6 +18,7 @@ import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,8 @@ class BackupRecordTest {
           (_, command) -> CompletableFuture.completedFuture(apply(command)),
           key -> Optional.ofNullable(catalogue.topics().resource(key)),
           () -> CompletableFuture.completedFuture(null),
-          () -> NOW_MILLIS);
+          () -> NOW_MILLIS,
+          catalogue::logic);
 
   private Reply apply(Command command) {
     log.add(command);
@@ -110,5 +112,27 @@ class BackupRecordTest {
     assertThat(CommandCodec.decodeCommand(Base64.getDecoder().decode(GOLDEN)))
         .isEqualTo(log.getFirst());
     assertThat(backups.status().getNewest()).isEqualTo(BACKUP);
+  }
+
+  @Test
+  void theClusterGetsOneIdAsSoonAsAllNodesKnowIds() {
+    upgrade();
+    record(request());
+    assertThat(backups.status().getClusterId()).isEmpty();
+    catalogue.evolve(new Change.LogicAdvanced(Logic.CLUSTER_IDENTITY.level()));
+    record(request());
+    String id = backups.status().getClusterId();
+    record(request());
+    assertThat(backups.status().getClusterId()).hasSize(36).isEqualTo(id);
+  }
+
+  @Test
+  void anIdOfTheFirstVersionIsRead() {
+    upgrade();
+    var _ =
+        apply(
+            CommandCodec.decodeCommand(
+                HexFormat.of().parseHex("9207170a0c081022086964656e746974791a070a026964120161")));
+    assertThat(backups.status().getClusterId()).isEqualTo("a");
   }
 }

@@ -41,8 +41,9 @@ public final class Bucket {
 
   public static final int FORBIDDEN = 403;
   public static final int NOT_FOUND = 404;
+  private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
-  private static final int NOT_IMPLEMENTED = 501;
+  static final int NOT_IMPLEMENTED = 501;
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /** A request gets another second for each this many bytes. */
@@ -190,7 +191,8 @@ public final class Bucket {
             + "&prefix="
             + encoded(root + start, "");
     return BucketListing.parse(new String(send("GET", url, Map.of(), null, 0), UTF_8), root)
-        .orElseThrow(() -> new BucketFailure("the answer to GET " + url + " is not a list", null));
+        .orElseThrow(
+            () -> new BucketFailure("the answer to GET " + url + " is not a list", OK, "", true));
   }
 
   private String pathOf(String name) {
@@ -239,6 +241,7 @@ public final class Bucket {
                 url,
                 BucketListing.errorCode(text).map(code -> " (" + code + ")").orElse("")),
         status,
+        BucketListing.errorCode(text).orElse(""),
         status >= SERVER_ERROR
             || WebExchange.outcomeOfService(
                     new WebExchange.Answered(status, text, Map.of(), Bytes.EMPTY))

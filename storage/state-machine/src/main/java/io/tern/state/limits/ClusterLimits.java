@@ -137,6 +137,11 @@ public final class ClusterLimits {
   /** Backups that one backup set may keep. */
   public static final int BACKUPS_KEPT = 1_000;
 
+  /**
+   * If the ids of queues and topics have advanced further since a backup, a restore has moved them.
+   */
+  public static final long IDS_BETWEEN_BACKUPS = 1_000_000;
+
   /** Bytes of one object of a backup in a bucket. */
   public static final int BACKUP_PIECE_BYTES = 8 * 1_048_576;
 

@@ -24,7 +24,12 @@ public record TierNames(long tier) {
   }
 
   public String marker() {
-    return folder() + "tern-tier";
+    return markerOf(folder());
+  }
+
+  /** The marker of the folder that has this object. */
+  static String markerOf(String object) {
+    return object.substring(0, object.indexOf('/') + 1) + "tern-tier";
   }
 
   public String folder(ShardKey shard) {

@@ -4,7 +4,9 @@ import io.tern.disk.ServiceRows;
 import io.tern.proto.streams.BlockIndex;
 import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.Release;
+import io.tern.proto.streams.ShardState;
 import io.tern.state.Bytes;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +24,17 @@ public record TierRows(ServiceRows rows) {
                 1)
                 .stream())
         .findFirst();
+  }
+
+  /** The marker of the folder that has each shard's oldest evicted segment, without repetitions. */
+  public List<String> markers(Collection<ShardState> shards) {
+    return shards.stream()
+        .filter(shard -> shard.getEvictedBytes() > 0)
+        .flatMap(shard -> new ShardReader(rows, ShardKey.of(shard)).closedSegments(0, 1).stream())
+        .filter(Extent::hasObject)
+        .map(segment -> TierNames.markerOf(segment.getObject().getName()))
+        .distinct()
+        .toList();
   }
 
   /** The blocks of a closed segment. Empty if the segment is damaged, or no longer on disk. */

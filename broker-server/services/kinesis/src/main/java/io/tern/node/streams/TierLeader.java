@@ -3,6 +3,8 @@ package io.tern.node.streams;
 import io.tern.disk.StoreClosed;
 import io.tern.node.api.Replies;
 import io.tern.node.config.TierConfig;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.RaftFailure;
@@ -17,6 +19,8 @@ import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamImagePart;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.TierCommand;
+import io.tern.proto.streams.TierMarkers;
+import io.tern.proto.streams.TierMarkersRequest;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.Logic;
@@ -25,7 +29,11 @@ import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -166,6 +174,48 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
 
   private Reply submit(Command command) {
     return term.submit(command).orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS).join();
+  }
+
+  /** Any leader answers it, also on a node without a bucket. */
+  static LeaderCall<TierMarkersRequest, TierMarkers> markersCall(NodeContext node) {
+    return LeaderCall.of(
+        "kinesis.tier-markers",
+        Codec.of(TierMarkersRequest.parser()),
+        Codec.of(TierMarkers.parser()),
+        (term, _, _) -> node.scans().read(() -> markersOf(term)));
+  }
+
+  private static TierMarkers markersOf(LeaderTerm term) {
+    TierRows rows = new TierRows(ShardMachine.STORAGE.rows(term.rows()));
+    return TierMarkers.newBuilder()
+        .addAllNames(rows.markers(term.leaderTask(ShardLeader.class).shards().values()))
+        .build();
+  }
+
+  @Override
+  public List<String> markers() {
+    Set<String> markers = new TreeSet<>(markersOf(term).getNamesList());
+    if (node.mirror().cluster().dataPartitions() == 0) {
+      throw RaftFailure.unavailable("The partitions are not known yet");
+    }
+    for (int number = 1; number <= node.mirror().cluster().dataPartitions(); number++) {
+      try {
+        markers.addAll(
+            node.router()
+                .ask(
+                    new PartitionId(number),
+                    markersCall(node),
+                    TierMarkersRequest.getDefaultInstance())
+                .join()
+                .getNamesList());
+      } catch (CompletionException unanswered) {
+        // Below this level, the other leader may be too old to know the call.
+        if (Logic.CLUSTER_IDENTITY.in(logic)) {
+          throw unanswered;
+        }
+      }
+    }
+    return List.copyOf(markers);
   }
 
   @Override

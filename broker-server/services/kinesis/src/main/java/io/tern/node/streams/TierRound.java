@@ -41,6 +41,9 @@ final class TierRound {
     /** Returns when the command has been applied, and says whether it changed anything. */
     boolean commit(TierCommand command);
 
+    /** The markers of the folders that hold the evicted records of all partitions. */
+    List<String> markers();
+
     long nowMillis();
 
     /** How many bytes should leave the disks before their time. */
@@ -74,6 +77,10 @@ final class TierRound {
     if (partition.tier() == 0) {
       if (partition.shards().isEmpty()) {
         return false;
+      }
+      // Evicting to a second location would leave no --tier-bucket that reaches all records.
+      for (String marker : partition.markers()) {
+        store.checkMarker(marker);
       }
       store.createMarker(new TierNames(proposedTier));
       var _ =

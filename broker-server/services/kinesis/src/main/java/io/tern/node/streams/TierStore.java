@@ -57,10 +57,14 @@ final class TierStore {
 
   /** Fails unless this is the bucket that the partition has been using, and it can be listed. */
   void checkMarker(TierNames names) throws IOException {
-    if (!bucket.list(names.marker(), "").names().contains(names.marker())) {
+    checkMarker(names.marker());
+  }
+
+  void checkMarker(String marker) throws IOException {
+    if (!bucket.list(marker, "").names().contains(marker)) {
       throw new IOException(
-          bucket.url(names.marker())
-              + " is missing, so --tier-bucket is not the bucket that this partition has used");
+          bucket.url(marker)
+              + " is missing, so --tier-bucket is not the bucket that this cluster has used");
     }
   }
 

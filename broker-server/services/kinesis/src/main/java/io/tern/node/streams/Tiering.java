@@ -9,6 +9,7 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.TrustedCertificates;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
@@ -16,6 +17,7 @@ import io.tern.node.shards.Shards;
 import io.tern.proto.streams.ShardState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
@@ -95,6 +97,11 @@ public final class Tiering implements Tenant {
 
   TierReader reader() {
     return reader;
+  }
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(TierLeader.markersCall(node));
   }
 
   @Override

@@ -131,4 +131,9 @@ final class TieredPartition implements TierRound.Partition {
   public boolean isFull() {
     return isFull;
   }
+
+  @Override
+  public List<String> markers() {
+    return rows().markers(shards().values());
+  }
 }

@@ -133,7 +133,7 @@ class TieringTest {
 
     try (TestBucket other = new TestBucket()) {
       assertThatThrownBy(new TieredPartition(partition, other.store)::lead)
-          .hasMessageContaining("--tier-bucket is not the bucket that this partition has used");
+          .hasMessageContaining("--tier-bucket is not the bucket that this cluster has used");
       assertThat(other.objects).isEmpty();
     }
     assertThat(partition.texts()).containsExactly("a", "b");
@@ -294,6 +294,22 @@ class TieringTest {
 
     dropAndWait();
     assertThat(bucket.segments()).isEqualTo(original);
+  }
+
+  @Test
+  void aRestoredPartitionWritesNothingToAnotherLocation() throws IOException {
+    appendHourly("evicted");
+    evictAll();
+    appendHourly("local");
+    partition.restore();
+    partition.sync(1, 0);
+    try (TestBucket other = new TestBucket()) {
+      assertThatThrownBy(new TieredPartition(partition, other.store)::lead)
+          .hasMessageContaining("/tern-tier is missing");
+      assertThat(other.objects).isEmpty();
+    }
+    evictAll();
+    assertThat(tiered.texts()).containsExactly("evicted", "local");
   }
 
   /** Each record is in a segment of its own. */

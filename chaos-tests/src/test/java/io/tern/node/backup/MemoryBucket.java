@@ -1,0 +1,78 @@
+package io.tern.node.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * As much of S3 as a backup set uses, on the loopback interface, with reads that a test can deny.
+ */
+final class MemoryBucket implements AutoCloseable {
+  final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+
+  /** The objects that cannot be read, and the prefixes that cannot be listed. */
+  volatile Predicate<String> denied = _ -> false;
+
+  private final HttpServer server;
+
+  MemoryBucket() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            serve(exchange);
+          }
+        });
+    server.start();
+  }
+
+  BackupStore store() throws IOException {
+    return BackupStore.of(
+        "http://127.0.0.1:" + server.getAddress().getPort() + "/b",
+        Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret"));
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    String query = exchange.getRequestURI().getQuery();
+    String name =
+        query == null
+            ? exchange.getRequestURI().getPath().substring("/b/".length())
+            : query.replaceFirst(".*prefix=", "");
+    int status = 200;
+    byte[] body = new byte[0];
+    if (exchange.getRequestMethod().equals("PUT")) {
+      objects.put(name, exchange.getRequestBody().readAllBytes());
+    } else if (exchange.getRequestMethod().equals("DELETE")) {
+      objects.remove(name);
+    } else if (denied.test(name)) {
+      status = 403;
+    } else if (query != null) {
+      body =
+          objects.subMap(name, name + "~").keySet().stream()
+              .map(key -> "<Key>" + key + "</Key>")
+              .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
+              .getBytes(UTF_8);
+    } else {
+      status = objects.containsKey(name) ? 200 : 404;
+      body = objects.getOrDefault(name, body);
+    }
+    exchange.getResponseHeaders().set("Connection", "close");
+    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+    exchange.getResponseBody().write(body);
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}
