@@ -60,6 +60,7 @@ public record IamService(
     InlinePolicyApi.addTo(handlers);
     new ProviderApi(ownAccount).addTo(handlers);
     TagApi.addTo(handlers);
+    AbsentApi.addTo(handlers);
     return handlers
         .table()
         .validated(new RequestConstraints(OPERATIONS))

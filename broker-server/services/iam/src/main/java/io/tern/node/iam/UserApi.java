@@ -3,16 +3,10 @@ package io.tern.node.iam;
 import com.google.protobuf.Message;
 import io.tern.node.access.AccessNames;
 import io.tern.node.users.SecretKeys;
-import io.tern.proto.iam.ListMFADevicesResult;
-import io.tern.proto.iam.ListSSHPublicKeysResult;
-import io.tern.proto.iam.ListServiceSpecificCredentialsResult;
-import io.tern.proto.iam.ListSigningCertificatesResult;
-import io.tern.proto.iam.ListVirtualMFADevicesResult;
 import io.tern.proto.iam.User;
 import io.tern.proto.iam.UserResult;
 import io.tern.proto.iam.UsersResult;
 import io.tern.state.Arn;
-import java.util.Map;
 
 /** The operations on users. */
 final class UserApi {
@@ -25,30 +19,6 @@ final class UserApi {
     handlers.change("UpdateUser", UserApi::update);
     handlers.change("DeleteUser", UserApi::delete);
     handlers.read("ListUsers", UserApi::list);
-
-    // With force_destroy, Terraform removes each of these before it deletes a user.
-    Map.<String, Message>of(
-            "ListSSHPublicKeys", ListSSHPublicKeysResult.getDefaultInstance(),
-            "ListSigningCertificates", ListSigningCertificatesResult.getDefaultInstance(),
-            "ListServiceSpecificCredentials",
-                ListServiceSpecificCredentialsResult.getDefaultInstance(),
-            "ListMFADevices", ListMFADevicesResult.getDefaultInstance())
-        .forEach((operation, none) ->
-            handlers.read(
-                operation,
-                (account, request) -> {
-                  var _ = account.userOrCaller(request);
-                  return none;
-                }));
-    handlers.read(
-        "ListVirtualMFADevices", (_, _) -> ListVirtualMFADevicesResult.getDefaultInstance());
-    handlers.read(
-        "DeleteLoginProfile",
-        (account, request) -> {
-          String name = account.userOrCaller(request).map(Entity::name).orElse("root");
-          throw IamError.NO_SUCH_ENTITY.with(
-              "Login Profile for User " + name + " cannot be found.");
-        });
   }
 
   private static Message create(Account account, Parameters request) {

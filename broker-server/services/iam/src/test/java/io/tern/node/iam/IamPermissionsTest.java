@@ -164,7 +164,7 @@ class IamPermissionsTest {
     String value =
         switch (field.getName()) {
           case "policy_arn", "permissions_boundary" -> "{own}policy/" + name;
-          case "provider_arn" -> "{own}oidc-provider/" + name + ".invalid";
+          case "provider_arn", "saml_provider_arn" -> "{own}oidc-provider/" + name + ".invalid";
           case "url" -> "https://" + name + ".invalid";
           case "assume_role_policy_document" -> document(ANYBODY);
           case "policy_document" ->
