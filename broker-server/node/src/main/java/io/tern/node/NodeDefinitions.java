@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ final class NodeDefinitions {
 
   private final @Nullable Definitions definitions;
   private final Channel node;
+  private final BooleanSupplier isClosed;
   private final Supplier<CompletableFuture<Void>> barrier;
   private final WallClock clock;
 
@@ -54,6 +56,7 @@ final class NodeDefinitions {
       WallClock clock) {
     this.definitions = definitions;
     this.node = new LocalChannel(apis);
+    this.isClosed = apis.authorizer()::isClosed;
     this.barrier = barrier;
     this.clock = clock;
   }
@@ -80,7 +83,7 @@ final class NodeDefinitions {
     for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
       try {
         barrier.get().join();
-        definitions.apply(node);
+        definitions.apply(node, isClosed);
         return;
       } catch (CommandFailure | StatusRuntimeException | CompletionException failure) {
         String cause = definitions.file() + ": " + failure.getMessage();

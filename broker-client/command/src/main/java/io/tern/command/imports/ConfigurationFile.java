@@ -10,9 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Finds out which format a file has, and reads it. For the command and for the node. */
 final class ConfigurationFile {
+  /** A key at the top whose value is a block, or a key of a template. */
+  private static final Pattern LIKE_YAML =
+      Pattern.compile("(?m)^[\\w-]++:\\h*+$|^(Resources|format):|\"Resources\"\\s*+:");
+
+  private static final Pattern LIKE_HOCON = Pattern.compile("(?m)^[\\w.-]++ *+[{=]");
+
   private ConfigurationFile() {}
 
   /** A file that has been parsed. Only a template or an export asks for the account. */
@@ -61,13 +68,28 @@ final class ConfigurationFile {
    */
   static Optional<Source> parse(String text, Path folder, ReadOptions options) {
     List<String> mistakes = new ArrayList<>();
-    Optional<YamlDocument> yaml = attempt("YAML", () -> YamlDocument.parse(text), mistakes);
+    YamlDocument parsed = attempt("YAML", () -> YamlDocument.parse(text), mistakes).orElse(null);
+    if (parsed != null && !TernFile.matches(parsed.root())) {
+      if (TemplateFile.matches(parsed.root())) {
+        List<String> notes =
+            parsed.duplicates().stream()
+                .distinct()
+                .map(each -> each + "; the last one counts")
+                .toList();
+        return template(parsed.asTemplate(), options, notes);
+      }
+      if (parsed.root().has("service") && parsed.root().has("provider")) {
+        throw new IllegalArgumentException(
+            "this is a file of the Serverless Framework. Run 'serverless package', and import .serverless/cloudformation-template-update-stack.json");
+      }
+    }
+    Optional<YamlDocument> yaml =
+        Optional.ofNullable(parsed)
+            .flatMap(document -> attempt("YAML", document::withUniqueKeys, mistakes));
     if (yaml.isPresent() && TernFile.matches(yaml.get().root())) {
       return Optional.of(tern(yaml.get().rootWithoutTags(), folder));
     }
-    if (yaml.isPresent() && TemplateFile.matches(yaml.get().root())) {
-      return template(yaml.get().root(), options);
-    }
+
     // Much of HOCON is a mere text in YAML.
     boolean isYaml = yaml.isPresent() && yaml.get().root().content() instanceof Element.Fields;
     Optional<Element> hocon = attempt("HOCON", () -> HoconDocument.read(text, folder), mistakes);
@@ -76,7 +98,7 @@ final class ConfigurationFile {
       return Optional.of(tern(hocon.get(), folder));
     }
     if (hocon.filter(TemplateFile::matches).isPresent()) {
-      return template(hocon.get(), options);
+      return template(hocon.get(), options, List.of());
     }
     if (hocon.filter(ElasticMqFile::matches).isPresent()) {
       return complete(ElasticMqFile.read(hocon.get()));
@@ -85,9 +107,17 @@ final class ConfigurationFile {
       return complete(GoawsFile.read(yaml.get().rootWithoutTags(), options.environment()));
     }
     if (!isYaml && !mistakes.isEmpty()) {
-      throw new IllegalArgumentException("it cannot be read " + String.join("; ", mistakes));
+      throw new IllegalArgumentException("it cannot be read " + likely(text, mistakes));
     }
     return Optional.empty();
+  }
+
+  /** Of the mistakes as YAML and as HOCON, that of the syntax which the text seems to have. */
+  private static String likely(String text, List<String> mistakes) {
+    if (LIKE_YAML.matcher(text).find()) {
+      return mistakes.getFirst();
+    }
+    return LIKE_HOCON.matcher(text).find() ? mistakes.getLast() : String.join("; ", mistakes);
   }
 
   private static <T> Optional<T> attempt(String syntax, Supplier<T> parser, List<String> mistakes) {
@@ -117,9 +147,10 @@ final class ConfigurationFile {
     return Optional.of(_ -> plan);
   }
 
-  private static Optional<Source> template(Element document, ReadOptions options) {
+  private static Optional<Source> template(
+      Element document, ReadOptions options, List<String> notes) {
     return Optional.of(account -> {
-      Plan plan = TemplateFile.read(document, options, account.get());
+      Plan plan = TemplateFile.read(document, options, account.get()).withNotes(notes);
       PlanChecks.check(plan);
       return plan;
     });

@@ -7,6 +7,7 @@ import io.tern.command.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** A definitions file that has been read and checked. A node applies it to itself. */
 public final class Definitions {
@@ -52,7 +53,8 @@ public final class Definitions {
    *
    * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
    */
-  public void apply(Channel node) {
+  public void apply(Channel node, BooleanSupplier isClosed) {
+    plan.requireDenies(isClosed);
     var _ = new Importing(Session.inProcess(node), plan, false, ProgressBar.none()).run();
   }
 }

@@ -237,6 +237,9 @@ record Element(String name, String place, Content content) {
   }
 
   private IllegalArgumentException wrongType(String wanted) {
+    if (content instanceof Text text && text.text().contains(":\u00A0")) {
+      return mistake(name + " has a no-break space (U+00A0) after a key; use an ordinary one");
+    }
     return content instanceof Unknown(String reason)
         ? new UnknownValue(place, reason)
         : mistake(name + " must be " + wanted);

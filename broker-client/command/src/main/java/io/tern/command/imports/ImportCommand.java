@@ -114,14 +114,20 @@ public final class ImportCommand implements Callable<Integer> {
   private Answer apply(Session session, ConfigurationFile.Source source) {
     ProgressBar progress = ProgressBar.on(console);
     try {
-      return new Importing(session, source.plan(() -> account(session)), dryRun, progress).run();
+      Plan plan = source.plan(() -> account(session));
+      plan.requireDenies(() -> !own(session).getAllowsEverything());
+      return new Importing(session, plan, dryRun, progress).run();
     } finally {
       progress.end();
     }
   }
 
   private static Account account(Session session) {
-    GetAccountResult own = session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
+    GetAccountResult own = own(session);
     return new Account(own.getAccount(), own.getRegion());
+  }
+
+  private static GetAccountResult own(Session session) {
+    return session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
   }
 }

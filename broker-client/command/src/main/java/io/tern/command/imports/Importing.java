@@ -369,6 +369,10 @@ final class Importing {
                 .with("notes", Value.texts(plan.notes())));
     List<String> lines = new ArrayList<>(answer.lines());
     plan.notes().forEach(note -> lines.add("note: " + Printable.cell(note)));
+    if (dryRun) {
+      lines.add(
+          "note: a dry run does not check permissions, policies, filters, endpoints such as email addresses, or most attributes");
+    }
     return new Answer(lines, answer.document());
   }
 }

@@ -2,6 +2,7 @@ package io.tern.command.imports;
 
 import io.tern.command.firehose.DeliveryStreamSetup;
 import io.tern.command.mapping.MappingSetup;
+import io.tern.command.output.CommandFailure;
 import io.tern.command.stream.StreamSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  * carries it out.
  *
  * @param notes what the file says and Tern cannot do, a sentence each
+ * @param lostDenies those of the notes that leave a resource less protected than the file does
  * @param places where each resource is in the file, by its title
  */
 record Plan(
@@ -29,6 +32,7 @@ record Plan(
     List<MappingSetup> mappings,
     List<WebhookPlan> webhooks,
     List<String> notes,
+    List<String> lostDenies,
     Map<String, String> places) {
   static final String FIFO = ".fifo";
 
@@ -41,6 +45,7 @@ record Plan(
     mappings = List.copyOf(mappings);
     webhooks = List.copyOf(webhooks);
     notes = List.copyOf(notes);
+    lostDenies = List.copyOf(lostDenies);
     places = Map.copyOf(places);
   }
 
@@ -62,7 +67,21 @@ record Plan(
         mappings,
         webhooks,
         all,
+        lostDenies,
         places);
+  }
+
+  /**
+   * @param isClosed whether the cluster requires authentication; asked only if a Deny is lost
+   * @throws CommandFailure if policies count there, and one would lose a Deny
+   */
+  void requireDenies(BooleanSupplier isClosed) {
+    if (!lostDenies.isEmpty() && isClosed.getAsBoolean()) {
+      throw CommandFailure.refused(
+          "nothing was created, because the cluster requires authentication: "
+              + String.join("; ", lostDenies)
+              + ". Write the value into the template, or remove the statement");
+    }
   }
 
   /** How many resources it has. */

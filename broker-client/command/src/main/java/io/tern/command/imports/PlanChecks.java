@@ -102,6 +102,10 @@ final class PlanChecks {
 
   private void topic(Plan.Topic topic) {
     name(topic.title(), "topic", topic.name(), TOPIC, 256);
+    if (Boolean.parseBoolean(topic.attributes().get("FifoTopic"))
+        && !topic.name().endsWith(Plan.FIFO)) {
+      add(topic.title(), topic.title() + " is a FIFO topic, so its name must end in .fifo");
+    }
     // A goaws file may list a topic again, with more subscriptions.
     if (plan.changesWhatExists()) {
       once(topic.title());

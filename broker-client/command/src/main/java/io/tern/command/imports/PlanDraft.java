@@ -20,6 +20,7 @@ final class PlanDraft {
   private final List<MappingSetup> mappings = new ArrayList<>();
   private final List<WebhookPlan> webhooks = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> lostDenies = new ArrayList<>();
   private final Map<String, String> places = new HashMap<>();
 
   /** Adds a queue; its name decides whether it is a FIFO queue unless an attribute does. */
@@ -109,6 +110,11 @@ final class PlanDraft {
     notes.add(sentence);
   }
 
+  void lostDeny(String sentence) {
+    lostDenies.add(sentence);
+    note(sentence);
+  }
+
   Plan plan(String format) {
     return new Plan(
         format,
@@ -120,6 +126,7 @@ final class PlanDraft {
         mappings,
         webhooks,
         notes,
+        lostDenies,
         places);
   }
 

@@ -61,6 +61,7 @@ final class Relocation {
             plan.mappings(),
             plan.webhooks(),
             plan.notes(),
+            plan.lostDenies(),
             plan.places())
         .withNotes(List.of(note));
   }

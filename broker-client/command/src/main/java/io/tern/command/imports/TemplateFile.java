@@ -1,7 +1,6 @@
 package io.tern.command.imports;
 
 import io.tern.command.imports.Element.UnknownValue;
-import io.tern.command.output.Documents;
 import io.tern.command.rpc.QueueNames;
 import io.tern.command.stream.StreamSettings;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Reads the SQS, SNS and Kinesis resources of a CloudFormation or SAM template. Whatever it leaves
@@ -24,9 +24,13 @@ final class TemplateFile {
   /** The maxReceiveCount of SQS where a redrive policy has none. */
   private static final String DEFAULT_RECEIVES = "10";
 
+  private static final Pattern NUMERIC =
+      Pattern.compile(".*(Seconds|Timeout|Period|Size|Count|Hours|KiB)");
+
   private final Account account;
   private final TemplateReferences references;
   private final PlanDraft draft = new PlanDraft();
+  private final TemplatePolicies policies = new TemplatePolicies(draft);
 
   /** Queues, topics and streams by ARN. Other resources add to them before they are planned. */
   private final Map<String, Target> targets = new HashMap<>();
@@ -77,6 +81,7 @@ final class TemplateFile {
     }
     resources.forEach(each -> file.unlessUnknown(each.source(), () -> file.attach(each)));
     resources.forEach(each -> file.unlessUnknown(each.source(), () -> file.plan(each)));
+    file.references.requireParameters();
     return file.draft.plan(FORMAT);
   }
 
@@ -86,6 +91,11 @@ final class TemplateFile {
     } catch (UnknownValue unknown) {
       String type = resource.has("Type") ? " (" + resource.get("Type").text() + ")" : "";
       skipped(resource, resource.name() + type, unknown.reason());
+      policies.skipped(resource, unknown);
+    } catch (IllegalArgumentException mistake) {
+      if (!references.lacksParameters()) {
+        throw mistake;
+      }
     }
   }
 
@@ -121,7 +131,10 @@ final class TemplateFile {
         "Properties",
         "Condition",
         "DependsOn",
+        "Description",
+        "Version",
         "Metadata",
+        "IgnoreGlobals",
         "Connectors",
         "CreationPolicy",
         "DeletionPolicy",
@@ -134,7 +147,7 @@ final class TemplateFile {
         .fields(type.properties())
         .forEach((name, value) -> {
           if (type.properties().contains(name)) {
-            properties.put(name, references.evaluate(value));
+            properties.put(name, decimal(name, references.evaluate(value)));
           } else if (isMacro(value)) {
             throw new UnknownValue(value.place(), "its properties come from " + name);
           } else {
@@ -144,6 +157,17 @@ final class TemplateFile {
     Resource resource = new Resource(source, type, given.with(new Element.Fields(properties)));
     arn(resource).ifPresent(arn -> targets.put(arn, new Target()));
     return resource;
+  }
+
+  /** YAML 1.1 has more ways to write a number. Names and tags keep their spelling. */
+  private static Element decimal(String property, Element value) {
+    if (!NUMERIC.matcher(property).matches() || !(value.content() instanceof Element.Text text)) {
+      return value;
+    }
+    String digits = text.text().replace("_", "");
+    return digits.matches("\\+?([1-9]\\d{0,14}|0x\\p{XDigit}{1,12})")
+        ? value.withText(Long.decode(digits).toString())
+        : value;
   }
 
   private Optional<String> arn(Resource resource) {
@@ -186,51 +210,24 @@ final class TemplateFile {
 
   private void policy(Resource resource, String property, List<Element> named) {
     Element given = resource.require(property);
-    Element policy = given.withText(document(resource, given));
+    Optional<Element> policy = policies.document(resource.id(), given).map(given::withText);
+    if (policy.isEmpty()) {
+      return;
+    }
     for (Element each : named) {
-      Optional<Target> target = ifKnown(resource, each, "a target", () -> target(each));
-      if (target.isPresent() && target.get().policy.isPresent()) {
-        draft.note(
-            "%s: %s replaces the earlier policy of %s, which can have only one"
-                .formatted(each.place(), resource.id(), each.text()));
-      }
-      target.ifPresent(found -> found.policy = Optional.of(policy));
-    }
-  }
-
-  /**
-   * A statement that allows something can be left out. Without one that denies something, the
-   * policy would allow more than the template does, so then the whole policy is left out.
-   */
-  private String document(Resource resource, Element given) {
-    if (given.content() instanceof Element.Text) {
-      return given.text();
-    }
-    Element statements = given.require("Statement", "the policy of " + resource.id());
-    List<Object> kept = new ArrayList<>();
-    for (Element each :
-        statements.content() instanceof Element.Items ? statements.items() : List.of(statements)) {
-      if (each.get("Effect").text().equalsIgnoreCase("Allow")) {
-        ifKnown(resource, each, "a statement", () -> plain(each)).ifPresent(kept::add);
-      } else {
-        kept.add(plain(each));
+      try {
+        Target target = target(each);
+        if (target.policy.isPresent()) {
+          draft.note(
+              "%s: %s replaces the earlier policy of %s, which can have only one"
+                  .formatted(each.place(), resource.id(), each.text()));
+        }
+        target.policy = policy;
+      } catch (UnknownValue unknown) {
+        skipped(each, "a target of " + resource.id(), unknown.reason());
+        policies.skipped(resource.source(), unknown);
       }
     }
-    if (kept.isEmpty()) {
-      throw new UnknownValue(given.place(), "it has no statement left");
-    }
-    Map<String, Object> document = new LinkedHashMap<>();
-    given
-        .fields()
-        .forEach((key, value) -> {
-          document.put(key, key.equals(statements.name()) ? kept : plain(value));
-        });
-    return Documents.json(document);
-  }
-
-  private static Object plain(Element value) {
-    Object plain = value.plain();
-    return plain == null ? "" : plain;
   }
 
   private void plan(Resource resource) {
@@ -322,7 +319,7 @@ final class TemplateFile {
                   name,
                   nameIn(policy.require("deadLetterTargetArn", owner), "sqs"),
                   policy.has("maxReceiveCount")
-                      ? policy.get("maxReceiveCount")
+                      ? decimal("maxReceiveCount", policy.get("maxReceiveCount"))
                       : policy.withText(DEFAULT_RECEIVES));
             });
     draft.queue(queue.source(), name, attributes(queue), deadLetters, tags(queue));

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates CloudFormation's intrinsic functions and conditions. What only AWS could supply becomes
@@ -225,10 +226,21 @@ final class TemplateFunctions {
     return source.with(new Element.Items(parts));
   }
 
+  /** A key such as "yes" is also found by the boolean that the same word is as a value. */
+  private static @Nullable Element entry(Element map, String key) {
+    Element exact = map.fields().get(key);
+    return exact != null || !Set.of("true", "false").contains(key)
+        ? exact
+        : map.fields().values().stream()
+            .filter(each -> YamlDocument.booleanOrSame(each.name()).equals(key))
+            .findFirst()
+            .orElse(null);
+  }
+
   private Element findInMap(List<Element> given) {
     Element found = mappings;
     for (Element key : given.subList(0, 3)) {
-      Element next = found.fields().get(text(key));
+      Element next = entry(found, text(key));
       if (next == null && given.size() == 4) {
         return evaluate(given.get(3).require("DefaultValue", "Fn::FindInMap"));
       }
@@ -247,7 +259,7 @@ final class TemplateFunctions {
    */
   boolean holds(Element reference) {
     String name = text(reference);
-    Element condition = conditions.fields().get(name);
+    Element condition = entry(conditions, name);
     if (condition == null) {
       throw reference.mistake("the template has no condition " + name);
     }

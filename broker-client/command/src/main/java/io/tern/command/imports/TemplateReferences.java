@@ -4,6 +4,7 @@ import io.tern.command.imports.Element.UnknownValue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class TemplateReferences implements TemplateFunctions.Names {
   private static final String DEFAULT_STACK = "tern";
+  private static final String IS_FALSE = " is false";
   private static final int HASH_CHARACTERS = 8;
   private static final int LONGEST_ID = 255;
 
@@ -29,6 +31,7 @@ final class TemplateReferences implements TemplateFunctions.Names {
   private final TemplateFunctions functions;
   private final Map<String, String> names = new HashMap<>();
   private final Set<String> naming = new HashSet<>();
+  private final Map<String, Element> missing = new LinkedHashMap<>();
 
   TemplateReferences(Element template, ReadOptions options, Account account) {
     this.parameters = template.get("Parameters").fields();
@@ -46,7 +49,38 @@ final class TemplateReferences implements TemplateFunctions.Names {
   }
 
   Element evaluate(Element value) {
-    return functions.evaluate(value);
+    try {
+      return functions.evaluate(value);
+    } catch (IllegalArgumentException mistake) {
+      if (!lacksParameters()) {
+        throw mistake;
+      }
+      return value.with(new Element.Unknown("a parameter has no value"));
+    }
+  }
+
+  /** If so, other mistakes may come from the values that stand in for them. */
+  boolean lacksParameters() {
+    return !missing.isEmpty();
+  }
+
+  /** Names all parameters that were needed so far and have no value. */
+  void requireParameters() {
+    if (lacksParameters()) {
+      String all = String.join(", ", missing.keySet());
+      throw missing
+          .values()
+          .iterator()
+          .next()
+          .mistake(
+              (missing.size() == 1 ? "parameter " + all + " has" : "parameters " + all + " have")
+                  + " no default, and no value was given");
+    }
+  }
+
+  /** Whether AWS would not create the resource either. */
+  static boolean isSwitchedOff(UnknownValue unknown) {
+    return unknown.reason().endsWith(IS_FALSE);
   }
 
   /**
@@ -57,7 +91,7 @@ final class TemplateReferences implements TemplateFunctions.Names {
     if (condition.isPresent() && !functions.holds(condition)) {
       throw new UnknownValue(
           condition.place(),
-          "condition %s of %s is false".formatted(condition.text(), resource.name()));
+          "condition %s of %s".formatted(condition.text(), resource.name()) + IS_FALSE);
     }
   }
 
@@ -89,15 +123,20 @@ final class TemplateReferences implements TemplateFunctions.Names {
     if (given == null && type.startsWith("aws::ssm::parameter::value")) {
       throw new UnknownValue(parameter.place(), "parameter " + name + " is stored in AWS SSM");
     }
+    List<String> allowed =
+        evaluate(parameter.get("AllowedValues")).items().stream().map(Element::text).toList();
     if (given == null && !parameter.has("Default")) {
-      throw parameter.mistake("parameter " + name + " has no default, and no value was given");
+      // Reading goes on with a stand-in, to find the other missing parameters.
+      missing.put(name, parameter);
+      given = allowed.isEmpty() ? "1" : allowed.getFirst();
     }
     String value = given != null ? given : parameter.get("Default").text();
+    if (!allowed.contains(value) && allowed.contains(YamlDocument.booleanOrSame(value))) {
+      value = YamlDocument.booleanOrSame(value);
+    }
     boolean isList = type.contains("list");
     List<String> values =
         isList ? Stream.of(value.split(",", -1)).map(String::strip).toList() : List.of(value);
-    List<String> allowed =
-        evaluate(parameter.get("AllowedValues")).items().stream().map(Element::text).toList();
     if (!allowed.isEmpty() && !Set.copyOf(allowed).containsAll(values)) {
       throw parameter.mistake(
           "parameter %s is \"%s\", but must be one of %s".formatted(name, value, allowed));

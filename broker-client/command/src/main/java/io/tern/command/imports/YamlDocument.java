@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -37,6 +38,16 @@ public final class YamlDocument {
   private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
   private static final Set<String> BOOLEANS =
       Set.of("true", "True", "TRUE", "false", "False", "FALSE");
+  private static final Pattern TRUE_WORD = Pattern.compile("yes|Yes|YES|on|On|ON|True|TRUE");
+  private static final Pattern FALSE_WORD = Pattern.compile("no|No|NO|off|Off|OFF|False|FALSE");
+
+  /** The values of these keys are names in a template, whatever they look like. */
+  private static final Set<String> NAMING_KEYS = Set.of("Ref", "Fn::GetAtt");
+
+  /** In the indentation, or after a key. */
+  private static final Pattern NO_BREAK_SPACE =
+      Pattern.compile("(?m)^[ -]*+([\\w:\"'.-]*:)? *+\\xA0");
+
   private static final Pattern JSON_NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][-+]?\\d++)?");
 
@@ -52,15 +63,20 @@ public final class YamlDocument {
   private final Expansion expansion = new Expansion();
   private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Function<Node, String> places;
+  private final @Nullable Node top;
+  private final boolean isTemplate;
+  private final List<String> duplicates = new ArrayList<>();
   private final Element root;
   private @Nullable Node firstTagged;
 
-  private YamlDocument(Optional<Node> top, Function<Node, String> places) {
+  private YamlDocument(@Nullable Node top, Function<Node, String> places, boolean isTemplate) {
+    this.top = top;
+    this.isTemplate = isTemplate;
     this.places = places;
     this.root =
-        top.isEmpty()
+        top == null
             ? new Element("the file", "line 1", new Element.Absent())
-            : element("the file", top.get(), top.get());
+            : element("the file", top, top);
   }
 
   /**
@@ -101,7 +117,32 @@ public final class YamlDocument {
     if (firstTagged != null) {
       throw unsupportedTag(firstTagged);
     }
-    return root;
+    return withUniqueKeys().root;
+  }
+
+  /** As CloudFormation reads it: YAML 1.1, in which yes, no, on and off are booleans. */
+  Element asTemplate() {
+    return new YamlDocument(top, places, true).root;
+  }
+
+  /** A sentence for each key that is repeated. Its last value counts. */
+  List<String> duplicates() {
+    return duplicates;
+  }
+
+  YamlDocument withUniqueKeys() {
+    if (!duplicates.isEmpty()) {
+      throw new IllegalArgumentException(duplicates.getFirst());
+    }
+    return this;
+  }
+
+  /** The text as YAML 1.1 reads it without quotes: true or false if it is a word for one. */
+  static String booleanOrSame(String text) {
+    if (TRUE_WORD.matcher(text).matches()) {
+      return "true";
+    }
+    return FALSE_WORD.matcher(text).matches() ? "false" : text;
   }
 
   private static YamlDocument parse(String text, Function<Node, String> places) {
@@ -111,7 +152,7 @@ public final class YamlDocument {
       lines = lines.replace("\u0085", "\\x85");
     }
     try {
-      return new YamlDocument(compose(lines, settingsFor(lines)), places);
+      return new YamlDocument(compose(lines, settingsFor(lines)).orElse(null), places, false);
     } catch (ReaderException mistake) {
       long line =
           1 + lines.codePoints().limit(mistake.getPosition()).filter(c -> c == '\n').count();
@@ -120,7 +161,9 @@ public final class YamlDocument {
           mistake);
     } catch (MarkedYamlEngineException mistake) {
       throw new IllegalArgumentException(
-          place(mistake.getProblemMark()) + problem(mistake), mistake);
+          noBreakSpace(lines, mistake)
+              .orElseGet(() -> place(mistake.getProblemMark()) + problem(mistake)),
+          mistake);
     } catch (YamlEngineException mistake) {
       throw new IllegalArgumentException(String.valueOf(mistake.getMessage()), mistake);
     } catch (StackOverflowError deep) {
@@ -168,6 +211,18 @@ public final class YamlDocument {
                     : found.group()));
   }
 
+  /** The parser notices such a space only on the next line, and does not name it. */
+  private static Optional<String> noBreakSpace(String text, MarkedYamlEngineException mistake) {
+    int reported = mistake.getProblemMark().map(Mark::getLine).orElse(0);
+    int begun = mistake.getContextMark().map(Mark::getLine).orElse(reported);
+    List<String> lines = text.lines().limit(reported + 1L).toList();
+    return IntStream.range(Math.max(0, Math.min(begun, reported - 1)), lines.size())
+        .filter(i -> NO_BREAK_SPACE.matcher(lines.get(i)).find())
+        .mapToObj(
+            i -> "line " + (i + 1) + ": replace the no-break space (U+00A0) with an ordinary one")
+        .findFirst();
+  }
+
   private static String problem(MarkedYamlEngineException mistake) {
     if (isAboutTab(mistake)) {
       return "YAML must be indented with spaces, not with tabs";
@@ -210,7 +265,7 @@ public final class YamlDocument {
         switch (node) {
           case ScalarNode scalar ->
               scalar.isPlain()
-                  ? unquoted(scalar.getValue())
+                  ? unquoted(plain(name, scalar))
                   : new Element.Text(scalar.getValue(), false);
           case SequenceNode list -> list(name, list);
           case MappingNode map -> map(map);
@@ -220,6 +275,20 @@ public final class YamlDocument {
         };
     open.remove(node);
     return new Element(name, place, isTagged(node) ? call(node, place, content) : content);
+  }
+
+  private String plain(String name, ScalarNode scalar) {
+    String text = scalar.getValue();
+    int written =
+        scalar.getEndMark().map(Mark::getIndex).orElse(0)
+            - scalar.getStartMark().map(Mark::getIndex).orElse(0);
+    // Only its length tells that a value has the tag !!str.
+    boolean hasTag =
+        isTagged(scalar)
+            || (written > text.length()
+                && scalar.getAnchor().isEmpty()
+                && scalar.getTag().equals(Tag.STR));
+    return isTemplate && !hasTag && !NAMING_KEYS.contains(name) ? booleanOrSame(text) : text;
   }
 
   private Content call(Node tagged, String place, Content argument) {
@@ -263,8 +332,7 @@ public final class YamlDocument {
       if (key.isPlain() && key.getValue().equals(MERGE)) {
         merge(value, others);
       } else if (own.put(key.getValue(), value) != null) {
-        throw new IllegalArgumentException(
-            place(key) + "\"" + key.getValue() + "\" is defined twice");
+        duplicates.add(place(key) + "\"" + key.getValue() + "\" is defined twice");
       }
     }
     others.forEach(own::putIfAbsent);

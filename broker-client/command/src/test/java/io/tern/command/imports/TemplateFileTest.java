@@ -211,7 +211,9 @@ class TemplateFileTest {
     assertThat(plan.notes().subList(1, plan.notes().size()))
         .containsExactly(
             "line 19: a statement of Allowing is skipped: Role is not created by Tern",
-            "line 20: Denying (AWS::SNS::TopicPolicy) is skipped: Role is not created by Tern",
+            "line 25: a statement of Denying is skipped: Role is not created by Tern",
+            "line 25: a Deny of Denying is lost: Role is not created by Tern",
+            "line 24: what Denying allows is skipped, because a Deny is lost",
             "line 9: a subscription of News is skipped: arn:aws:sqs:eu-west-1:999999999999:theirs"
                 + " does not begin with "
                 + SQS,

@@ -265,6 +265,7 @@ public final class GrpcEndpoint {
         GetAccountResult.newBuilder()
             .setAccount(caller.account())
             .setRegion(caller.region())
+            .setAllowsEverything(!apis.authorizer().isClosed())
             .build());
   }
 
