@@ -95,6 +95,36 @@ class TablesTest {
   }
 
   @Test
+  void protectiveSettingsAreStoredAndDescribed() {
+    String table = dynamo.newTable(r -> r.sseSpecification(sse -> sse.enabled(true)));
+    assertThat(describe(table).sseDescription().statusAsString()).isEqualTo("ENABLED");
+    dynamo
+        .next()
+        .updateTable(r ->
+            r.tableName(table)
+                .sseSpecification(sse -> sse.enabled(true).sseType("KMS").kmsMasterKeyId("1234")));
+    assertThat(describe(table).sseDescription().kmsMasterKeyArn())
+        .isEqualTo("arn:aws:kms:us-east-1:000000000000:key/1234");
+    dynamo.next().updateTable(r -> r.tableName(table).sseSpecification(sse -> sse.enabled(false)));
+    assertThat(describe(table).sseDescription()).isNull();
+
+    dynamo
+        .next()
+        .updateContinuousBackups(r ->
+            r.tableName(table)
+                .pointInTimeRecoverySpecification(
+                    p -> p.pointInTimeRecoveryEnabled(true).recoveryPeriodInDays(7)));
+    var recovery =
+        dynamo
+            .next()
+            .describeContinuousBackups(r -> r.tableName(table))
+            .continuousBackupsDescription()
+            .pointInTimeRecoveryDescription();
+    assertThat(recovery.pointInTimeRecoveryStatusAsString()).isEqualTo("ENABLED");
+    assertThat(recovery.recoveryPeriodInDays()).isEqualTo(7);
+  }
+
+  @Test
   void itemsExpire() {
     String table = dynamo.newTable();
     long now = Instant.now().getEpochSecond();

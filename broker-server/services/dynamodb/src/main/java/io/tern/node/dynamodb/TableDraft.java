@@ -11,9 +11,11 @@ import io.tern.proto.dynamodb.IndexChange;
 import io.tern.proto.dynamodb.KeySchemaElement;
 import io.tern.proto.dynamodb.Projection;
 import io.tern.proto.dynamodb.ProvisionedThroughput;
+import io.tern.proto.dynamodb.SseSpecification;
 import io.tern.proto.dynamodb.TableDescription;
 import io.tern.proto.dynamodb.UpdateTableRequest;
 import io.tern.proto.dynamodb.WarmThroughput;
+import io.tern.state.Arn;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
 
 /**
  * Checks CreateTable or UpdateTable as DynamoDB does, and writes it into a description. Capacity
- * settings are stored and described, and have no effect.
+ * and encryption settings are stored and described, and have no effect.
  */
 record TableDraft(TableName name, TableDescription.Builder table, long nowMillis) {
   private static final String ACTIVE = "ACTIVE";
@@ -96,9 +98,9 @@ record TableDraft(TableName name, TableDescription.Builder table, long nowMillis
 
   private void applySettings(UpdateTableRequest request) {
     refuseIf(request.getStreamSpecification().getStreamEnabled(), "DynamoDB Streams");
-    refuseIf(
-        request.getSseSpecification().getEnabled(),
-        "KMS keys (the cluster's master key encrypts all items)");
+    if (request.hasSseSpecification()) {
+      applyEncryption(request.getSseSpecification());
+    }
     applyBilling(request);
     define(request.getAttributeDefinitionsList());
     if (request.hasOnDemandThroughput()) {
@@ -111,6 +113,22 @@ record TableDraft(TableName name, TableDescription.Builder table, long nowMillis
     if (request.hasDeletionProtectionEnabled()) {
       table.setDeletionProtectionEnabled(request.getDeletionProtectionEnabled());
     }
+  }
+
+  private void applyEncryption(SseSpecification wanted) {
+    if (!wanted.getEnabled()) {
+      table.clearSseDescription();
+      return;
+    }
+    String key =
+        wanted.getKmsMasterKeyId().isEmpty() ? "alias/aws/dynamodb" : wanted.getKmsMasterKeyId();
+    String resource = key.startsWith("alias/") ? key : "key/" + key;
+    table
+        .getSseDescriptionBuilder()
+        .setStatus("ENABLED")
+        .setSseType("KMS")
+        .setKmsMasterKeyArn(
+            Arn.begins(key) ? key : Arn.of("kms", name.region(), name.account(), resource));
   }
 
   private void applyBilling(UpdateTableRequest request) {
@@ -291,7 +309,7 @@ record TableDraft(TableName name, TableDescription.Builder table, long nowMillis
     }
   }
 
-  static void refuseIf(boolean isAskedFor, String feature) {
+  private static void refuseIf(boolean isAskedFor, String feature) {
     if (isAskedFor) {
       throw DynamoError.invalid("Tern's lease tables do not support " + feature + ".");
     }

@@ -3,6 +3,7 @@ package io.tern.node.dynamodb;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.expressions.DynamoError;
+import io.tern.node.tables.Table;
 import io.tern.node.tables.TableDirectory;
 import io.tern.node.tables.TableLimits;
 import io.tern.node.tables.TableName;
@@ -33,16 +34,7 @@ import java.util.function.Consumer;
 /** Time to live, continuous backups and tags. */
 record TableSettingsApi(TableDirectory directory) {
 
-  /** What DynamoDB describes for a table without point-in-time recovery. */
-  private static final ContinuousBackupsResult NO_RECOVERY =
-      ContinuousBackupsResult.newBuilder()
-          .setContinuousBackupsDescription(
-              ContinuousBackupsDescription.newBuilder()
-                  .setContinuousBackupsStatus("ENABLED")
-                  .setPointInTimeRecoveryDescription(
-                      PointInTimeRecoveryDescription.newBuilder()
-                          .setPointInTimeRecoveryStatus("DISABLED")))
-          .build();
+  private static final int DEFAULT_RECOVERY_DAYS = 35;
 
   void addTo(OperationHandlers handlers) {
     handlers.add("UpdateTimeToLive", UpdateTimeToLiveRequest.class, this::updateTimeToLive);
@@ -113,10 +105,32 @@ record TableSettingsApi(TableDirectory directory) {
 
   private CompletableFuture<ContinuousBackupsResult> updateBackups(
       Caller caller, UpdateContinuousBackupsRequest request) {
-    TableDraft.refuseIf(
-        request.getPointInTimeRecoverySpecification().getPointInTimeRecoveryEnabled(),
-        "point-in-time recovery (a backup of the cluster includes them)");
-    return backups(caller, request.getTableName());
+    var wanted = request.getPointInTimeRecoverySpecification();
+    int days =
+        wanted.hasRecoveryPeriodInDays() ? wanted.getRecoveryPeriodInDays() : DEFAULT_RECOVERY_DAYS;
+    return backups(caller, request.getTableName())
+        .thenCompose(_ ->
+            directory.edit(
+                caller,
+                TableName.of(caller, request.getTableName()),
+                table -> table.setRecoveryDays(wanted.getPointInTimeRecoveryEnabled() ? days : 0)))
+        .thenApply(TableSettingsApi::describeBackups);
+  }
+
+  /** The setting has no effect: tables are in the backups and the log archive of the cluster. */
+  private static ContinuousBackupsResult describeBackups(Table table) {
+    int days = table.definition().getRecoveryDays();
+    PointInTimeRecoveryDescription.Builder recovery =
+        PointInTimeRecoveryDescription.newBuilder().setPointInTimeRecoveryStatus("DISABLED");
+    if (days > 0) {
+      recovery.setPointInTimeRecoveryStatus("ENABLED").setRecoveryPeriodInDays(days);
+    }
+    return ContinuousBackupsResult.newBuilder()
+        .setContinuousBackupsDescription(
+            ContinuousBackupsDescription.newBuilder()
+                .setContinuousBackupsStatus("ENABLED")
+                .setPointInTimeRecoveryDescription(recovery))
+        .build();
   }
 
   private CompletableFuture<ContinuousBackupsResult> backups(Caller caller, String table) {
@@ -126,7 +140,7 @@ record TableSettingsApi(TableDirectory directory) {
         .thenApply(_ ->
             directory
                 .known(name)
-                .map(_ -> NO_RECOVERY)
+                .map(TableSettingsApi::describeBackups)
                 .orElseThrow(
                     () -> DynamoError.TABLE_NOT_FOUND.with("Table not found: " + name.name())));
   }

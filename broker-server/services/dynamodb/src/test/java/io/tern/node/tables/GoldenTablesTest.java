@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.tern.disk.ServiceRows;
 import io.tern.node.expressions.Values;
+import io.tern.proto.tables.TableDefinition;
 import io.tern.state.Bytes;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -92,5 +93,19 @@ class GoldenTablesTest {
             GoldenTablesTest.class.getResourceAsStream("golden/" + name), name)) {
       return new String(in.readAllBytes(), UTF_8);
     }
+  }
+
+  @Test
+  void protectiveSettingsKeepTheirEncoding() {
+    TableDefinition.Builder table = TableDefinition.newBuilder().setRecoveryDays(7);
+    table
+        .getDescriptionBuilder()
+        .getSseDescriptionBuilder()
+        .setStatus("a")
+        .setSseType("b")
+        .setKmsMasterKeyArn("c");
+
+    assertThat(HexFormat.of().formatHex(table.build().toByteArray()))
+        .isEqualTo("120c8a01090a01611201621a01632807");
   }
 }
