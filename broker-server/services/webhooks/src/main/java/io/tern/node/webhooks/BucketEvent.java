@@ -47,7 +47,7 @@ public record BucketEvent(String name, Instant time, String bucket, Item object,
    * @throws TernException if it is no such event; the message does not repeat the body
    */
   public static List<BucketEvent> parse(String body, Instant now) {
-    Json document = new Json(JsonValue.parseObject(body).orElse(null));
+    Json document = new Json(JsonValue.parseObject(SeaweedChunks.folded(body)).orElse(null));
     if (document.get("Records").isList()) {
       return MinioEvents.read(document.get("Records").items(), now);
     }

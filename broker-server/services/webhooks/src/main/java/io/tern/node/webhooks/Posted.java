@@ -34,7 +34,9 @@ record Posted(String body, Map<String, String> attributes, String group, String 
    * @throws TernException if the body is not what the webhook's format needs
    */
   static List<Posted> of(WebhookDefinition webhook, WireRequest request, Instant now) {
-    String body = text(request.body());
+    boolean isRaw = webhook.settings().getFormat() == WebhookSettings.Format.RAW;
+    String body =
+        text(request.body(), isRaw ? WebhookLimits.BODY_BYTES : WebhookLimits.EVENT_BODY_BYTES);
     Map<String, String> attributes = new LinkedHashMap<>();
     for (String header : webhook.settings().getHeadersList()) {
       String value = request.header(header.toLowerCase(Locale.ROOT));
@@ -43,7 +45,7 @@ record Posted(String body, Map<String, String> attributes, String group, String 
       }
     }
     WebhookName name = webhook.name();
-    if (webhook.settings().getFormat() == WebhookSettings.Format.RAW) {
+    if (isRaw) {
       String key = request.header("idempotency-key");
       String identity = key.isEmpty() ? "" : digest(name.arn(), key);
       return List.of(new Posted(body, attributes, name.name(), identity));
@@ -72,12 +74,11 @@ record Posted(String body, Map<String, String> attributes, String group, String 
             object.key());
   }
 
-  private static String text(byte[] body) {
-    if (body.length > WebhookLimits.BODY_BYTES) {
+  private static String text(byte[] body, int mostBytes) {
+    if (body.length > mostBytes) {
       throw new TernException(
           ErrorCode.REQUEST_ENTITY_TOO_LARGE,
-          "The body has %d bytes; a webhook accepts at most %d."
-              .formatted(body.length, WebhookLimits.BODY_BYTES));
+          "The body has %d bytes; a webhook accepts at most %d.".formatted(body.length, mostBytes));
     }
     if (body.length == 0) {
       throw WebhookError.INVALID_BODY.with("The body is empty.");

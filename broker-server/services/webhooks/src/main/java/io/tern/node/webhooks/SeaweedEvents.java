@@ -115,8 +115,8 @@ final class SeaweedEvents {
 
     /** Chunks have the exact time of a write; the entry has only the second. */
     long writtenNanos() {
-      return json.get("chunks").items().stream()
-          .mapToLong(chunk -> chunk.get("modified_ts_ns").number())
+      return json.get(SeaweedChunks.LIST).items().stream()
+          .mapToLong(chunk -> chunk.get(SeaweedChunks.TIME).number())
           .reduce(
               TimeUnit.SECONDS.toNanos(json.get("attributes").get("mtime").number()), Math::max);
     }

@@ -24,6 +24,9 @@ final class WebhookLimits {
 
   static final int BODY_BYTES = Limits.MESSAGE_BYTES;
 
+  /** Of bucket events: room for SeaweedFS's longest lists of chunks, before and after a change. */
+  static final int EVENT_BODY_BYTES = Limits.REQUEST_BYTES;
+
   /** Bucket events in one request. They are sent one after the other. */
   static final int EVENTS = 100;
 

@@ -129,6 +129,20 @@ class BucketEventTest {
   }
 
   @Test
+  void theChunksOfALargeObjectDoNotCountAsValues() {
+    String chunks =
+        "'chunks':["
+            + "{'size':8388608,'modified_ts_ns':1,'fid':{'volume_id':3,'file_key':4}},"
+                .repeat(10_000);
+    String later = entry("cat.jpg", 200, "");
+
+    assertThat(later).contains("'chunks':[");
+    assertThat(changed(FILE.replace("'chunks':[", chunks), later.replace("'chunks':[", chunks)))
+        .hasSize(1)
+        .isEqualTo(changed(FILE, later));
+  }
+
+  @Test
   void sequencersOfSeaweedFsFollowTheWritesAndNotTheArrival() {
     String later = entry("cat.jpg", 200, "");
 
