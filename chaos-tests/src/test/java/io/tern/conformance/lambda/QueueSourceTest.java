@@ -78,6 +78,18 @@ class QueueSourceTest extends MappingCase {
   }
 
   @Test
+  void largeMessagesAreReadFromEachPartOfASpreadQueue() {
+    String queue = queue("TernPartitions", "2");
+    List<String> bodies = IntStream.range(0, 6).mapToObj(i -> i + "x".repeat(50_000)).toList();
+    bodies.forEach(body -> lambda.send(queue, body));
+    Recording function = new Recording(_ -> Response.SUCCESS);
+
+    map(queue, function, _ -> {});
+
+    bodies.forEach(function::awaitBody);
+  }
+
+  @Test
   void noKindOfFailureDeletesAMessage() {
     Map<String, Response> failures =
         Map.of(

@@ -206,8 +206,13 @@ public final class MessageChecks {
     return bytes;
   }
 
-  private static void checkName(String name) {
+  /** Whether senders may not use this name for an attribute. A topic can still deliver it. */
+  public static boolean isReservedName(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
+    return lower.startsWith("aws.") || lower.startsWith("amazon.");
+  }
+
+  private static void checkName(String name) {
     if (!ATTRIBUTE_NAME.matcher(name).matches()
         || name.startsWith(".")
         || name.endsWith(".")
@@ -219,7 +224,7 @@ public final class MessageChecks {
               + " periods, must not start or end with a period or have two in a row, and has 1 to 256"
               + " characters.");
     }
-    if (lower.startsWith("aws.") || lower.startsWith("amazon.")) {
+    if (isReservedName(name)) {
       throw invalid(
           "Message (user) attribute name '"
               + name

@@ -2,6 +2,7 @@ package io.tern.node.links;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.api.MessageChecks;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.MessageAttributeValue;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -73,14 +75,23 @@ record OutgoingMessage(Message message, boolean isFifo, String mark, Form form) 
     return UUID.nameUUIDFromBytes((message.getMessageId() + "/" + sequenceNumber).getBytes(UTF_8));
   }
 
-  /** What is sent to the target. */
+  /**
+   * What is sent to a remote. No SQS server takes the reserved attributes that a topic can deliver.
+   */
   SendMessageBatchRequestEntry entry(int index) {
+    return entry(index, MessageChecks::isReservedName);
+  }
+
+  private SendMessageBatchRequestEntry entry(int index, Predicate<String> isLeftOut) {
     SendMessageBatchRequestEntry.Builder entry =
         SendMessageBatchRequestEntry.newBuilder()
             .setId(Integer.toString(index))
             .setMessageBody(message.getBody())
             .putAllMessageAttributes(message.getMessageAttributesMap())
             .removeMessageAttributes(LinkedQueues.MARKS);
+    message.getMessageAttributesMap().keySet().stream()
+        .filter(isLeftOut)
+        .forEach(entry::removeMessageAttributes);
     if (isFifo) {
       entry.setMessageDeduplicationId(key(message).toString());
     }
@@ -104,7 +115,7 @@ record OutgoingMessage(Message message, boolean isFifo, String mark, Form form) 
     String sent = message.getAttributesOrDefault("SentTimestamp", "");
     String sender = message.getAttributesOrDefault("SenderId", "");
     return new LinkedQueues.Pulled(
-        entry(0),
+        entry(0, _ -> false),
         id(),
         sender.length() <= LinkLimits.SENDER_CHARACTERS ? sender : "",
         sent.matches("[0-9]{1,15}") ? Long.parseLong(sent) : 0);

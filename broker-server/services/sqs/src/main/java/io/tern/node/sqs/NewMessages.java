@@ -117,7 +117,14 @@ public final class NewMessages {
   /** The same for a message that a link has pulled, which keeps its id, sender and time. */
   Command.SendMessage pulled(QueueDefinition queue, QueuePart turn, LinkedQueues.Pulled pulled) {
     Parts parts = BatchApi.parts(pulled.entry());
-    SendChecks.check(queue, parts, SendChecks.Way.ALONE);
+    // A topic may have delivered reserved names. They get all other checks under a stand-in name.
+    var checked = pulled.entry().toBuilder().clearMessageAttributes();
+    parts
+        .attributes()
+        .forEach((name, value) ->
+            checked.putMessageAttributes(
+                MessageChecks.isReservedName(name) ? name.replaceFirst("\\.", "-") : name, value));
+    SendChecks.check(queue, BatchApi.parts(checked.build()), SendChecks.Way.ALONE);
     MessageContent.Builder content =
         MessageContent.newBuilder()
             .setSenderId(pulled.senderId())
