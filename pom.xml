@@ -52,6 +52,7 @@
     <commons-logging.version>1.3.5</commons-logging.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <event-ruler.version>2.1.0</event-ruler.version>
+    <joda-time.version>2.15.1</joda-time.version>
     <duckdb.version>1.5.6.0</duckdb.version>
     <snappy-java.version>1.1.10.7</snappy-java.version>
     <greenmail.version>2.1.11</greenmail.version>
@@ -233,6 +234,11 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>joda-time</groupId>
+        <artifactId>joda-time</artifactId>
+        <version>${joda-time.version}</version>
       </dependency>
       <dependency>
         <groupId>org.duckdb</groupId>

@@ -46,7 +46,7 @@ final class FirehoseInput {
       return;
     }
     try {
-      var _ = query.keys(DOCUMENT, 0);
+      var _ = query.keys(DOCUMENT, 0, 0);
     } catch (JqError failed) {
       // That is how a run fails.
     }

@@ -23,6 +23,7 @@ public record WebAddress(boolean secure, String host, int port, String target, S
               + "(?::([0-9]{1,5}))?(/[^#?]*)?(\\?[^#]*)?(?:#.*)?",
           Pattern.CASE_INSENSITIVE);
   private static final Pattern PASSWORD = Pattern.compile("(://[^/?#@:]*):[^/?#@]*@");
+  private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final int LARGEST_PORT = 65_535;
 
   /** Empty when the text is no URL that can be posted to. */
@@ -55,6 +56,14 @@ public record WebAddress(boolean secure, String host, int port, String target, S
     }
     return "Basic "
         + Base64.getEncoder().encodeToString(decoded(userInfo).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * False if a percent sign in the user or the password begins no escape, so that they cannot be
+   * decoded.
+   */
+  public boolean hasValidUserInfo() {
+    return !BROKEN_ESCAPE.matcher(userInfo).find();
   }
 
   /** The user as such, empty for none. */

@@ -178,6 +178,9 @@ final class Configurations {
     require(
         address.secure() || !config.allowed().isEmpty(),
         member + " must begin with https:// unless the operator has set --delivery-allow");
+    require(
+        address.hasValidUserInfo(),
+        "The user and the password in " + member + " must be percent-encoded; write % as %25");
     return address;
   }
 

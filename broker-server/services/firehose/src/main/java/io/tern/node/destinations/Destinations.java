@@ -2,6 +2,7 @@ package io.tern.node.destinations;
 
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.deliverystreams.DeliveryStream;
+import io.tern.node.jq.JqQuery;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.parquet.ParquetWriter;
@@ -59,7 +60,11 @@ public final class Destinations implements AutoCloseable {
    * @throws IllegalArgumentException with the text for the caller
    */
   public void check(DeliveryStream stream) {
-    Processors.Function function = configurations.plan(stream).processors().function();
+    Processors processors = configurations.plan(stream).processors();
+    Optional<String> mistake = Optional.ofNullable(processors.query()).flatMap(JqQuery::problem);
+    Configurations.require(
+        mistake.isEmpty(), "MetadataExtractionQuery is invalid: " + mistake.orElse(""));
+    Processors.Function function = processors.function();
     // Like a store, --lambda-url may be configured later.
     if (function != null && !Arn.begins(function.arn())) {
       try {

@@ -25,6 +25,9 @@ interface Endpoint {
   /** For how long a failing request is retried. */
   int retrySeconds();
 
+  /** Whether the waits for its answers count towards that time. */
+  boolean countsWaits();
+
   int responseBytes();
 
   /** Refuses a record that must not be sent. */

@@ -32,6 +32,9 @@ final class EndpointDelivery {
   private final RecordOutput output;
   private final Requests requests;
 
+  /** When the retry duration of the current request ends. */
+  private long deadlineMillis;
+
   /**
    * The records that failed in a way that may pass.
    *
@@ -79,10 +82,10 @@ final class EndpointDelivery {
   /** Returns the failure if it has lasted for the retry duration and concerns every record. */
   private @Nullable RecordFailure deliver(SpooledRecords request)
       throws IOException, DeliveryFailure, InterruptedException {
-    long deadlineMillis = nowMillis() + TimeUnit.SECONDS.toMillis(endpoint.retrySeconds());
+    deadlineMillis = nowMillis() + TimeUnit.SECONDS.toMillis(endpoint.retrySeconds());
     SpooledRecords open = request;
     for (int attempts = 1; ; attempts++) {
-      Undelivered left = attempt(open, attempts, deadlineMillis);
+      Undelivered left = attempt(open, attempts);
       if (left == null) {
         return null;
       } else if (left.isGivenUp()) {
@@ -96,9 +99,11 @@ final class EndpointDelivery {
     }
   }
 
-  private @Nullable Undelivered attempt(SpooledRecords open, int attempts, long deadlineMillis)
+  private @Nullable Undelivered attempt(SpooledRecords open, int attempts)
       throws IOException, InterruptedException {
+    long beganMillis = nowMillis();
     List<Refusal> refusals = exchange(open.load());
+    deadlineMillis += endpoint.countsWaits() ? 0 : nowMillis() - beganMillis;
     boolean isLast = nowMillis() >= deadlineMillis;
     List<Refusal> again = new ArrayList<>();
     for (Refusal refusal : refusals) {

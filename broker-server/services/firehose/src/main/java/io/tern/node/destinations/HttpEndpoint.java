@@ -87,6 +87,11 @@ final class HttpEndpoint implements Endpoint {
   }
 
   @Override
+  public boolean countsWaits() {
+    return false;
+  }
+
+  @Override
   public int responseBytes() {
     return DestinationLimits.ENDPOINT_RESPONSE_BYTES;
   }

@@ -68,6 +68,11 @@ final class SearchEndpoint implements Endpoint {
   }
 
   @Override
+  public boolean countsWaits() {
+    return true;
+  }
+
+  @Override
   public int responseBytes() {
     return DestinationLimits.BULK_RESPONSE_BYTES;
   }

@@ -8,13 +8,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The functions that a query may call. None reads the clock, the environment or other input, so a
@@ -83,6 +87,11 @@ final class Builtins {
       fromdateiso8601: strptime("%Y-%m-%dT%H:%M:%SZ") | mktime;
       todate: todateiso8601;
       fromdate: fromdateiso8601;
+      localtime: gmtime;
+      strflocaltime($format): strftime($format);
+      IN(source; candidates): [first(select(source == candidates))] != [];
+      IN(candidates): IN(.; candidates);
+      unique_by(f): [group_by(f)[][0]];
       """;
 
   static final Map<String, Scope.Callable> ALL = new Builtins().all();
@@ -200,19 +209,19 @@ final class Builtins {
     addPlain("type", (input, _) -> Values.of(Values.type(input)));
     addPlain("length", Builtins::length);
     addPlain("keys_unsorted", (input, budget) -> Values.of(Values.keys(input, budget)));
-    add(
-        "sort_by/1",
-        (input, arguments, scope, output) -> {
-          Values.require(input.isArray(), "an array", input);
-          output.accept(
-              Values.of(
-                  items(input, scope.budget()).stream()
-                      .map(
-                          item -> Map.entry(Values.of(arguments.getFirst().all(item, scope)), item))
-                      .sorted((a, b) -> Values.compare(a.getKey(), b.getKey(), scope.budget()))
-                      .map(Map.Entry::getValue)
-                      .toList()));
+    addGrouping("group_by/1", groups -> groups);
+    addGrouping("sort_by/1", groups -> groups.flatMap(JsonNode::valueStream));
+    addPlain(
+        "explode",
+        (input, budget) -> {
+          String text = string(input, budget);
+          budget.spend(text.length());
+          return Values.of(text.codePoints().mapToObj(Values::of).toList());
         });
+    addWithValues(
+        "pow/2",
+        (_, values, _, output) ->
+            output.accept(Values.of(StrictMath.pow(number(values.get(0)), number(values.get(1))))));
     addWithValue("has", Builtins::has);
     addWithValue(
         "contains",
@@ -221,14 +230,40 @@ final class Builtins {
           return BooleanNode.valueOf(contains(whole, part, budget));
         });
     Map.<String, DoubleUnaryOperator>of(
-            "floor", Math::floor,
-            "ceil", Math::ceil,
-            "round", value -> Math.copySign(Math.floor(Math.abs(value) + 0.5), value),
-            "fabs", Math::abs,
-            "sqrt", Math::sqrt,
-            "log10", StrictMath::log10)
+            "floor",
+            Math::floor,
+            "ceil",
+            Math::ceil,
+            "round",
+            value -> Math.copySign(Math.floor(Math.abs(value) + 0.5), value),
+            "trunc",
+            value -> value < 0 ? Math.ceil(value) : Math.floor(value),
+            "fabs",
+            Math::abs,
+            "sqrt",
+            Math::sqrt,
+            "log10",
+            StrictMath::log10)
         .forEach(
             (name, math) -> addPlain(name, (in, _) -> Values.of(math.applyAsDouble(number(in)))));
+  }
+
+  /** A function that sorts the items of an array into groups with equal keys. */
+  private void addGrouping(String signature, UnaryOperator<Stream<JsonNode>> result) {
+    add(
+        signature,
+        (input, arguments, scope, output) -> {
+          Values.require(input.isArray(), "an array", input);
+          Map<JsonNode, List<JsonNode>> groups =
+              new TreeMap<>((a, b) -> Values.compare(a, b, scope.budget()));
+          for (JsonNode item : items(input, scope.budget())) {
+            groups
+                .computeIfAbsent(
+                    Values.of(arguments.getFirst().all(item, scope)), _ -> new ArrayList<>())
+                .add(item);
+          }
+          output.accept(Values.of(result.apply(groups.values().stream().map(Values::of)).toList()));
+        });
   }
 
   private static JsonNode length(JsonNode value, Budget budget) {

@@ -25,7 +25,15 @@ final class Filters {
   private Filters() {}
 
   static Filter constant(JsonNode value) {
-    return (_, _, output) -> output.accept(value);
+    return new Constant(value);
+  }
+
+  /** A literal, whose value the parser can check. */
+  record Constant(JsonNode value) implements Filter {
+    @Override
+    public void evaluate(JsonNode input, Scope scope, Consumer<JsonNode> output) {
+      output.accept(value);
+    }
   }
 
   static Filter pipe(Filter first, Filter second) {

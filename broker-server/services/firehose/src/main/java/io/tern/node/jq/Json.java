@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -61,8 +62,9 @@ public final class Json {
   public static List<JsonNode> readAll(byte[] text) throws IOException {
     List<JsonNode> documents = new ArrayList<>();
     try (JsonParser parser = parser(text)) {
+      ObjectReader reader = MAPPER.reader(new WrittenNumbers(parser));
       while (parser.nextToken() != null) {
-        documents.add(MAPPER.readTree(parser));
+        documents.add(reader.readTree(parser));
       }
     } catch (JsonProcessingException malformed) {
       throw new IOException(malformed.getOriginalMessage(), malformed);

@@ -33,6 +33,7 @@ final class Parser {
   private final Tokens tokens;
   private final Map<String, Scope.Callable> builtins;
   private final Deque<String> defined = new ArrayDeque<>();
+  private final List<String> problems = new ArrayList<>();
   private int nesting;
 
   Parser(String text, Map<String, Scope.Callable> builtins) {
@@ -40,8 +41,13 @@ final class Parser {
     this.builtins = builtins;
   }
 
+  /** Why literal regular expressions in the query would fail for every record. */
+  List<String> problems() {
+    return List.copyOf(problems);
+  }
+
   Filter query() {
-    Filter query = pipeline();
+    Filter query = seeing(List.of(JqQuery.NOW), this::pipeline);
     if (!tokens.peek().isEmpty()) {
       throw tokens.unexpected();
     }
@@ -252,6 +258,7 @@ final class Parser {
     if (builtin == null) {
       throw tokens.mistake(name + " is not defined or not supported");
     }
+    RegexFunctions.problem(name, arguments).ifPresent(problems::add);
     return (input, scope, output) -> builtin.call(input, arguments, scope, output);
   }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -16,6 +17,8 @@ import java.util.function.IntPredicate;
  * @param groupNames of the groups from 1 on; empty for a group without a name
  */
 record Regex(List<Instruction> program, List<String> groupNames) {
+
+  private static final int ANYWHERE = -1;
 
   /** Jumps are relative, so that parts of a program can be copied. */
   sealed interface Instruction {}
@@ -32,6 +35,9 @@ record Regex(List<Instruction> program, List<String> groupNames) {
   /** One of {@code ^ $ z b B}. */
   record Anchor(char kind) implements Instruction {}
 
+  /** A lookahead, or a lookbehind whose program has no loop. */
+  record Look(Regex inner, boolean isBehind, boolean isNegated) implements Instruction {}
+
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Branch(int instruction, int at, int[] marks) {}
 
@@ -43,7 +49,7 @@ record Regex(List<Instruction> program, List<String> groupNames) {
     Set<Long> failed = new HashSet<>();
     int from = 0;
     while (from <= text.length && (all || matches.isEmpty())) {
-      int[] match = matchAt(text, new Branch(0, from, unset), failed, budget);
+      int[] match = matchAt(text, new Branch(0, from, unset), ANYWHERE, failed, budget);
       if (match.length == 0) {
         from++;
       } else {
@@ -58,14 +64,17 @@ record Regex(List<Instruction> program, List<String> groupNames) {
   /**
    * A fork that was tried at a position cannot succeed there later, which also ends empty loops.
    */
-  private int[] matchAt(int[] text, Branch start, Set<Long> tried, Budget budget) {
+  private int[] matchAt(int[] text, Branch start, int end, Set<Long> tried, Budget budget) {
     Deque<Branch> open = new ArrayDeque<>(List.of(start));
     while (!open.isEmpty()) {
       Branch branch = open.pop();
       int next = branch.instruction();
       int at = branch.at();
       if (next == program.size()) {
-        return branch.marks();
+        if (end == ANYWHERE || at == end) {
+          return branch.marks();
+        }
+        continue;
       }
       budget.spend(program.get(next) instanceof Take take ? take.steps() : 1);
       switch (program.get(next)) {
@@ -87,6 +96,9 @@ record Regex(List<Instruction> program, List<String> groupNames) {
           marks[slot] = at;
           open.push(new Branch(next + 1, at, marks));
         }
+        case Look look ->
+            look(look, text, branch, budget)
+                .ifPresent(marks -> open.push(new Branch(next + 1, at, marks)));
         case Anchor(char kind) -> {
           if (holds(kind, text, at)) {
             open.push(new Branch(next + 1, at, branch.marks()));
@@ -95,6 +107,26 @@ record Regex(List<Instruction> program, List<String> groupNames) {
       }
     }
     return new int[0];
+  }
+
+  /** The marks to go on with, if the assertion holds. */
+  private static Optional<int[]> look(Look look, int[] text, Branch branch, Budget budget) {
+    int at = branch.at();
+    int first = look.isBehind() ? Math.max(0, at - look.inner().program().size()) : at;
+    for (int from = first; from <= at; from++) {
+      int[] marks =
+          look.inner()
+              .matchAt(
+                  text,
+                  new Branch(0, from, branch.marks()),
+                  look.isBehind() ? at : ANYWHERE,
+                  new HashSet<>(),
+                  budget);
+      if (marks.length > 0) {
+        return look.isNegated() ? Optional.empty() : Optional.of(marks);
+      }
+    }
+    return look.isNegated() ? Optional.of(branch.marks()) : Optional.empty();
   }
 
   private static boolean holds(char anchor, int[] text, int at) {

@@ -6,10 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The matches of a regular expression in a string, and the built-in functions that use them. */
 final class RegexFunctions {
+  private static final Pattern SIGNATURES =
+      Pattern.compile("(test|match|capture|scan|splits|g?sub)/\\d|split/2");
+
   private final int[] text;
   private final List<String> groupNames;
   private final List<int[]> matches;
@@ -18,14 +23,41 @@ final class RegexFunctions {
   private RegexFunctions(
       JsonNode input, JsonNode pattern, JsonNode flags, boolean all, Budget budget) {
     String letters = flags.isNull() ? "" : string(flags, budget);
-    if (!letters.chars().allMatch(letter -> letter == 'g' || letter == 'i')) {
-      throw new JqError("only the flags g and i are supported");
-    }
-    Regex regex = RegexParser.parse(string(pattern, budget), letters.contains("i"), budget);
+    Regex regex = compile(string(pattern, budget), letters, budget);
     this.text = string(input, budget).codePoints().toArray();
     this.groupNames = regex.groupNames();
     this.matches = regex.matches(text, all || letters.contains("g"), budget);
     this.budget = budget;
+  }
+
+  private static Regex compile(String pattern, String flags, Budget budget) {
+    if (!flags.chars().allMatch(letter -> letter == 'g' || letter == 'i')) {
+      throw new JqError("only the flags g and i are supported");
+    }
+    return RegexParser.parse(pattern, flags.contains("i"), budget);
+  }
+
+  /** What is wrong with the literal pattern or flags in a call of a built-in function. */
+  static Optional<String> problem(String signature, List<Filter> arguments) {
+    try {
+      if (SIGNATURES.matcher(signature).matches()) {
+        var _ =
+            compile(
+                literal(arguments, 0),
+                literal(arguments, signature.contains("sub") ? 2 : 1),
+                new Budget(JqQuery.MOST_STEPS));
+      }
+      return Optional.empty();
+    } catch (JqError unsupported) {
+      return Optional.ofNullable(unsupported.getMessage());
+    }
+  }
+
+  private static String literal(List<Filter> arguments, int index) {
+    return index < arguments.size()
+            && arguments.get(index) instanceof Filters.Constant(JsonNode value)
+        ? value.asText()
+        : "";
   }
 
   static void addTo(Builtins builtins) {

@@ -18,6 +18,8 @@ final class RegexParser {
   private static final int LONGEST_CHARACTERS = 500;
   private static final int STEPS_PER_MEMBER = 4;
   private static final Pattern GROUP = Pattern.compile("\\((?:\\?(?:(:)|<(\\w+)>)|(?!\\?))");
+  private static final Pattern LOOK = Pattern.compile("\\(\\?(<?)([=!])");
+  private static final Pattern CASE = Pattern.compile("\\(\\?(-?)i([:)])");
   private static final Pattern ANCHOR = Pattern.compile("[$^]|\\\\[AZzbB]");
   private static final Pattern REPEAT =
       Pattern.compile("(?:([*+?])|\\{(\\d{1,4})(?:(,)(\\d{1,4})?)?})(\\??)");
@@ -28,9 +30,10 @@ final class RegexParser {
   private static final int MEMBERS_PER_STEP = 8;
 
   private final String pattern;
-  private final boolean ignoresCase;
+
   private final Budget budget;
   private final List<String> groupNames = new ArrayList<>();
+  private boolean ignoresCase;
   private int at;
 
   private RegexParser(String pattern, boolean ignoresCase, Budget budget) {
@@ -70,6 +73,17 @@ final class RegexParser {
     Matcher found = GROUP.matcher(pattern);
     if (skip(found)) {
       return group(found.group(1) == null, found.group(2) == null ? "" : found.group(2));
+    } else if (skip(found.usePattern(LOOK))) {
+      return look(!found.group(1).isEmpty(), found.group(2).equals("!"));
+    } else if (skip(found.usePattern(CASE))) {
+      boolean outside = ignoresCase;
+      ignoresCase = found.group(1).isEmpty();
+      if (found.group(2).equals(")")) {
+        return List.of();
+      }
+      List<Instruction> inner = group(false, "");
+      ignoresCase = outside;
+      return inner;
     } else if (skip(found.usePattern(ANCHOR))) {
       char kind = found.group().charAt(found.group().length() - 1);
       return List.of(new Anchor(kind == 'A' ? '^' : kind == 'Z' ? '$' : kind));
@@ -79,6 +93,17 @@ final class RegexParser {
       throw unsupported();
     }
     return List.of(skip("[") ? characterClass() : new Take(member(false), 1));
+  }
+
+  private List<Instruction> look(boolean isBehind, boolean isNegated) {
+    List<Instruction> inner = group(false, "");
+    if (isBehind
+        && inner.stream()
+            .anyMatch(each ->
+                each instanceof Fork(int first, int second) && Math.min(first, second) < 0)) {
+      throw unsupported();
+    }
+    return List.of(new Regex.Look(new Regex(inner, groupNames), isBehind, isNegated));
   }
 
   private Take characterClass() {
@@ -158,7 +183,9 @@ final class RegexParser {
       groupNames.add(name);
     }
     int number = groupNames.size();
+    boolean outside = ignoresCase;
     List<Instruction> inner = alternatives();
+    ignoresCase = outside;
     if (!skip(")")) {
       throw unsupported();
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Fits JSON documents to a table, as OpenX's or Hive's JSON SerDe does. OpenX is lenient: it reads
@@ -165,7 +166,7 @@ public final class Deserializer {
       case FLOAT -> new Bits(Float.floatToIntBits(number(json).floatValue()), Float.BYTES);
       case DOUBLE -> new Bits(Double.doubleToLongBits(number(json).doubleValue()), Double.BYTES);
       case DECIMAL -> decimal(field, number(json).setScale(field.scale(), RoundingMode.HALF_UP));
-      case STRING -> string(field, json.isValueNode() ? json.asText() : json.toString());
+      case STRING -> string(field, json.isValueNode() ? json.asText() : nested(json));
       case DATE ->
           new Bits(Math.toIntExact(LocalDate.parse(json.asText()).toEpochDay()), Integer.BYTES);
       case TIMESTAMP ->
@@ -174,6 +175,20 @@ public final class Deserializer {
               Long.BYTES);
       case ARRAY, MAP, STRUCT -> throw new IllegalStateException(field + " has no children");
     };
+  }
+
+  /** JSON text in which numbers keep their spelling. */
+  private static String nested(JsonNode json) {
+    if (json.isObject()) {
+      return json.propertyStream()
+          .map(member -> TextNode.valueOf(member.getKey()) + ":" + nested(member.getValue()))
+          .collect(Collectors.joining(",", "{", "}"));
+    } else if (json.isArray()) {
+      return json.valueStream()
+          .map(Deserializer::nested)
+          .collect(Collectors.joining(",", "[", "]"));
+    }
+    return json.isTextual() ? json.toString() : json.asText();
   }
 
   private BigDecimal whole(JsonNode json) {

@@ -54,7 +54,9 @@ record FunctionResponse(String functionArn, int attempts, RecordOutput output) {
       fail(record, "Lambda.ProcessingFailedStatus", "ProcessingFailed status set for record");
     } else if (result.equals("Ok") && entry.path("data").isTextual()) {
       try {
-        byte[] data = Base64.getDecoder().decode(entry.path("data").asText());
+        byte[] data =
+            Base64.getDecoder()
+                .decode(entry.path("data").asText().replace("\r", "").replace("\n", ""));
         transformed.add(record.withData(data).withKeys(DataRecord.FROM_FUNCTION, keys(entry)));
       } catch (IllegalArgumentException notBase64) {
         fail(record, "Lambda.FunctionError", "The returned data is not encoded in Base64.");

@@ -142,7 +142,10 @@ public final class Pipeline {
     if (query != null) {
       try {
         JsonNode document = Json.read(record.data());
-        keyed = record.withKeys(DataRecord.FROM_QUERY, query.keys(document, record.data().length));
+        keyed =
+            record.withKeys(
+                DataRecord.FROM_QUERY,
+                query.keys(document, record.data().length, record.arrivalMillis()));
       } catch (IOException notJson) {
         fail(
             record,

@@ -118,6 +118,48 @@ class ConfigurationsTest extends DestinationCases {
         .hasMessageContainingAll("--firehose-schemas", "other.json", "has no DatabaseName");
   }
 
+  @Test
+  void aTableThatCannotBeUsedIsRefusedOnlyToItsUsers() throws Exception {
+    String table =
+        "{'DatabaseName':'d','Name':'%s','StorageDescriptor':{'Columns':[{'Name':'c','Type':'%<s'}]}},";
+    String tables =
+        "{'TableList':["
+            + table.formatted("binary")
+            + table.formatted("int")
+            + "{'DatabaseName':'d','Name':'view'}]}";
+    Schemas schemas =
+        new Schemas(Files.writeString(folder.resolve("mixed.json"), tables.replace('\'', '"')));
+
+    assertThat(schemas.table("d", "int").children()).hasSize(1);
+    for (String name : List.of("binary", "view")) {
+      assertThatThrownBy(() -> schemas.table("d", name))
+          .hasMessageStartingWith("The table d." + name + " cannot be used: ");
+    }
+  }
+
+  @Test
+  void aPasswordMustBePercentEncoded() {
+    assertRefused(
+        "search { cluster_endpoint: 'http://u:50%off@127.0.0.1:1' index_name: 'i' s3_configuration {"
+            + BUCKET
+            + "} }",
+        "must be percent-encoded");
+  }
+
+  @Test
+  void aLiteralPatternThatCannotRunIsRefusedButAStoredOneGoesOn() throws Exception {
+    for (String call : List.of("test(\"a*+\")", "gsub(\"a\"; \"\"; \"x\")")) {
+      String destination =
+          "s3 { dynamic_partitioning_configuration { enabled: true } error_output_prefix: 'e/' prefix: '!{partitionKeyFromQuery:k}/' "
+              + BUCKET
+              + processors(List.of(query("{k: (try " + call + " catch 1)}")))
+              + "}";
+      assertRefused(destination, "supported");
+      assertThat(new Configurations(config()).plan(stream(destination, false)).processors().query())
+          .isNotNull();
+    }
+  }
+
   private void assertRefused(String destination, String message) {
     try (Destinations destinations = destinations()) {
       assertThatThrownBy(() -> destinations.check(stream(destination, false)))

@@ -67,7 +67,7 @@ abstract class DestinationCases {
   String allowed = "";
 
   private final Vertx vertx = Vertx.vertx();
-  private final AtomicLong pausedMillis = new AtomicLong();
+  final AtomicLong pausedMillis = new AtomicLong();
   private final WallClock clock =
       new WallClock() {
         @Override

@@ -85,6 +85,22 @@ class EndpointDeliveryTest extends DestinationCases {
   }
 
   @Test
+  void waitsForAnswersUseUpOnlyTheRetryDurationOfASearchCluster() throws Exception {
+    endpoint =
+        call -> {
+          pausedMillis.addAndGet(11_000);
+          return calls.size() < 3 ? new Reply(504, "") : accept(call);
+        };
+    deliver(http("retry_options { duration_in_seconds: 10 }"), "a");
+    assertThat(calls).hasSize(4);
+    assertThat(objects).isEmpty();
+
+    calls.clear();
+    deliver(search("retry_options { duration_in_seconds: 10 }"), "{}");
+    assertThat(calls).hasSize(1);
+  }
+
+  @Test
   void afterAnOutageTheRestOfTheBatchIsNotSent() throws Exception {
     endpoint = _ -> new Reply(503, "");
 

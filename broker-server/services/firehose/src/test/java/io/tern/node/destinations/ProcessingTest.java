@@ -56,6 +56,14 @@ class ProcessingTest extends DestinationCases {
   }
 
   @Test
+  void lineBreaksInAFunctionsBase64AreIgnored() throws Exception {
+    endpoint =
+        call -> new Reply(200, upperCase(call).body().replace("QUJDREVG", "QUJD\\r\\nREVG\\n"));
+    deliver(bucket(List.of(FUNCTION)), "abcdef");
+    assertThat(object(RECORDS).text()).isEqualTo("ABCDEF");
+  }
+
+  @Test
   void whatCannotBeDecompressedIsKeptAsItCame() throws Exception {
     byte[] bomb = gzip("0".repeat(7 << 20));
 

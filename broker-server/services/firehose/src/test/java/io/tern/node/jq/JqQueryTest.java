@@ -79,6 +79,12 @@ class JqQueryTest {
   }
 
   @Test
+  void nowIsTheArrivalOfTheRecord() throws IOException {
+    assertThat(outputs("now, ([1] | map(now)[0] | todate)", "{}"))
+        .isEqualTo("[1565382027.5,\"2019-08-09T20:20:27Z\"]");
+  }
+
+  @Test
   void aLargeRecordMayTakeMoreSteps() throws IOException {
     String items = "[" + "1,".repeat(50_000) + "1]";
 
@@ -94,7 +100,6 @@ class JqQueryTest {
           {a: .b => unexpected end at character 7
           .a ) => unexpected ')' at character 4
           "abc => a string is not closed
-          now => now/0 is not defined or not supported
           env.HOME => env/0 is not defined or not supported
           $ENV => $ENV is not defined or not supported
           input => input/0 is not defined or not supported
@@ -122,7 +127,7 @@ class JqQueryTest {
         "[b-a]",
         "[a&&b]",
         "[[a]]",
-        "(?=a)",
+        "(?<=a+)",
         "(a)\\1",
         "a*+",
         "\\p{S}",
@@ -177,6 +182,7 @@ class JqQueryTest {
   }
 
   private static Map<String, String> keys(String query, String input) throws IOException {
-    return new JqQuery(query).keys(Json.read(input.getBytes(UTF_8)), input.length());
+    return new JqQuery(query)
+        .keys(Json.read(input.getBytes(UTF_8)), input.length(), 1_565_382_027_500L);
   }
 }

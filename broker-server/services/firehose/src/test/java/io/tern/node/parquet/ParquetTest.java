@@ -154,6 +154,37 @@ class ParquetTest {
         .hasMessageMatching("The value of '(c|key)' is not a valid \\w+\\.");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          yyyy-MM-dd hh:mm:ss       | 2021-06-07 08:09:10        | 2021-06-07T08:09:10Z
+          MM/dd/yy hh:mm aa         | 6/7/99 8:09 pm             | 1999-06-07T20:09:00Z
+          dd MMM yyyyZ              | 07 JUN 2021+02             | 2021-06-06T22:00:00Z
+          yyyyMMdd HH:mm:ss.SSS     | 20210607 08:09:10.5        | 2021-06-07T08:09:10.5Z
+          yyyyMMdd HH:mm:ss.SSSSSS  | 20210607 08:09:10.123456   | 2021-06-07T08:09:10.123456Z
+          yyyy-MM-dd[ HH:mm]XXX     | 2021-06-07+02:00           | 2021-06-06T22:00:00Z
+          yyyy-MM-dd hh:mmXXX       | 2021-06-07 08:09Z          | refused
+          yyyy-MM-dd HH:mm:ss       | 2021-02-30 08:09:10        | refused
+          """)
+  void timestampFormatsAreThoseOfJodaTime(String pattern, String text, String expected) {
+    Timestamps hive = new Timestamps(List.of(pattern));
+    if (expected.equals("refused")) {
+      assertThatThrownBy(() -> hive.micros(text)).hasMessageContaining("not a timestamp");
+    } else {
+      assertThat(hive.micros(text)).isEqualTo(new Timestamps().micros(expected));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.00000012", "1e5", "1.50", "-0.0", "{\"a\":[0.00000012,null,\"b\"]}"})
+  void aNumberInAStringColumnKeepsItsText(String json) throws Exception {
+    assertThat(rows(OPENX, "string", json))
+        .isEqualTo(rows(OPENX, "string", '"' + json.replace("\"", "\\\"") + '"'));
+  }
+
   @Test
   void theOptionsOfTheDeserializers() throws Exception {
     Field table = table("a_b:int,ts:int,up:int");
