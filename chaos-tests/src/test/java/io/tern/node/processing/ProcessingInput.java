@@ -39,7 +39,7 @@ public final class ProcessingInput implements RecordOutput {
   }
 
   private static DataRecord record(byte[] data) {
-    return new DataRecord("r", 0, data, new DataRecord.Origin("", "", "", 0));
+    return new DataRecord("r", 0, 0, data, new DataRecord.Origin("", "", "", 0));
   }
 
   /** A fuzzer would never find the checksum. */

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +39,14 @@ public final class ResourceMirror {
   private final AtomicLong serviceChanges = new AtomicLong();
   private final CompletableFuture<SigningKey> first = new CompletableFuture<>();
 
+  private final List<Consumer<ResourceDefinition>> removalListeners = new CopyOnWriteArrayList<>();
+
   ResourceMirror() {}
+
+  /** The listener gets each removed resource, on the apply thread. */
+  public void onRemoval(Consumer<ResourceDefinition> listener) {
+    removalListeners.add(listener);
+  }
 
   public Optional<ResourceDefinition> find(ResourceKey key) {
     return Optional.ofNullable(resources.get(key));
@@ -131,6 +139,7 @@ public final class ResourceMirror {
   }
 
   void undefine(ResourceKey key) {
+    find(key).ifPresent(removed -> removalListeners.forEach(each -> each.accept(removed)));
     if (resources.remove(key) != null && isOfRights(key)) {
       accessObjects.decrementAndGet();
       accessChanges.incrementAndGet();

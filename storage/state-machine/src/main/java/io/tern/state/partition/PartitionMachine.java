@@ -66,6 +66,11 @@ public final class PartitionMachine implements ReplicatedMachine {
     return new PartitionMachine(image, services);
   }
 
+  /** How far the retention clock is ahead of queue time, as of the last entry. */
+  public long retentionOffsetMillis() {
+    return state.retentionMillis() - state.clock().queueMillis();
+  }
+
   @Override
   public List<Change> advance(EntryTime time) {
     Change clock = ClockRules.advance(state.clock(), state.retentionMillis(), time);

@@ -107,15 +107,16 @@ record StreamMatcher(Streams streams) {
   private CompletableFuture<Boolean> mayHave(
       KinesisStream stream, SequenceNumber record, Executor home) {
     Optional<ShardDefinition> shard = stream.shard(record.shard());
-    long horizonSeconds = stream.horizonMillis(streams.node().clock().wallMillis()) / 1_000;
-    if (shard.isEmpty() || record.seconds() <= horizonSeconds) {
+
+    if (shard.isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }
     Position position = Position.newBuilder().setNumber(record.number()).build();
     return FirstRecord.find(streams.reader(), stream, shard.get(), position, home)
         .thenApply(first ->
-            first.exists()
-                && first.number() == record.number()
-                && first.arrivalMillis() / 1_000 == record.seconds());
+            first.number() > record.number()
+                || (first.exists()
+                    && first.number() == record.number()
+                    && first.arrivalMillis() / 1_000 == record.seconds()));
   }
 }

@@ -35,6 +35,7 @@ final class BatchDelivery implements RecordOutput {
   private final Spool spool;
   private final ObjectNames names;
   private final ErrorOutput errors;
+  private final SourceOutcomes outcomes = new SourceOutcomes();
   private final Partitions objects;
   private final @Nullable EndpointDelivery toEndpoint;
 
@@ -46,7 +47,7 @@ final class BatchDelivery implements RecordOutput {
     this.clients = clients;
     this.spool = spool;
     this.names = new ObjectNames(stream.name().name(), batch, plan.zone());
-    this.errors = new ErrorOutput(spool, clients.clock());
+    this.errors = new ErrorOutput(spool, clients.clock(), outcomes);
     this.objects = new Partitions("records", plan.location(), names, spool, errors);
     Endpoint endpoint = plan.endpoint();
     this.toEndpoint =
@@ -74,6 +75,7 @@ final class BatchDelivery implements RecordOutput {
           "%s: %d of a batch's records went to the error output in the bucket %s."
               .formatted(errors.lastCode(), errors.count(), plan.location().bucket));
     }
+    outcomes.countIn(batch);
     return errors.count();
   }
 
@@ -96,6 +98,7 @@ final class BatchDelivery implements RecordOutput {
       DataRecord whole =
           new DataRecord(
               idStart + stored.number(),
+              outcomes.next(),
               stored.arrivalMillis(),
               stored.data().toByteArray(),
               origin);
@@ -134,6 +137,7 @@ final class BatchDelivery implements RecordOutput {
 
   @Override
   public void accept(DataRecord record) throws IOException {
+    outcomes.accepted(record);
     if (toEndpoint == null) {
       objects.add(record);
     } else {

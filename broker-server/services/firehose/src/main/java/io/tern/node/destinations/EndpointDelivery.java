@@ -56,7 +56,8 @@ final class EndpointDelivery {
   /** From here on, the error output keeps the record as it is after processing. */
   void add(DataRecord processed) throws IOException {
     DataRecord record =
-        new DataRecord(processed.id(), processed.arrivalMillis(), processed.data(), null);
+        new DataRecord(
+            processed.id(), processed.source(), processed.arrivalMillis(), processed.data(), null);
     Optional<Refusal> unfit = endpoint.screen(record);
     if (unfit.isPresent()) {
       output.fail(record, failure(unfit.get(), 1));

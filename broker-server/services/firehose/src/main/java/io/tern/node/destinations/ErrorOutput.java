@@ -20,12 +20,14 @@ import java.util.TreeMap;
 final class ErrorOutput {
   private final Spool spool;
   private final WallClock clock;
+  private final SourceOutcomes outcomes;
   private final Map<RecordFailure.Type, Spool.Sequence> lines =
       new EnumMap<>(RecordFailure.Type.class);
   private long count;
   private String lastCode = "";
 
-  ErrorOutput(Spool spool, WallClock clock) {
+  ErrorOutput(Spool spool, WallClock clock, SourceOutcomes outcomes) {
+    this.outcomes = outcomes;
     this.spool = spool;
     this.clock = clock;
   }
@@ -45,6 +47,7 @@ final class ErrorOutput {
     out.write(Json.write(line));
     out.write('\n');
     count++;
+    outcomes.failed(record);
     lastCode = failure.code();
   }
 

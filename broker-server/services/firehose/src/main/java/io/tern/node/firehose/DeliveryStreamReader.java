@@ -1,7 +1,9 @@
 package io.tern.node.firehose;
 
 import io.tern.node.deliverystreams.DeliveryStream;
+import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.destinations.Destinations;
+import io.tern.node.metrics.Connector;
 import io.tern.node.readers.Batch;
 import io.tern.node.readers.Buffering;
 import io.tern.node.readers.DeliveryFailure;
@@ -24,6 +26,12 @@ record DeliveryStreamReader(
   @Override
   public long version() {
     return deliveryStream.version();
+  }
+
+  @Override
+  public Connector connector() {
+    DeliveryStreamName name = deliveryStream.name();
+    return new Connector("firehose", name.region(), name.account(), name.name());
   }
 
   @Override

@@ -23,6 +23,7 @@ public final class SpooledRecords {
   }
 
   public void add(DataRecord record) throws IOException {
+    out.writeInt(record.source());
     out.writeLong(record.arrivalMillis());
     writeBytes(record.data());
     if (keepsDetails) {
@@ -84,10 +85,11 @@ public final class SpooledRecords {
 
     public DataRecord next() throws IOException {
       left--;
+      int source = in.readInt();
       long arrivalMillis = in.readLong();
       byte[] data = readBytes();
       if (!keepsDetails) {
-        return new DataRecord("", arrivalMillis, data, null);
+        return new DataRecord("", source, arrivalMillis, data, null);
       }
       String id = in.readUTF();
       byte[] raw = in.readBoolean() ? readBytes() : data;
@@ -95,7 +97,7 @@ public final class SpooledRecords {
           in.readBoolean()
               ? new Origin(in.readUTF(), in.readUTF(), in.readUTF(), in.readLong())
               : null;
-      return new DataRecord(id, arrivalMillis, raw, origin).withData(data);
+      return new DataRecord(id, source, arrivalMillis, raw, origin).withData(data);
     }
 
     private byte[] readBytes() throws IOException {

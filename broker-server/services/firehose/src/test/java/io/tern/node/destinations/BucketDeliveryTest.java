@@ -254,17 +254,17 @@ class BucketDeliveryTest extends DestinationCases {
   @Test
   void aMissingKeyAndTooManyPrefixesAreErrors() throws Exception {
     Spool spool = new Spool(folder);
-    ErrorOutput errors = new ErrorOutput(spool, WallClock.system());
+    ErrorOutput errors = new ErrorOutput(spool, WallClock.system(), new SourceOutcomes());
     Plan plan = new Configurations(config()).plan(stream(partitioned("{k}"), false));
     ObjectNames names = new ObjectNames("orders", new ListBatch(List.of(), _ -> {}), plan.zone());
     Partitions partitions = new Partitions("records", plan.location(), names, spool, errors);
     byte[] none = new byte[0];
 
-    partitions.add(new DataRecord("", 0, none, null));
+    partitions.add(new DataRecord("", 0, 0, none, null));
     assertThat(errors.lastCode()).isEqualTo("DynamicPartitioning.MetadataExtractionFailed");
     for (int k = 0; k <= DestinationLimits.ACTIVE_PREFIXES; k++) {
       partitions.add(
-          new DataRecord("", 0, none, none, null, Map.of("partitionKeyFromQuery:k", "k" + k)));
+          new DataRecord("", 0, 0, none, none, null, Map.of("partitionKeyFromQuery:k", "k" + k)));
     }
 
     assertThat(errors.count()).isEqualTo(2);

@@ -9,12 +9,15 @@ import io.tern.proto.streams.ShardDefinition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /** A batch whose records are in a list. Its pauses advance a clock instead of taking time. */
 final class ListBatch implements Batch {
+  final Map<Batch.Outcome, Integer> outcomes = new ConcurrentHashMap<>();
   static final long ARRIVAL_MILLIS = Instant.parse("2016-02-25T13:14:15.678Z").toEpochMilli();
   private static final int MOST_FAILURES = 20;
 
@@ -75,6 +78,7 @@ final class ListBatch implements Batch {
             new StoredRecord(
                 n,
                 ARRIVAL_MILLIS + n,
+                ARRIVAL_MILLIS + n,
                 ByteString.copyFromUtf8("key"),
                 ByteString.copyFrom(data.get(n))))
         .toList();
@@ -91,7 +95,7 @@ final class ListBatch implements Batch {
   }
 
   @Override
-  public void save(long doneBefore, ByteString note) {
+  public void save(long doneBefore, int waiting, ByteString note) {
     throw new UnsupportedOperationException("Firehose saves no progress.");
   }
 
@@ -107,5 +111,15 @@ final class ListBatch implements Batch {
       throw new DeliveryFailure(problem);
     }
     pause.accept(pauseMillis);
+  }
+
+  @Override
+  public void count(Batch.Outcome outcome, int count) {
+    outcomes.merge(outcome, count, Integer::sum);
+  }
+
+  @Override
+  public long ageMillis(StoredRecord record) {
+    return 0;
   }
 }

@@ -172,11 +172,7 @@ final class DescribeApi {
   }
 
   private List<ShardDefinition> select(KinesisStream stream, ShardFilter filter, int after) {
-    return ShardFilters.select(
-        stream.definition().getShardsList(),
-        filter,
-        after,
-        stream.horizonMillis(clock.wallMillis()));
+    return ShardFilters.select(stream.definition().getShardsList(), filter, after);
   }
 
   private static int index(String shardId, StreamName stream) {

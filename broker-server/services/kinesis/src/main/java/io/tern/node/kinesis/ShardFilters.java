@@ -4,8 +4,11 @@ import io.tern.node.streams.KinesisError;
 import io.tern.node.streams.KinesisStream;
 import io.tern.proto.kinesis.ShardFilter;
 import io.tern.proto.streams.ShardDefinition;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Chooses the shards that ListShards and DescribeStream show. */
 final class ShardFilters {
@@ -34,20 +37,17 @@ final class ShardFilters {
    *
    * @param all by index
    * @param after only shards with a higher index are wanted
-   * @param horizonMillis a shard that was closed before it has expired
    */
-  static List<ShardDefinition> select(
-      List<ShardDefinition> all, ShardFilter filter, int after, long horizonMillis) {
-    long millis =
-        filter.getType().endsWith("TIMESTAMP")
-            ? Math.max(filter.getTimestamp(), horizonMillis)
-            : horizonMillis;
+  static List<ShardDefinition> select(List<ShardDefinition> all, ShardFilter filter, int after) {
+    long millis = filter.getType().endsWith("TIMESTAMP") ? filter.getTimestamp() : 0;
+    Set<Integer> listed = all.stream().map(ShardDefinition::getIndex).collect(Collectors.toSet());
     Predicate<ShardDefinition> wanted =
         switch (filter.getType()) {
           case "AT_LATEST" -> KinesisStream::isOpen;
           case "AT_TIMESTAMP", "AT_TRIM_HORIZON" ->
               shard ->
-                  (shard.getParentsCount() == 0 || shard.getCreatedMillis() < millis)
+                  (Collections.disjoint(listed, shard.getParentsList())
+                          || shard.getCreatedMillis() < millis)
                       && lastsUntil(shard, millis);
           default -> shard -> lastsUntil(shard, millis);
         };

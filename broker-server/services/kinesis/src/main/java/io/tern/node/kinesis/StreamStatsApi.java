@@ -110,10 +110,7 @@ final class StreamStatsApi {
             .setReadMillis(nowMillis);
     Map<Integer, ShardUsage> stored = usage.shards(stream);
     for (ShardDefinition shard : stream.definition().getShardsList()) {
-      if (KinesisStream.isOpen(shard)
-          || shard.getClosedMillis() >= stream.horizonMillis(nowMillis)) {
-        result.addShards(shard(shard, stored.get(shard.getIndex())));
-      }
+      result.addShards(shard(shard, stored.get(shard.getIndex())));
     }
     return result.build();
   }

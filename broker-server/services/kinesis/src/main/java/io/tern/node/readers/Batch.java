@@ -13,6 +13,17 @@ import java.util.UUID;
  * are committed before the first attempt, so they are the same in every retry on every node.
  */
 public interface Batch {
+  /** What a reader has done with a record. */
+  enum Outcome {
+    DELIVERED,
+    /** A filter or a function has dropped it on purpose. */
+    FILTERED,
+    /** It went to the error output or the failure destination. */
+    FAILED,
+    /** It was given up, and there is no failure destination. */
+    ABANDONED
+  }
+
   UUID id();
 
   /** That of the reader when the batch was formed. */
@@ -39,6 +50,15 @@ public interface Batch {
    */
   Iterable<StoredRecord> records();
 
+  /** The age of a record by the retention clock. */
+  long ageMillis(StoredRecord record);
+
+  /**
+   * Counts records that are done, on any thread. The counts are committed by {@link #save} or with
+   * the end of the batch.
+   */
+  void count(Outcome outcome, int records);
+
   /** How many attempts have failed, on all nodes together. */
   int failures();
 
@@ -49,9 +69,10 @@ public interface Batch {
    * Commits the reader's progress within the batch.
    *
    * @param doneBefore records with a lower number are not read again
+   * @param waiting how many of the records that this attempt has read are not done
    * @param note is not encrypted, and has at most {@link ReaderLimits#NOTE_BYTES}
    */
-  void save(long doneBefore, ByteString note) throws InterruptedException;
+  void save(long doneBefore, int waiting, ByteString note) throws InterruptedException;
 
   /** Shows a problem as the reader's last error, although the batch goes on. */
   void report(String problem);

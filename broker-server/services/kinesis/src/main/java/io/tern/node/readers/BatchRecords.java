@@ -16,6 +16,8 @@ final class BatchRecords implements Iterator<StoredRecord> {
   private Position next;
   private Iterator<StoredRecord> page = Collections.emptyIterator();
   private boolean isLastPage;
+  private int count;
+  private long bytes;
 
   BatchRecords(LanePorts ports, Position from, long endNumber) {
     this.ports = ports;
@@ -39,7 +41,19 @@ final class BatchRecords implements Iterator<StoredRecord> {
     if (!hasNext()) {
       throw new NoSuchElementException();
     }
-    return page.next();
+    StoredRecord record = page.next();
+    count++;
+    bytes += (long) record.key().size() + record.data().size();
+    return record;
+  }
+
+  /** How many records it has returned. */
+  int count() {
+    return count;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   private RecordPage read() {

@@ -13,13 +13,20 @@ import java.util.UUID;
  */
 final class Gathering {
   private final BatchRange.Builder range = BatchRange.newBuilder();
+  private Position start;
   private Position end;
   private boolean isFull;
   private boolean isCaughtUp;
   private boolean isShardOver;
 
   Gathering(Position from) {
+    this.start = from;
     this.end = from;
+  }
+
+  /** At its first record. That is beyond where it began if records have been skipped. */
+  Position start() {
+    return isEmpty() ? end : start;
   }
 
   /** Where the next page begins. */
@@ -27,7 +34,7 @@ final class Gathering {
     return end;
   }
 
-  private boolean isEmpty() {
+  boolean isEmpty() {
     return range.getRecords() == 0;
   }
 
@@ -37,8 +44,8 @@ final class Gathering {
   }
 
   /** The next read. While the batch fills up, it waits briefly, so that new settings apply soon. */
-  RecordReader.Amount amount(Buffering buffering, long nowMillis) {
-    long leftMillis = isCaughtUp ? dueMillis(buffering) - nowMillis : 0;
+  RecordReader.Amount amount(Buffering buffering, long ageMillis) {
+    long leftMillis = isCaughtUp ? buffering.millis() - ageMillis : 0;
     return new RecordReader.Amount(
         Math.max(1, buffering.records() - range.getRecords()),
         ReaderLimits.PAGE_BYTES,
@@ -47,21 +54,28 @@ final class Gathering {
             : Math.clamp(leftMillis, 0, ReaderLimits.FILL_WAIT_MILLIS));
   }
 
-  /** Takes as much of the page as fits. */
+  /** Takes as much of the page as fits. The numbers of a batch have no gap. */
   void add(RecordPage page, Buffering buffering) {
     for (StoredRecord record : page.records()) {
       long bytes = range.getBytes() + record.key().size() + record.data().size();
       if (isEmpty()) {
-        range.setFirstMillis(record.arrivalMillis());
-      } else if (bytes > buffering.bytes() || range.getRecords() >= buffering.records()) {
-        end = end.toBuilder().setNumber(record.number()).build();
-        isFull = true;
+        start = end.toBuilder().setNumber(record.number()).build();
+        range.setFirstMillis(record.arrivalMillis()).setFirstClockMillis(record.clockMillis());
+      } else if (bytes > buffering.bytes()
+          || range.getRecords() >= buffering.records()
+          || record.number() != endNumber()) {
+        cut();
         return;
       }
       range
           .setRecords(range.getRecords() + 1)
           .setBytes(bytes)
-          .setLastMillis(record.arrivalMillis());
+          .setLastMillis(record.arrivalMillis())
+          .setLastClockMillis(record.clockMillis());
+    }
+    if (!isEmpty() && page.next().getNumber() != endNumber()) {
+      cut();
+      return;
     }
     end = page.next();
     isFull = range.getRecords() >= buffering.records() || range.getBytes() >= buffering.bytes();
@@ -69,16 +83,18 @@ final class Gathering {
     isShardOver = !page.children().isEmpty();
   }
 
-  /** A backlog fills the batch, however old its first record is. */
-  boolean isDue(Buffering buffering, long nowMillis) {
-    return !isEmpty()
-        && (isFull
-            || isShardOver
-            || (isCaughtUp && (buffering.millis() == 0 || nowMillis >= dueMillis(buffering))));
+  private long endNumber() {
+    return start.getNumber() + range.getRecords();
   }
 
-  private long dueMillis(Buffering buffering) {
-    return range.getFirstMillis() + buffering.millis();
+  private void cut() {
+    end = end.toBuilder().setNumber(endNumber()).build();
+    isFull = true;
+  }
+
+  /** A backlog fills the batch, however old its first record is. */
+  boolean isDue(Buffering buffering, long ageMillis) {
+    return !isEmpty() && (isFull || isShardOver || (isCaughtUp && ageMillis >= buffering.millis()));
   }
 
   /** As far as it has come. */

@@ -1,18 +1,17 @@
 package io.tern.node.readers;
 
-import com.google.protobuf.ByteString;
 import io.tern.node.api.Failures;
 import io.tern.node.config.RandomIds;
+import io.tern.node.kinesis.ShardIds;
+import io.tern.node.outbound.Quotes;
 import io.tern.node.streams.RecordPage;
-import io.tern.node.streams.StoredRecord;
-import io.tern.node.streams.StreamName;
+import io.tern.node.streams.RecordReader;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.readers.BatchRange;
 import io.tern.proto.readers.ReaderPosition;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.ShardState;
 import io.tern.protocols.TernException;
-import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +43,13 @@ final class Lane {
   /** The batch before has had failures, so the next one may well wait for a timeout too. */
   private boolean isSuspect;
 
+  /** The oldest waiting record by the retention clock, as {@link #skipExpired} last found it. */
+  private long oldestMillis = Long.MIN_VALUE;
+
+  private String refusal = "";
+
   /** An earlier lane's command has come between. This one continues from what is stored. */
-  private static final class Superseded extends RuntimeException {
+  static final class Superseded extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
@@ -63,7 +67,7 @@ final class Lane {
     this.reader = reader;
     this.shard = shard;
     this.initial = initial;
-    this.status = new LaneStatus(ports.clock());
+    this.status = new LaneStatus(ports);
     this.position = stored == null ? initial : stored;
     if (position.getBatch().getFailures() > 0) {
       status.show("An earlier attempt at the current batch has failed.", true);
@@ -71,7 +75,7 @@ final class Lane {
   }
 
   void start() {
-    if (reader.isEnabled() && !position.getFinished()) {
+    if (!position.getFinished()) {
       thread.start();
     }
   }
@@ -90,6 +94,28 @@ final class Lane {
       reader = newest;
       readerChanged.release();
     }
+  }
+
+  ReaderPosition position() {
+    return position;
+  }
+
+  LaneStatus status() {
+    return status;
+  }
+
+  /** Counts what was waiting when the stream was deleted. */
+  void discardBacklog(ShardState last) {
+    stop();
+    long records = stats(last).getRecordsBehind();
+    if (records > 0) {
+      reader.connector().logDiscarded(records, source(), "were deleted with their stream");
+      ports.count(ReaderStats.newBuilder().setExpiredRecords(records).build());
+    }
+  }
+
+  private String source() {
+    return reader.stream().arn() + "/" + ShardIds.of(shard.getIndex());
   }
 
   /** The records below this number are done. */
@@ -120,12 +146,25 @@ final class Lane {
 
   private void step() throws InterruptedException {
     try {
-      if (position.hasBatch()) {
-        deliver();
-      } else if (position.getRevision() > 0 || ports.areParentsFinished()) {
-        gather();
-      } else {
+      if (position.getRevision() == 0 && !ports.areParentsFinished()) {
+        if (doneNumber() == 0) {
+          // Fixes where it begins, so that what expires while it waits is counted later.
+          skipTo(peek());
+        }
         Thread.sleep(ReaderLimits.ASK_MILLIS);
+      } else if (position.hasBatch() && hasExpired()) {
+        BatchRange range = position.getBatch();
+        finishBatch(
+            ReaderStats.newBuilder()
+                .setExpiredRecords(range.getRecords() - range.getCountedRecords())
+                .build());
+      } else if (!mayDeliver()) {
+        skipExpired();
+        Thread.sleep(reader.isEnabled() ? ReaderLimits.ASK_MILLIS : ReaderLimits.UPKEEP_MILLIS);
+      } else if (position.hasBatch()) {
+        new Attempt(this, ports, shard, isSuspect).run();
+      } else {
+        gather();
       }
     } catch (Superseded _) {
       LOG.debug("a reader of stream {} has found a newer position", reader.stream().arn());
@@ -135,67 +174,144 @@ final class Lane {
     }
   }
 
+  /** Whether the reader is enabled and has access. A refusal is shown, and logged once. */
+  boolean mayDeliver() {
+    String now = reader.isEnabled() ? reader.refusal().orElse("") : "";
+    if (!now.isEmpty() && !now.equals(refusal)) {
+      LOG.warn(
+          "a connector has lost its access connector={} source={}: {}",
+          reader.connector().name(),
+          source(),
+          now);
+      status.show(now, true);
+    }
+    refusal = now;
+    return reader.isEnabled() && now.isEmpty();
+  }
+
+  /** Finds the oldest waiting record, without waiting for one. */
+  private Gathering peek() throws InterruptedException {
+    Gathering first = new Gathering(position.getNext());
+    first.add(ports.read(first.end(), new RecordReader.Amount(1, 1, 0)), reader.buffering());
+    return first;
+  }
+
+  /** Keeps count of what expires while the reader does not deliver. */
+  private void skipExpired() throws InterruptedException {
+    if (!position.hasBatch() && oldestMillis < ports.horizonMillis()) {
+      Gathering first = peek();
+      skipTo(first);
+      oldestMillis = first.isEmpty() ? Long.MIN_VALUE : first.range().getFirstClockMillis();
+      if (first.isShardOver()) {
+        finishShard();
+      }
+    }
+  }
+
   private void gather() throws InterruptedException {
     Gathering batch = new Gathering(position.getNext());
-    while (true) {
-      RecordPage page =
-          ports.read(batch.end(), batch.amount(reader.buffering(), ports.clock().wallMillis()));
+    while (mayDeliver()) {
+      boolean isIdle = read(batch);
       // The reader may have changed while the read waited.
       Reader revision = reader;
-      Buffering buffering = revision.buffering();
-      batch.add(page, buffering);
       status.recovered();
-      status.gathered(batch.range());
-      long nowMillis = ports.clock().wallMillis();
-      if (batch.isDue(buffering, nowMillis)) {
+      skipTo(batch);
+      if (batch.isDue(revision.buffering(), status.ageMillis(batch.range()))) {
         commit(
             position.toBuilder()
-                .setBatch(batch.range(RandomIds.next(), revision.version(), nowMillis)));
+                .setBatch(
+                    batch.range(RandomIds.next(), revision.version(), ports.clock().wallMillis())));
         return;
       }
       if (batch.isShardOver()) {
-        commit(position.toBuilder().setNext(batch.end()).setFinished(true));
+        finishShard();
         return;
       }
-      if (page.caughtUp() || page.records().isEmpty()) {
+      if (isIdle) {
         Thread.sleep(ReaderLimits.FILL_MILLIS);
       }
     }
   }
 
-  private void deliver() throws InterruptedException {
-    BatchRange range = position.getBatch();
-    ReaderStats.Builder counts = ReaderStats.newBuilder();
-    long deliveryMillis = position.getLastDeliveryMillis();
-    if (hasExpired()) {
-      LOG.warn(
-          "records expired before they could be delivered stream={} records={}: {}",
-          reader.stream().arn(),
-          range.getRecords(),
-          status.lastError());
-      counts.setExpiredRecords(range.getRecords());
-    } else if (new Attempt().run()) {
-      counts.setDeliveredRecords(range.getRecords()).setDeliveredBytes(range.getBytes());
-      deliveryMillis = ports.clock().wallMillis();
-      status.recovered();
-    } else {
-      return;
-    }
-
-    isSuspect = position.getBatch().getFailures() > 0;
-    commit(
-        position.toBuilder()
-            .clearBatch()
-            .setNext(range.getEnd())
-            .setLastDeliveryMillis(deliveryMillis)
-            .setDeliveredRecords(position.getDeliveredRecords() + counts.getDeliveredRecords())
-            .setDeliveredBytes(position.getDeliveredBytes() + counts.getDeliveredBytes())
-            .setExpiredRecords(position.getExpiredRecords() + counts.getExpiredRecords()));
-    ports.count(counts.build());
+  /** Adds the next page to the batch, and returns whether there is nothing more to read for now. */
+  private boolean read(Gathering batch) throws InterruptedException {
+    RecordPage page =
+        ports.read(batch.end(), batch.amount(reader.buffering(), status.ageMillis(batch.range())));
+    batch.add(page, reader.buffering());
+    return page.caughtUp() || page.records().isEmpty();
   }
 
-  private boolean hasExpired() {
-    return position.getBatch().getLastMillis() < ports.horizonMillis();
+  /** Moves to the start of a batch. Every record on the way has expired, and is counted. */
+  private void skipTo(Gathering batch) throws InterruptedException {
+    status.gathered(batch.range());
+    long from = doneNumber();
+    long to = Math.max(1, batch.start().getNumber());
+    // A reader that starts at a time is owed nothing until it has found its first record.
+    if (to <= from || (from == 0 && batch.isEmpty() && batch.start().getFromMillis() > 0)) {
+      return;
+    }
+    long expired = from == 0 ? 0 : ports.recordsBetween(from, to);
+    ReaderPosition.Builder next =
+        position.toBuilder().setNext(batch.start().toBuilder().setNumber(to));
+    if (expired == 0) {
+      position = next.build();
+    } else {
+      commit(next, ReaderStats.newBuilder().setExpiredRecords(expired).build());
+    }
+  }
+
+  private void finishShard() throws InterruptedException {
+    commit(position.toBuilder().setFinished(true));
+  }
+
+  /** Commits the position after the current batch. */
+  void finishBatch(ReaderStats counts) throws InterruptedException {
+    isSuspect = position.getBatch().getFailures() > 0;
+    ReaderPosition.Builder next =
+        position.toBuilder().clearBatch().setNext(position.getBatch().getEnd());
+    oldestMillis = Long.MIN_VALUE;
+    commit(
+        counts.getDeliveredRecords() > 0
+            ? next.setLastDeliveryMillis(ports.clock().wallMillis())
+            : next,
+        counts);
+  }
+
+  /** Whether all records of the current batch have expired. */
+  boolean hasExpired() throws InterruptedException {
+    BatchRange range = position.getBatch();
+    return range.getLastClockMillis() < ports.horizonMillis()
+        && (range.getLastClockMillis() != 0
+            || peek().start().getNumber() >= range.getEnd().getNumber());
+  }
+
+  /** Counts a failed attempt, and pauses unless the reader has changed since that revision. */
+  void failed(Reader revision, String problem, long pauseMillis) throws InterruptedException {
+    if (!status.isFailing() && !isStopped) {
+      LOG.warn(
+          "a batch of records could not be delivered and will be retried stream={} shard={}: {}",
+          revision.stream().arn(),
+          ShardIds.of(shard.getIndex()),
+          Quotes.removed(problem));
+    }
+    status.show(problem, true);
+    BatchRange range = position.getBatch();
+    commit(
+        position.toBuilder().setBatch(range.toBuilder().setFailures(range.getFailures() + 1)),
+        ReaderStats.newBuilder().setFailedAttempts(1).build());
+    readerChanged.drainPermits();
+    if (revision.equals(reader)) {
+      var _ = readerChanged.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Counts are committed with the position, so a failover neither loses nor repeats any. */
+  void commit(ReaderPosition.Builder next, ReaderStats counts) throws InterruptedException {
+    commit(Stats.add(next, counts));
+    ports.count(counts);
+    if (counts.getExpiredRecords() > 0) {
+      reader.connector().logDiscarded(counts.getExpiredRecords(), source(), "expired");
+    }
   }
 
   /** Repeats the command until its outcome is known, which is safe because of the revision. */
@@ -219,161 +335,11 @@ final class Lane {
     }
   }
 
-  private String problemOf(RuntimeException failure) throws InterruptedException {
+  String problemOf(RuntimeException failure) throws InterruptedException {
     if (isStopped) {
       throw new InterruptedException();
     }
     TernException told = Failures.told(failure);
     return told.detail().isEmpty() ? told.code().text() : told.detail();
-  }
-
-  /** One call of the reader with the committed batch. */
-  private final class Attempt implements Batch {
-    private final Reader revision = reader;
-    private final BatchRange range = position.getBatch();
-    private DeliveryMemory.@Nullable Share share;
-
-    /** The reader has been told to give up, after its failure was counted. */
-    private boolean isAbandoned;
-
-    /** Whether the batch is done. If not, it has waited for the next attempt. */
-    boolean run() throws InterruptedException {
-      String problem;
-      try {
-        takeMemory();
-        revision.deliver(this);
-        return true;
-      } catch (DeliveryFailure failure) {
-        problem = String.valueOf(failure.getMessage());
-      } catch (Superseded superseded) {
-        throw superseded;
-      } catch (RuntimeException failure) {
-        problem = problemOf(failure);
-      } finally {
-        releaseMemory();
-      }
-      if (!isAbandoned) {
-        countAndWait(problem, revision.retryMillis(failures() + 1));
-      }
-      return false;
-    }
-
-    @Override
-    public void failed(String problem, long pauseMillis)
-        throws DeliveryFailure, InterruptedException {
-      releaseMemory();
-      countAndWait(problem, pauseMillis);
-      isAbandoned = !revision.equals(reader) || hasExpired();
-      if (isAbandoned) {
-        throw new DeliveryFailure(problem);
-      }
-      takeMemory();
-    }
-
-    private void countAndWait(String problem, long pauseMillis) throws InterruptedException {
-      if (!status.isFailing() && !isStopped) {
-        LOG.warn(
-            "a batch of records could not be delivered and will be retried stream={} shard={}: {}",
-            revision.stream().arn(),
-            shardId(),
-            problem);
-      }
-      status.show(problem, true);
-      commit(
-          position.toBuilder()
-              .setBatch(position.getBatch().toBuilder().setFailures(failures() + 1)));
-      ports.count(ReaderStats.newBuilder().setFailedAttempts(1).build());
-      readerChanged.drainPermits();
-      if (revision.equals(reader)) {
-        var _ = readerChanged.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS);
-      }
-    }
-
-    private void takeMemory() throws InterruptedException {
-      long bytes = revision.heapBytes(bytes()) + Math.min(bytes(), ReaderLimits.PAGE_BYTES);
-      share =
-          ports
-              .memory()
-              .take(revision.id(), revision.destination(), bytes, isSuspect || failures() > 0);
-    }
-
-    private void releaseMemory() {
-      if (share != null) {
-        ports.memory().release(share);
-        share = null;
-      }
-    }
-
-    @Override
-    public void save(long doneBefore, ByteString note) throws InterruptedException {
-      if (note.size() > ReaderLimits.NOTE_BYTES) {
-        throw new IllegalArgumentException("The note of a batch has " + note.size() + " bytes.");
-      }
-      long number = Math.clamp(doneBefore, doneNumber(), range.getEnd().getNumber());
-      commit(
-          position.toBuilder()
-              .setNext(position.getNext().toBuilder().setNumber(number))
-              .setBatch(position.getBatch().toBuilder().setNote(note)));
-    }
-
-    @Override
-    public void report(String problem) {
-      status.show(problem, false);
-    }
-
-    @Override
-    public Iterable<StoredRecord> records() {
-      return () -> new BatchRecords(ports, position.getNext(), range.getEnd().getNumber());
-    }
-
-    @Override
-    public UUID id() {
-      return new UUID(range.getIdHigh(), range.getIdLow());
-    }
-
-    @Override
-    public long version() {
-      return range.getVersion();
-    }
-
-    @Override
-    public long createdMillis() {
-      return range.getCreatedMillis();
-    }
-
-    @Override
-    public long firstMillis() {
-      return range.getFirstMillis();
-    }
-
-    @Override
-    public StreamName stream() {
-      return revision.stream();
-    }
-
-    @Override
-    public ShardDefinition shard() {
-      return shard;
-    }
-
-    @Override
-    public int size() {
-      return range.getRecords();
-    }
-
-    @Override
-    public long bytes() {
-      return range.getBytes();
-    }
-
-    @Override
-    public int failures() {
-      return position.getBatch().getFailures();
-    }
-
-    @Override
-    public ByteString note() {
-      return position.getBatch().getNote();
-    }
   }
 }

@@ -19,8 +19,17 @@ interface LanePorts {
   /** The unexpired records from a position on. */
   RecordPage read(Position from, RecordReader.Amount amount) throws InterruptedException;
 
-  /** Records that arrived before this time have expired. */
+  /** The retention period of the stream. */
+  long retentionMillis();
+
+  /** The retention clock. */
+  long clockMillis();
+
+  /** Records before this time of the retention clock have expired. */
   long horizonMillis();
+
+  /** How many records the shard has or had from one number up to another. */
+  long recordsBetween(long from, long to) throws InterruptedException;
 
   /** Whether the reader has finished the parents of the shard. */
   boolean areParentsFinished() throws InterruptedException;

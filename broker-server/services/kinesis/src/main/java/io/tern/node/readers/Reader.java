@@ -1,7 +1,9 @@
 package io.tern.node.readers;
 
+import io.tern.node.metrics.Connector;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.readers.ReaderStart;
+import java.util.Optional;
 
 /**
  * One revision of something that reads a stream, such as a delivery stream. A revision that is not
@@ -10,6 +12,9 @@ import io.tern.proto.readers.ReaderStart;
 public interface Reader {
   /** Random. The positions of a reader are deleted when its id is no longer listed. */
   long id();
+
+  /** What logs and metrics call it. */
+  Connector connector();
 
   /** Stored with each batch that this revision forms. */
   default long version() {
@@ -28,6 +33,11 @@ public interface Reader {
   /** A disabled reader keeps its positions. */
   default boolean isEnabled() {
     return true;
+  }
+
+  /** Why it may not read at the moment, if its access has been withdrawn. It must not block. */
+  default Optional<String> refusal() {
+    return Optional.empty();
   }
 
   /** Whether the stream is the reader's own, so that what it has delivered can be deleted. */

@@ -40,6 +40,11 @@ public final class ReaderLimits {
   /** The pause between two rounds that delete unused positions and delivered segments. */
   static final long UPKEEP_MILLIS = 5_000;
 
+  /**
+   * The open segment of a reader's own stream is closed at this size, so that it can be deleted.
+   */
+  static final long BUFFER_SEGMENT_BYTES = 8 << 20;
+
   /** Segments of one shard that such a round deletes. */
   static final int TRIMMED_SEGMENTS = 256;
 

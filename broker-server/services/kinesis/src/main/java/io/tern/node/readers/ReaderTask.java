@@ -19,6 +19,7 @@ import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.Trim;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
+import io.tern.state.Logic;
 import io.tern.state.ReplicatedMachine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,12 +31,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The readers of one service during one term of a data partition. It keeps a lane for each reader
  * and each shard that the partition has, and deletes what is no longer needed.
  */
-final class ReaderTask implements LeaderTask {
+final class ReaderTask implements LeaderTask, ShardLeader.Readers {
   private final StreamReaders readers;
   private final LeaderTerm term;
   private final NodeContext node;
@@ -178,7 +180,8 @@ final class ReaderTask implements LeaderTask {
     lanes.forEach((key, lane) -> {
       ShardState shard = end(key);
       if (lane.reader().deletesDelivered()
-          && shard.getStoredBytes() > shard.getSegmentBytes()
+          && (shard.getStoredBytes() > shard.getSegmentBytes()
+              || shouldClose(shard, lane.doneNumber()))
           && lane.doneNumber() > shard.getTrimmedNumber()) {
         done.put(ShardKey.of(shard), lane.doneNumber());
       }
@@ -193,18 +196,28 @@ final class ReaderTask implements LeaderTask {
             .thenCompose(this::submit);
   }
 
+  /** Whether the open segment has delivered records whose space is needed. */
+  private boolean shouldClose(ShardState shard, long doneNumber) {
+    return shard.getSegment() != 0
+        && doneNumber > shard.getSegment()
+        && term.leaderTask(ShardLeader.class).hasLevel(Logic.STREAM_CLOCK)
+        && (shard.getSegmentBytes() >= ReaderLimits.BUFFER_SEGMENT_BYTES
+            || term.admission().lacksDiskSpace());
+  }
+
   /** The command that deletes a shard's delivered segments, if it has any. It blocks. */
   private Optional<Command> trim(ShardKey shard, long doneNumber) {
     Trim.Builder trim =
         Trim.newBuilder()
             .setStream(shard.stream())
             .setShard(shard.shard())
-            .setDoneNumber(doneNumber);
+            .setDoneNumber(doneNumber)
+            .setClose(shouldClose(end(shard), doneNumber));
     new ShardReader(ShardMachine.STORAGE.rows(term.rows()), shard)
         .closedSegments(0, ReaderLimits.TRIMMED_SEGMENTS).stream()
             .takeWhile(segment -> segment.getEndNumber() <= doneNumber)
             .forEach(trim::addClosedSegments);
-    return trim.getClosedSegmentsCount() == 0
+    return trim.getClosedSegmentsCount() == 0 && !trim.getClose()
         ? Optional.empty()
         : Optional.of(
             ShardMachine.STORAGE.command(StreamCommand.newBuilder().setTrim(trim).build()));
@@ -234,11 +247,37 @@ final class ReaderTask implements LeaderTask {
     return stats;
   }
 
+  @Override
+  public Set<ShardKey> unfinished() {
+    return wanted().keySet().stream()
+        .filter(key -> !position(key).getFinished())
+        .map(ReaderTask::shardOf)
+        .collect(Collectors.toSet());
+  }
+
+  /** A reader's own stream is only deleted after the reader. */
+  @Override
+  public void streamDeleted(long stream) {
+    lanes.forEach((key, lane) -> {
+      if (key.getStream() == stream && !lane.reader().deletesDelivered()) {
+        ShardState last = end(key);
+        Thread.startVirtualThread(() -> lane.discardBacklog(last));
+      }
+    });
+  }
+
+  private static ShardKey shardOf(PositionKey key) {
+    return new ShardKey(key.getStream(), key.getShard());
+  }
+
   private ShardState end(PositionKey key) {
+    return end(shardOf(key));
+  }
+
+  private ShardState end(ShardKey shard) {
     return term.leaderTask(ShardLeader.class)
         .shards()
-        .getOrDefault(
-            new ShardKey(key.getStream(), key.getShard()), ShardState.getDefaultInstance());
+        .getOrDefault(shard, ShardState.getDefaultInstance());
   }
 
   @Override

@@ -4,15 +4,21 @@ import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.LeaderTerm;
+import io.tern.node.shards.ShardKey;
+import io.tern.node.shards.ShardMachine;
+import io.tern.node.shards.ShardReader;
+import io.tern.node.shards.Shards;
 import io.tern.node.streams.KinesisStream;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.RecordReader;
+import io.tern.node.streams.ShardLeader;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.readers.PositionCommand;
 import io.tern.proto.readers.PositionKey;
 import io.tern.proto.readers.ReaderPosition;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ShardDefinition;
+import io.tern.proto.streams.StreamState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +54,31 @@ record ShardPorts(StreamReaders readers, LeaderTerm term, Reader reader, Positio
 
   @Override
   public long horizonMillis() {
-    return stream().horizonMillis(clock().wallMillis());
+    return term.leaderTask(ShardLeader.class).horizonMillis(key.getStream());
+  }
+
+  @Override
+  public long retentionMillis() {
+    StreamState state = term.leaderTask(ShardLeader.class).streams().get(key.getStream());
+    return state == null ? Long.MAX_VALUE : Shards.retentionMillis(state);
+  }
+
+  @Override
+  public long clockMillis() {
+    return term.leaderTask(ShardLeader.class).clockMillis();
+  }
+
+  @Override
+  public long recordsBetween(long from, long to) throws InterruptedException {
+    ShardKey shard = new ShardKey(key.getStream(), key.getShard());
+    return await(
+        readers
+            .streams()
+            .node()
+            .scans()
+            .read(() ->
+                new ShardReader(ShardMachine.STORAGE.rows(term.rows()), shard)
+                    .recordsBetween(from, to)));
   }
 
   /** A parent that is no longer listed has expired. */

@@ -17,15 +17,20 @@ final class Starts {
         .filter(stream -> reader.followsName() || isFor(reader.start(), stream));
   }
 
-  /** Empty if the shard was closed before the reader began. */
+  /**
+   * Empty if the shard was closed before the reader began. The number is zero if the reader begins
+   * at whichever record is the oldest, so that earlier ones are not lost to it.
+   */
   static Optional<Position> in(Reader reader, KinesisStream stream, int shard) {
     ReaderStart start =
         isFor(reader.start(), stream) ? reader.start() : ReaderStart.getDefaultInstance();
+    boolean isOwedAll =
+        reader.deletesDelivered() || start.getNextShard() > 0 || !isFor(reader.start(), stream);
     return shard < start.getNextShard() && !start.containsNumbers(shard)
         ? Optional.empty()
         : Optional.of(
             Position.newBuilder()
-                .setNumber(start.getNumbersOrDefault(shard, 0))
+                .setNumber(Math.max(isOwedAll ? 1 : 0, start.getNumbersOrDefault(shard, 0)))
                 .setFromMillis(start.getFromMillis())
                 .build());
   }

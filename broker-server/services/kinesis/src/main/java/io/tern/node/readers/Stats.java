@@ -1,6 +1,7 @@
 package io.tern.node.readers;
 
 import io.tern.proto.console.ReaderStats;
+import io.tern.proto.readers.ReaderPosition;
 
 /** Adds up the statistics of shards. */
 final class Stats {
@@ -21,9 +22,24 @@ final class Stats {
             .setDeliveredRecords(one.getDeliveredRecords() + other.getDeliveredRecords())
             .setDeliveredBytes(one.getDeliveredBytes() + other.getDeliveredBytes())
             .setExpiredRecords(one.getExpiredRecords() + other.getExpiredRecords())
+            .setFilteredRecords(one.getFilteredRecords() + other.getFilteredRecords())
+            .setFailedRecords(one.getFailedRecords() + other.getFailedRecords())
+            .setAbandonedRecords(one.getAbandonedRecords() + other.getAbandonedRecords())
+            .setRetentionRatio(Math.max(one.getRetentionRatio(), other.getRetentionRatio()))
             .setFailedAttempts(one.getFailedAttempts() + other.getFailedAttempts())
             .setIncomplete(one.getIncomplete() || other.getIncomplete())
             .build();
+  }
+
+  /** Adds counts to the totals of a position. */
+  static ReaderPosition.Builder add(ReaderPosition.Builder position, ReaderStats counts) {
+    return position
+        .setDeliveredRecords(position.getDeliveredRecords() + counts.getDeliveredRecords())
+        .setDeliveredBytes(position.getDeliveredBytes() + counts.getDeliveredBytes())
+        .setExpiredRecords(position.getExpiredRecords() + counts.getExpiredRecords())
+        .setFilteredRecords(position.getFilteredRecords() + counts.getFilteredRecords())
+        .setFailedRecords(position.getFailedRecords() + counts.getFailedRecords())
+        .setAbandonedRecords(position.getAbandonedRecords() + counts.getAbandonedRecords());
   }
 
   static ReaderStats failing(String problem, long nowMillis) {

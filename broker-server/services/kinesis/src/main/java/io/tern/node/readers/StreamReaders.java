@@ -9,6 +9,7 @@ import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.streams.KinesisStream;
 import io.tern.node.streams.RepeatedTask;
+import io.tern.node.streams.ShardLeader;
 import io.tern.node.streams.Streams;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.readers.PositionCommand;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,6 +102,7 @@ public final class StreamReaders implements Tenant {
       ScheduledExecutorService timer = streams.node().timer();
       tasks.put(term.partition(), task);
       term.add(task);
+      term.leaderTask(ShardLeader.class).add(task);
       term.add(new RepeatedTask(timer, ReaderLimits.FOLLOW_MILLIS, task::follow));
       term.add(new RepeatedTask(timer, ReaderLimits.UPKEEP_MILLIS, task::upkeep));
     }
@@ -171,6 +174,10 @@ public final class StreamReaders implements Tenant {
 
   /** A reader's own stream is created with its first record, so it may be missing. */
   private ReaderStats ofSource(Reader reader) {
+    Optional<String> refusal = reader.refusal();
+    if (refusal.isPresent()) {
+      return Stats.failing(refusal.get(), streams.node().clock().wallMillis());
+    }
     return reader.deletesDelivered() || Starts.source(streams.directory(), reader).isPresent()
         ? ReaderStats.getDefaultInstance()
         : Stats.failing(
@@ -192,6 +199,9 @@ public final class StreamReaders implements Tenant {
             .clearDeliveredRecords()
             .clearDeliveredBytes()
             .clearExpiredRecords()
+            .clearFilteredRecords()
+            .clearFailedRecords()
+            .clearAbandonedRecords()
             .clearFailedAttempts()
             .build());
     for (Long id : List.copyOf(counts.keySet())) {

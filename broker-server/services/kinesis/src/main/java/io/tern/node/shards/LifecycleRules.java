@@ -2,10 +2,12 @@ package io.tern.node.shards;
 
 import io.tern.proto.streams.DeletedStream;
 import io.tern.proto.streams.Extent;
+import io.tern.proto.streams.Resharding;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
+import io.tern.state.Logic;
 import io.tern.state.service.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,8 @@ final class LifecycleRules {
   private LifecycleRules() {}
 
   /** Adopts a newer version of a stream. Repeated and older ones change nothing. */
-  static StreamReply sync(ShardIndex index, StreamState stream, List<ShardChange> changes) {
+  static StreamReply sync(
+      ShardIndex index, StreamState stream, ServiceContext now, List<ShardChange> changes) {
     if (index.isDeleted(stream.getId())) {
       return ShardMachine.reply(StreamReply.Status.DELETED);
     }
@@ -31,9 +34,36 @@ final class LifecycleRules {
           draft.finish();
         }
       }
-      changes.add(new ShardChange.StreamSynced(stream));
+      changes.add(new ShardChange.StreamSynced(dated(stream, known == null ? stream : known, now)));
+    } else if (Logic.STREAM_CLOCK.in(now.logic()) && known.getReshardingsCount() == 0) {
+      changes.add(new ShardChange.StreamSynced(dated(known, known, now)));
     }
     return ShardMachine.reply(StreamReply.Status.DONE);
+  }
+
+  /** Adds when shards were closed, and what has expired, which a longer retention does not undo. */
+  private static StreamState dated(StreamState stream, StreamState before, ServiceContext now) {
+    if (!Logic.STREAM_CLOCK.in(now.logic())) {
+      return stream;
+    }
+    StreamState.Builder dated =
+        stream.toBuilder()
+            .setExpiredClockMillis(Shards.horizonMillis(before, now.retentionMillis()));
+    int expired = Shards.expiredParentsBelow(before, now.retentionMillis());
+    // A restored catalogue may lack the last reshardings.
+    List<Resharding> kept =
+        before.getReshardingsList().stream()
+            .filter(each ->
+                each.getNextShard() >= expired && each.getNextShard() <= stream.getNextShard())
+            .toList();
+    dated.addAllReshardings(kept);
+    if (kept.isEmpty() || kept.getLast().getNextShard() < stream.getNextShard()) {
+      dated.addReshardings(
+          Resharding.newBuilder()
+              .setNextShard(stream.getNextShard())
+              .setClockMillis(now.retentionMillis()));
+    }
+    return dated.build();
   }
 
   static StreamReply drop(
@@ -63,17 +93,25 @@ final class LifecycleRules {
     for (Extent segment : trim.getClosedSegmentsList()) {
       if (segment.getEndNumber() > draft.state().getTrimmedNumber()
           && (segment.getEndNumber() <= trim.getDoneNumber() || hasExpired(segment, stream, now))) {
-        draft.deleteSegment(segment);
+        draft.deleteSegment(segment, now);
       }
     }
     Extent open = Shards.openSegment(shard);
+    boolean hasClock = Logic.STREAM_CLOCK.in(now.logic());
+    boolean closes = hasClock && trim.getClose();
     if (shard.getSegment() != 0
         && draft.state().getStoredBytes() == open.getLength()
-        && hasExpired(open, stream, now)) {
+        && (hasExpired(open, stream, now)
+            || (closes && open.getEndNumber() <= trim.getDoneNumber()))) {
       draft.closeSegment();
-      draft.deleteSegment(open);
+      draft.deleteSegment(open, now);
+    } else if (closes) {
+      draft.closeSegment();
     }
-    if (draft.state().getStoredBytes() == 0 && !Shards.isOpen(stream, shard.getShard())) {
+    // Readers count what they have missed from the shard's last state.
+    if (draft.state().getStoredBytes() == 0
+        && !Shards.isOpen(stream, shard.getShard())
+        && (!hasClock || trim.getUnlisted())) {
       changes.add(new ShardChange.ShardDropped(ShardKey.of(shard)));
     } else if (!changes.isEmpty()) {
       draft.finish();
@@ -81,8 +119,10 @@ final class LifecycleRules {
     return ShardMachine.reply(StreamReply.Status.DONE);
   }
 
-  /** Both clocks must agree, so that a wall clock that jumps ahead deletes nothing. */
   private static boolean hasExpired(Extent segment, StreamState stream, ServiceContext now) {
+    if (Logic.STREAM_CLOCK.in(now.logic())) {
+      return segment.getLastClockMillis() < Shards.horizonMillis(stream, now.retentionMillis());
+    }
     long retentionMillis = Shards.retentionMillis(stream);
     return now.time().wallMillis() - segment.getLastMillis() > retentionMillis
         && now.retentionMillis() - segment.getLastClockMillis() > retentionMillis;

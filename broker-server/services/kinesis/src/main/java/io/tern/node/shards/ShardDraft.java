@@ -3,8 +3,10 @@ package io.tern.node.shards;
 import io.tern.disk.SegmentFrame;
 import io.tern.proto.streams.Chunk;
 import io.tern.proto.streams.Extent;
+import io.tern.proto.streams.NumberRange;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.ShardStateOrBuilder;
+import io.tern.state.Logic;
 import io.tern.state.service.ServiceContext;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -38,9 +40,13 @@ final class ShardDraft {
             chunk.getEncrypted(),
             chunk.getCrc(),
             content);
+    long spanMillis = millis - state.getSegmentMillis();
+    if (state.getSegmentClockMillis() != 0) {
+      // Arrival times stand still after the wall clock has gone back.
+      spanMillis = Math.max(spanMillis, now.retentionMillis() - state.getSegmentClockMillis());
+    }
     if (state.getSegmentBytes() + frame.bytes() > ShardLimits.SEGMENT_BYTES
-        || millis - state.getSegmentMillis()
-            >= retentionMillis / ShardLimits.SEGMENTS_PER_RETENTION) {
+        || spanMillis >= retentionMillis / ShardLimits.SEGMENTS_PER_RETENTION) {
       closeSegment();
     }
     if (state.getSegment() == 0) {
@@ -48,6 +54,9 @@ final class ShardDraft {
           .setSegment(frame.firstNumber())
           .setSegmentMillis(millis)
           .setBlockNumber(frame.firstNumber());
+    }
+    if (Logic.STREAM_CLOCK.in(now.logic())) {
+      noteClock(now.retentionMillis(), millis);
     }
     changes.add(
         new ShardChange.FrameAppended(key, state.getSegment(), state.getSegmentBytes(), frame));
@@ -63,6 +72,19 @@ final class ShardDraft {
     return frame;
   }
 
+  /** Keeps what {@link Shards#clockMillis} needs, unless the block began at an earlier level. */
+  private void noteClock(long clockMillis, long arrivalMillis) {
+    if (state.getSegmentClockMillis() == 0) {
+      state.setSegmentClockMillis(clockMillis);
+    }
+    long offsetMillis = clockMillis - arrivalMillis;
+    if (state.getSegmentBytes() == state.getBlockOffset()
+        || (state.hasBlockClockOffsetMillis()
+            && offsetMillis > state.getBlockClockOffsetMillis())) {
+      state.setBlockClockOffsetMillis(offsetMillis);
+    }
+  }
+
   /** Closes the open segment, if there is one. */
   void closeSegment() {
     if (state.getSegment() == 0) {
@@ -75,13 +97,22 @@ final class ShardDraft {
     state
         .clearSegment()
         .clearSegmentMillis()
+        .clearSegmentClockMillis()
+        .clearBlockClockOffsetMillis()
         .clearSegmentBytes()
         .clearBlockOffset()
         .clearBlockNumber();
   }
 
   /** Deletes the oldest segment, which is closed. */
-  void deleteSegment(Extent segment) {
+  void deleteSegment(Extent segment, ServiceContext now) {
+    long expected = Math.max(1, state.getTrimmedNumber());
+    if (Logic.STREAM_CLOCK.in(now.logic()) && segment.getFirstNumber() > expected) {
+      if (state.getGapsCount() == ShardLimits.GAPS) {
+        state.removeGaps(0);
+      }
+      state.addGaps(NumberRange.newBuilder().setFirst(expected).setEnd(segment.getFirstNumber()));
+    }
     changes.add(new ShardChange.SegmentDeleted(key, segment));
     state
         .setStoredBytes(state.getStoredBytes() - segment.getLength())

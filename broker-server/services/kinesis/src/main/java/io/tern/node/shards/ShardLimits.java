@@ -29,5 +29,8 @@ public final class ShardLimits {
   /** Deleted streams that a partition remembers. Beyond this, it forgets the oldest. */
   public static final int DELETED_STREAMS = 10_000;
 
+  /** Gaps in its numbers that a shard remembers. Each restore leaves one. */
+  static final int GAPS = 16;
+
   private ShardLimits() {}
 }

@@ -38,7 +38,7 @@ public final class ShardMachine
         switch (command.getCommandCase()) {
           case APPEND -> AppendRules.append(index, command.getAppend(), now, changes);
           case PIECE -> AppendRules.addPiece(index, command.getPiece(), now, changes);
-          case SYNC -> LifecycleRules.sync(index, command.getSync(), changes);
+          case SYNC -> LifecycleRules.sync(index, command.getSync(), now, changes);
           case DROP -> LifecycleRules.drop(index, command.getDrop(), now, changes);
           case TRIM -> LifecycleRules.trim(index, command.getTrim(), now, changes);
           case TIER -> TierRules.decide(index, command.getTier(), now, changes);

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.tern.disk.ServiceRows;
 import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.Frames;
+import io.tern.proto.streams.NumberRange;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ReadRequest;
 import io.tern.proto.streams.ReadResult;
@@ -13,6 +14,7 @@ import io.tern.proto.streams.StreamState;
 import io.tern.state.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +23,14 @@ import org.jspecify.annotations.Nullable;
  * it runs on the scan pool.
  */
 public final class ShardReader {
-  /** More than a segment has, so that one scan finds any time within a segment. */
+  /** More than a segment has. */
   static final int MOST_BLOCKS = (int) (ShardLimits.SEGMENT_BYTES / ShardLimits.BLOCK_BYTES) + 64;
 
   /** Enough for one answer. */
   private static final int USUAL_BLOCKS = 48;
+
+  /** The first restore skips more numbers than this, and no reader misses as many records. */
+  private static final long GAP_NUMBERS = 1L << 40;
 
   private final ServiceRows rows;
   private final ShardKey key;
@@ -53,11 +58,13 @@ public final class ShardReader {
         .setClosed(!Shards.isOpen(stream, request.getShard()))
         .setNextNumber(end.getNextNumber())
         .setLastMillis(end.getLastMillis())
+        .setHorizonMillis(request.getHorizonMillis())
         .setAtEnd(
             request.getMaxRecords() == 0
                 || end.getStoredBytes() == 0
                 || from.getNumber() >= end.getNextNumber()
-                || from.getFromMillis() > end.getLastMillis());
+                || from.getFromMillis() > end.getLastMillis()
+                || request.getHorizonMillis() > end.getLastClockMillis());
   }
 
   /** Whole frames that cover the request. The first ones may hold records before its position. */
@@ -69,11 +76,11 @@ public final class ShardReader {
       return result.build();
     }
     Position from = request.getPosition();
-    Blocks blocks = blocks(shard, from);
+    Blocks blocks = blocks(shard, request);
     if (!blocks.blocks().isEmpty() && blocks.blocks().getFirst().hasObject()) {
       return result.setTiered(blocks.blocks().getFirst()).build();
     }
-    List<Extent> taken = new ArrayList<>();
+
     long bytes = 0;
     long records = 0;
     int count = 0;
@@ -85,10 +92,7 @@ public final class ShardReader {
       }
       records += block.getEndNumber() - Math.max(block.getFirstNumber(), from.getNumber());
       count++;
-      join(taken, block);
-    }
-    for (Extent extent : taken) {
-      if (!addFrames(result, extent)) {
+      if (!addFrames(result, block)) {
         return result.build();
       }
     }
@@ -100,28 +104,61 @@ public final class ShardReader {
     return extents(StreamKeys.segment(key, fromMillis, 0), StreamKeys.afterShard(key), limit);
   }
 
+  /**
+   * How many records the shard has or had from one number up to another. That is less than the
+   * difference if a restore has skipped numbers.
+   */
+  public long recordsBetween(long from, long to) {
+    ShardState shard = state();
+    long trimmed = shard.getTrimmedNumber();
+    long deleted = overlap(from, to, 1, trimmed);
+    for (NumberRange gap : shard.getGapsList()) {
+      deleted -= overlap(from, to, gap.getFirst(), gap.getEnd());
+    }
+    long closedEnd = Shards.closedNumber(shard);
+    long stored = overlap(from, to, closedEnd, shard.getNextNumber());
+    long end = Math.min(to, closedEnd);
+    for (long at = Math.max(from, trimmed); at < end; ) {
+      Optional<Extent> segment = new TierRows(rows).closedAfter(key, at);
+      at = segment.map(Extent::getEndNumber).orElse(end);
+      stored += overlap(from, end, segment.map(Extent::getFirstNumber).orElse(end), at);
+    }
+    if (state().getTrimmedNumber() != trimmed) {
+      // A segment that was deleted meanwhile has looked like a gap.
+      return recordsBetween(from, to);
+    }
+    // Earlier versions did not record their gaps.
+    return stored + (deleted < GAP_NUMBERS ? deleted : 0);
+  }
+
+  private static long overlap(long from, long to, long first, long end) {
+    return Math.max(0, Math.min(to, end) - Math.max(from, first));
+  }
+
+  private ShardState state() {
+    return Objects.requireNonNullElse(
+        row(StreamKeys.shard(key), ShardState.parser()), ShardState.getDefaultInstance());
+  }
+
   private record Blocks(List<Extent> blocks, boolean reachEnd) {}
 
   /** The blocks from a position on, as they were when the shard had that state. */
-  private Blocks blocks(ShardState shard, Position from) {
+  private Blocks blocks(ShardState shard, ReadRequest request) {
+    long from = request.getPosition().getNumber();
     List<Extent> indexed = List.of();
-    int limit = USUAL_BLOCKS;
-    if (shard.getSegment() == 0 || from.getNumber() < shard.getBlockNumber()) {
-      indexed = indexed(from.getNumber(), limit);
+    if (shard.getSegment() == 0 || from < shard.getBlockNumber()) {
+      indexed = indexed(from, USUAL_BLOCKS);
     }
-    if (!indexed.isEmpty() && indexed.getFirst().getLastMillis() < from.getFromMillis()) {
-      List<Extent> segment = closedSegments(from.getFromMillis(), 1);
-      long first = segment.isEmpty() ? shard.getSegment() : segment.getFirst().getFirstNumber();
-      limit = MOST_BLOCKS;
-      indexed = indexed(Math.max(from.getNumber(), first), limit);
+    if (!indexed.isEmpty() && Shards.isBefore(indexed.getFirst(), request)) {
+      indexed = indexed(search(request, shard.getNextNumber()), USUAL_BLOCKS);
     }
     long indexedEnd = shard.getSegment() == 0 ? shard.getNextNumber() : shard.getBlockNumber();
-    boolean reachEnd = indexed.size() < limit || indexed.getLast().getEndNumber() >= indexedEnd;
+    boolean reachEnd =
+        indexed.size() < USUAL_BLOCKS || indexed.getLast().getEndNumber() >= indexedEnd;
     List<Extent> blocks = new ArrayList<>();
     for (Extent block : indexed) {
       // The segment that was open in that state may have been closed and evicted since.
-      if ((block.getEndNumber() <= indexedEnd || block.hasObject())
-          && block.getLastMillis() >= from.getFromMillis()) {
+      if (block.getEndNumber() <= indexedEnd || block.hasObject()) {
         blocks.add(block);
       }
     }
@@ -129,6 +166,24 @@ public final class ShardReader {
       blocks.add(Shards.openBlock(shard));
     }
     return new Blocks(blocks, reachEnd);
+  }
+
+  /** A binary search for the end of the blocks that are too old for the request. */
+  private long search(ReadRequest request, long endNumber) {
+    long low = request.getPosition().getNumber();
+    long high = endNumber;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      List<Extent> found = indexed(middle, 1);
+      if (found.isEmpty()) {
+        high = middle;
+      } else if (Shards.isBefore(found.getFirst(), request)) {
+        low = found.getFirst().getEndNumber();
+      } else {
+        high = Math.min(middle, found.getFirst().getFirstNumber());
+      }
+    }
+    return low;
   }
 
   private List<Extent> indexed(long fromNumber, int limit) {
@@ -146,18 +201,6 @@ public final class ShardReader {
         : block;
   }
 
-  /** Small blocks of one segment are read with one call. */
-  private static void join(List<Extent> taken, Extent block) {
-    if (!taken.isEmpty()
-        && taken.getLast().getSegment() == block.getSegment()
-        && taken.getLast().getLength() < ShardLimits.BLOCK_BYTES) {
-      Extent last = taken.removeLast();
-      taken.add(last.toBuilder().setLength(last.getLength() + block.getLength()).build());
-    } else {
-      taken.add(block);
-    }
-  }
-
   /** False if the file is gone. It may have been evicted, so the read must not go past it. */
   private boolean addFrames(ReadResult.Builder result, Extent extent) {
     Optional<Bytes> read =
@@ -170,6 +213,7 @@ public final class ShardReader {
             Frames.newBuilder()
                 .setSegment(extent.getSegment())
                 .setOffset(extent.getOffset())
+                .setBlock(extent)
                 .setContent(UnsafeByteOperations.unsafeWrap(frames.array()))));
     return read.isPresent();
   }

@@ -110,7 +110,10 @@ final class TierRules {
         releases.add(
             new ShardChange.ObjectsReleased(
                 Release.newBuilder()
-                    .setMillis(now.time().wallMillis())
+                    .setMillis(
+                        Logic.STREAM_CLOCK.in(now.logic())
+                            ? now.retentionMillis()
+                            : now.time().wallMillis())
                     .setStream(shard.stream())
                     .setShard(shard.shard())
                     .setBeforeNumber(end)

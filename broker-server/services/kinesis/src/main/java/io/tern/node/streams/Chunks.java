@@ -64,7 +64,8 @@ public final class Chunks {
    *
    * @param content the frame's content
    */
-  List<StoredRecord> unpack(ShardKey shard, SegmentFrame frame, ByteString content) {
+  List<StoredRecord> unpack(
+      ShardKey shard, SegmentFrame frame, long clockMillis, ByteString content) {
     ByteString plain =
         frame.encrypted()
             ? UnsafeByteOperations.unsafeWrap(keyring.decrypt(owner(shard), content.toByteArray()))
@@ -74,7 +75,8 @@ public final class Chunks {
     List<StoredRecord> records = new ArrayList<>(frame.records());
     try {
       for (long number = frame.firstNumber(); number < frame.endNumber(); number++) {
-        records.add(new StoredRecord(number, frame.millis(), in.readBytes(), in.readBytes()));
+        records.add(
+            new StoredRecord(number, frame.millis(), clockMillis, in.readBytes(), in.readBytes()));
       }
     } catch (IOException damaged) {
       throw new UnreadableBytes("The records of a chunk cannot be parsed.", damaged);

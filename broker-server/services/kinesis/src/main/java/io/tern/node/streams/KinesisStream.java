@@ -11,13 +11,13 @@ import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** One revision of a stream's definition, prepared for requests. It never changes. */
@@ -104,11 +104,13 @@ public final class KinesisStream {
         .toList();
   }
 
-  /** Records that arrived before this time have expired. */
-  public long horizonMillis(long nowMillis) {
-    return Math.max(
-        definition.getExpiredBeforeMillis(),
-        nowMillis - TimeUnit.HOURS.toMillis(definition.getRetentionHours()));
+  /** For each closed shard, the index of its first child, which orders shards by their closing. */
+  Map<Integer, Integer> firstChildren() {
+    Map<Integer, Integer> first = new HashMap<>();
+    shards.forEach((index, shard) ->
+        shard.getParentsList().forEach(parent -> first.putIfAbsent(parent, index)));
+    first.keySet().retainAll(shards.keySet());
+    return first;
   }
 
   /** The partitions that have a shard of the stream, or will have one. */

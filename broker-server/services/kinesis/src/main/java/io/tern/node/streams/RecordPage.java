@@ -3,6 +3,7 @@ package io.tern.node.streams;
 import com.google.protobuf.ByteString;
 import io.tern.disk.SegmentFrame;
 import io.tern.node.shards.ShardKey;
+import io.tern.node.shards.Shards;
 import io.tern.proto.streams.Frames;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ReadRequest;
@@ -34,10 +35,16 @@ public record RecordPage(
         int start = buffer.position();
         next.setSegment(frames.getSegment()).setOffset(frames.getOffset() + start);
         SegmentFrame frame = SegmentFrame.read(buffer);
-        if (frame.endNumber() > next.getNumber() && frame.millis() >= next.getFromMillis()) {
+        long clockMillis =
+            frames.hasBlock()
+                ? Shards.clockMillis(frames.getBlock(), frame.millis())
+                : frame.millis();
+        if (frame.endNumber() > next.getNumber()
+            && clockMillis >= result.getHorizonMillis()
+            && frame.millis() >= next.getFromMillis()) {
           ByteString content =
               frames.getContent().substring(start + SegmentFrame.HEADER_BYTES, buffer.position());
-          for (StoredRecord record : chunks.unpack(shard, frame, content)) {
+          for (StoredRecord record : chunks.unpack(shard, frame, clockMillis, content)) {
             if (record.number() >= next.getNumber()) {
               bytes += (long) record.key().size() + record.data().size();
               if (records.size() == request.getMaxRecords()

@@ -66,23 +66,22 @@ public final class RecordReader {
   /** The unexpired records from a position on. The future completes on that executor. */
   public CompletableFuture<RecordPage> read(
       KinesisStream stream, ShardDefinition shard, Position from, Amount amount, Executor home) {
-    long horizonMillis = stream.horizonMillis(node.clock().wallMillis());
+
     ReadRequest request =
         request(stream, shard)
-            .setPosition(
-                from.toBuilder().setFromMillis(Math.max(from.getFromMillis(), horizonMillis)))
+            .setPosition(from)
             .setMaxRecords(amount.records())
             .setMaxBytes(amount.bytes())
             .setWaitMillis(amount.waitMillis())
             .build();
     Function<ReadResult, CompletableFuture<RecordPage>> unpack =
-        result -> page(stream, shard, from, RecordPage.of(chunks, request, result), result, home);
+        result -> page(stream, shard, RecordPage.of(chunks, request, result), result, home);
     Function<ReadResult, CompletableFuture<RecordPage>> finish =
         result ->
             result.hasTiered() && result.getFramesCount() == 0
                 ? tier.read(request, result, home, unpack)
                 : unpack.apply(result);
-    ReadRequest large = request.toBuilder().clearWaitMillis().build();
+
     return askLeader(stream, shard, request.toBuilder().setOnlyIfSmall(true).build(), home)
         .thenCompose(first ->
             first.getAtEnd() || first.getFramesCount() > 0 || first.hasTiered()
@@ -91,7 +90,7 @@ public final class RecordReader {
                     .run(
                         home,
                         () ->
-                            backlog(stream, shard, large, first, home)
+                            backlog(stream, shard, request, first, home)
                                 .thenApply(result -> new Begun(finish.apply(result))))
                     .thenCompose(Begun::page));
   }
@@ -99,18 +98,16 @@ public final class RecordReader {
   private CompletableFuture<RecordPage> page(
       KinesisStream stream,
       ShardDefinition shard,
-      Position from,
       RecordPage page,
       ReadResult result,
       Executor home) {
-    // The horizon is not kept: a clock that was ahead must not hide records for good.
-    Position next = page.next().toBuilder().setFromMillis(from.getFromMillis()).build();
+
     CompletableFuture<List<ShardDefinition>> children =
         result.getClosed() && page.caughtUp() && page.records().isEmpty()
             ? children(stream, shard, home)
             : CompletableFuture.completedFuture(List.of());
     return children.thenApply(
-        found -> new RecordPage(page.records(), next, page.caughtUp(), found));
+        found -> new RecordPage(page.records(), page.next(), page.caughtUp(), found));
   }
 
   /** A shard is closed in its partition before the catalogue lists its children. */
@@ -130,9 +127,11 @@ public final class RecordReader {
   private CompletableFuture<ReadResult> backlog(
       KinesisStream stream,
       ShardDefinition shard,
-      ReadRequest request,
+      ReadRequest asked,
       ReadResult leaders,
       Executor home) {
+    ReadRequest request =
+        asked.toBuilder().clearWaitMillis().setHorizonMillis(leaders.getHorizonMillis()).build();
     PartitionId partition = new PartitionId(shard.getPartition());
     if (node.router().term(partition).isPresent()) {
       return askLeader(stream, shard, request, home);

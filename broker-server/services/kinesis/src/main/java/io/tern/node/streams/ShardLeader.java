@@ -10,6 +10,7 @@ import io.tern.node.shards.ShardChange;
 import io.tern.node.shards.ShardKey;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.shards.ShardReader;
+import io.tern.node.shards.Shards;
 import io.tern.proto.streams.DeletedStream;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ReadRequest;
@@ -18,8 +19,10 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamState;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
+import io.tern.state.Logic;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.partition.PartitionMachine;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -28,9 +31,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What the leader of a data partition does for readers. It keeps a copy of the ends of all shards
@@ -46,11 +51,52 @@ public final class ShardLeader implements LeaderTask {
   private final Map<ShardKey, Set<CompletableFuture<Void>>> waiting = new HashMap<>();
 
   private final AtomicInteger waitingReads = new AtomicInteger();
+  private final List<Readers> readers = new CopyOnWriteArrayList<>();
+  private volatile long clockOffsetMillis;
+  private volatile long lastEntryMillis;
+  private volatile int logic;
   private volatile boolean closed;
+
+  /** Readers inside the node, which must count the records that they miss. */
+  public interface Readers {
+    /** The shards that one of them has not finished. Those stay listed after they have expired. */
+    Set<ShardKey> unfinished();
+
+    /** Called on the apply thread, while {@link #shards} still has the shards of the stream. */
+    void streamDeleted(long stream);
+  }
 
   ShardLeader(LeaderTerm term, ScanPool scans) {
     this.term = term;
     this.scans = scans;
+  }
+
+  /** Call it before the term begins. */
+  public void add(Readers more) {
+    readers.add(more);
+  }
+
+  Set<ShardKey> unfinished() {
+    return readers.stream().flatMap(each -> each.unfinished().stream()).collect(Collectors.toSet());
+  }
+
+  /** The partition's retention clock. An outage or a jump of the wall clock does not move it. */
+  public long clockMillis() {
+    return term.batcher().queueMillis() + clockOffsetMillis;
+  }
+
+  /** The stream's records before this time of the retention clock have expired. */
+  public long horizonMillis(long stream) {
+    StreamState state = streams.get(stream);
+    return state == null ? 0 : Shards.horizonMillis(state, clockMillis());
+  }
+
+  long idleMillis() {
+    return term.batcher().queueMillis() - lastEntryMillis;
+  }
+
+  public boolean hasLevel(Logic level) {
+    return level.in(logic);
   }
 
   /** The streams that the partition knows, as they change. */
@@ -65,6 +111,7 @@ public final class ShardLeader implements LeaderTask {
 
   @Override
   public void begin(ReplicatedMachine machine) {
+    follow(machine);
     ShardMachine.STORAGE.machineIn(machine).image().stream()
         .map(ShardMachine::changeOf)
         .forEach(this::note);
@@ -72,7 +119,14 @@ public final class ShardLeader implements LeaderTask {
 
   @Override
   public void applied(AppliedEntry entry, ReplicatedMachine machine) {
+    follow(machine);
     ShardMachine.STORAGE.changes(entry).forEach(this::note);
+  }
+
+  private void follow(ReplicatedMachine machine) {
+    clockOffsetMillis = ((PartitionMachine) machine).retentionOffsetMillis();
+    lastEntryMillis = term.batcher().queueMillis();
+    logic = machine.logic();
   }
 
   private void note(ShardChange change) {
@@ -83,6 +137,7 @@ public final class ShardLeader implements LeaderTask {
       }
       case ShardChange.StreamDropped(DeletedStream stream) -> {
         if (streams.remove(stream.getId()) != null) {
+          readers.forEach(each -> each.streamDeleted(stream.getId()));
           shards.keySet().removeIf(shard -> shard.stream() == stream.getId());
           wake(shard -> shard.stream() == stream.getId());
         }
@@ -144,7 +199,9 @@ public final class ShardLeader implements LeaderTask {
     return ShardReader.withoutFrames(request, stream, shards.get(key(request)));
   }
 
-  private CompletableFuture<ReadResult> readNow(ReadRequest request) {
+  private CompletableFuture<ReadResult> readNow(ReadRequest asked) {
+    ReadRequest request =
+        asked.toBuilder().setHorizonMillis(horizonMillis(asked.getStream())).build();
     if (closed) {
       return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
     }

@@ -5,12 +5,13 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.shards.ShardKey;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.shards.ShardReader;
-import io.tern.node.shards.Shards;
 import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
+import io.tern.state.Command;
+import io.tern.state.Logic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ShardUpkeep {
   private final Map<ShardKey, Oldest> oldest = new ConcurrentHashMap<>();
 
   /**
-   * What the last look at a shard's segments found.
+   * What the last look at a shard's segments found. Times are of the retention clock.
    *
    * @param lastMillis its oldest segment has a record of this time or later
    * @param trimmedNumber the shard's, at that moment
@@ -52,7 +53,11 @@ final class ShardUpkeep {
         differing.isEmpty()
             ? CompletableFuture.completedFuture(null)
             : directory.upToDate(node.timer()).thenCompose(_ -> submitAll(follow(differing)));
-    return CompletableFuture.allOf(followed, trim());
+    CompletableFuture<?> ticked =
+        leader.idleMillis() >= StreamLimits.CLOCK_TICK_MILLIS && !leader.streams().isEmpty()
+            ? term.submit(new Command.Tick())
+            : CompletableFuture.completedFuture(null);
+    return CompletableFuture.allOf(followed, ticked, trim());
   }
 
   private Optional<KinesisStream> defined(StreamState state) {
@@ -60,9 +65,10 @@ final class ShardUpkeep {
   }
 
   private boolean differs(StreamState state) {
-    return defined(state)
-        .map(stream -> stream.definition().getVersion() > state.getVersion())
-        .orElse(true);
+    return (state.getReshardingsCount() == 0 && leader.hasLevel(Logic.STREAM_CLOCK))
+        || defined(state)
+            .map(stream -> stream.definition().getVersion() > state.getVersion())
+            .orElse(true);
   }
 
   private List<StreamCommand> follow(List<StreamState> states) {
@@ -76,7 +82,7 @@ final class ShardUpkeep {
   }
 
   private CompletableFuture<Void> trim() {
-    long nowMillis = node.clock().wallMillis();
+    long nowMillis = leader.clockMillis();
     List<ShardState> due =
         leader.shards().values().stream()
             .filter(shard -> isDue(shard, nowMillis))
@@ -91,20 +97,24 @@ final class ShardUpkeep {
 
   private boolean isDue(ShardState shard, long nowMillis) {
     StreamState stream = leader.streams().get(shard.getStream());
-    if (stream == null
-        || (shard.getStoredBytes() == 0 && Shards.isOpen(stream, shard.getShard()))) {
-      return false;
+    if (stream == null || shard.getStoredBytes() == 0) {
+      return isUnlisted(shard);
     }
     Oldest known = oldest.get(ShardKey.of(shard));
     return known == null
         || known.trimmedNumber() != shard.getTrimmedNumber()
-        || (known.lastMillis() < horizonMillis(shard, nowMillis)
+        || (known.lastMillis() < leader.horizonMillis(shard.getStream())
             && known.retryMillis() <= nowMillis);
   }
 
-  private long horizonMillis(ShardState shard, long nowMillis) {
-    StreamState stream = leader.streams().get(shard.getStream());
-    return stream == null ? 0 : nowMillis - Shards.retentionMillis(stream);
+  /** Whether the shard has expired, and the catalogue has removed it from its stream. */
+  private boolean isUnlisted(ShardState shard) {
+    return Optional.ofNullable(leader.streams().get(shard.getStream()))
+        .flatMap(this::defined)
+        .filter(
+            stream -> shard.getShard() < stream.definition().getShardsList().getLast().getIndex())
+        .filter(stream -> stream.shard(shard.getShard()).isEmpty())
+        .isPresent();
   }
 
   /** The command that deletes the shard's expired segments, if it has any. It blocks. */
@@ -113,17 +123,22 @@ final class ShardUpkeep {
     List<Extent> closed =
         new ShardReader(ShardMachine.STORAGE.rows(term.rows()), key)
             .closedSegments(0, StreamLimits.TRIMMED_SEGMENTS);
-    long lastMillis = closed.isEmpty() ? shard.getLastMillis() : closed.getFirst().getLastMillis();
-    long horizonMillis = horizonMillis(shard, nowMillis);
+    long lastMillis =
+        closed.isEmpty() ? shard.getLastClockMillis() : closed.getFirst().getLastClockMillis();
+    long horizonMillis = leader.horizonMillis(shard.getStream());
     boolean expired = lastMillis < horizonMillis;
     long retryMillis = expired ? nowMillis + StreamLimits.TRIM_RETRY_MILLIS : 0;
     oldest.put(key, new Oldest(lastMillis, shard.getTrimmedNumber(), retryMillis));
     if (!expired) {
       return Optional.empty();
     }
-    Trim.Builder trim = Trim.newBuilder().setStream(key.stream()).setShard(key.shard());
+    Trim.Builder trim =
+        Trim.newBuilder()
+            .setStream(key.stream())
+            .setShard(key.shard())
+            .setUnlisted(isUnlisted(shard));
     closed.stream()
-        .takeWhile(segment -> segment.getLastMillis() < horizonMillis)
+        .takeWhile(segment -> segment.getLastClockMillis() < horizonMillis)
         .forEach(trim::addClosedSegments);
     return Optional.of(StreamCommand.newBuilder().setTrim(trim).build());
   }

@@ -2,12 +2,15 @@ package io.tern.node.streams;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.shards.ShardLimits;
 import io.tern.node.shards.ShardMachine;
+import io.tern.proto.streams.ShardDefinition;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +31,39 @@ public final class StreamDirectory {
   /** So that each revision is parsed once. {@link #all} removes deleted streams. */
   private final Map<ResourceKey, KinesisStream> parsed = new ConcurrentHashMap<>();
 
+  /** The highest epoch of the streams that were deleted last. Guarded by itself. */
+  private final LinkedHashMap<ResourceKey, Long> deletedEpochs = new LinkedHashMap<>();
+
   /**
    * @param barrier completes when the mirror has everything acknowledged before, or fails in time
    */
   public StreamDirectory(CatalogueMirror mirror, Supplier<CompletableFuture<Void>> barrier) {
     this.mirror = mirror;
     this.barrier = barrier;
+    mirror.resources().onRemoval(this::removed);
+  }
+
+  private void removed(ResourceDefinition resource) {
+    if (resource.key().kind() == ResourceKind.SERVICE_DEFINITION
+        && resource.key().name().startsWith(PREFIX)) {
+      long epochSeconds =
+          parse(resource).openShards().stream()
+              .mapToLong(ShardDefinition::getEpochSeconds)
+              .reduce(0, Math::max);
+      synchronized (deletedEpochs) {
+        deletedEpochs.putLast(resource.key(), epochSeconds);
+        if (deletedEpochs.size() > ShardLimits.DELETED_STREAMS) {
+          deletedEpochs.pollFirstEntry();
+        }
+      }
+    }
+  }
+
+  /** From this epoch on, sequence numbers differ from those of a stream that was just deleted. */
+  long unusedEpochSeconds(StreamName name) {
+    synchronized (deletedEpochs) {
+      return deletedEpochs.getOrDefault(name.key(), -1L) + 1;
+    }
   }
 
   /** The stream as far as the mirror knows it, which may be a moment behind. */

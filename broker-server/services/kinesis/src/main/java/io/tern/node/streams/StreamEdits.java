@@ -4,7 +4,6 @@ import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
-import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamDefinition;
 import io.tern.protocols.TernException;
@@ -12,7 +11,6 @@ import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ServiceDefinitions;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +61,12 @@ public final class StreamEdits {
   /** Creates a stream with these settings. Its partitions learn of it when it is first used. */
   public CompletableFuture<Void> create(
       StreamName name, StreamDefinition settings, int shards, Executor home) {
+    // The mirror must have seen the deletion of an earlier stream with this name.
+    return directory.upToDate(home).thenCompose(_ -> define(name, settings, shards, home));
+  }
+
+  private CompletableFuture<Void> define(
+      StreamName name, StreamDefinition settings, int shards, Executor home) {
     UUID random = RandomIds.next();
     StreamDefinition.Builder stream =
         settings.toBuilder()
@@ -70,6 +74,10 @@ public final class StreamEdits {
             .setCreatedMillis(clock.wallMillis())
             .setVersion(1);
     lineage(stream).addFirstShards(shards);
+    long unusedSeconds = directory.unusedEpochSeconds(name);
+    stream
+        .getShardsBuilderList()
+        .forEach(shard -> shard.setEpochSeconds(Math.max(shard.getEpochSeconds(), unusedSeconds)));
     return put(name, 0, KinesisStream.attributes(checkSize(name, stream.build())), home)
         .thenAccept(created -> {
           if (!created) {
@@ -140,23 +148,13 @@ public final class StreamEdits {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Adds what follows from an edit, and drops the closed shards whose records have expired. */
-  private StreamDefinition completed(KinesisStream stream, StreamDefinition.Builder draft) {
-    long horizonMillis = stream.horizonMillis(clock.wallMillis());
-    boolean newRetention = draft.getRetentionHours() != stream.definition().getRetentionHours();
-    if (newRetention) {
-      draft.setExpiredBeforeMillis(horizonMillis);
-    }
-    if (newRetention || draft.getPlannedShardsCount() > 0) {
+  /** Adds what follows from an edit. */
+  private static StreamDefinition completed(KinesisStream stream, StreamDefinition.Builder draft) {
+    if (draft.getRetentionHours() != stream.definition().getRetentionHours()
+        || draft.getPlannedShardsCount() > 0) {
       draft.setPhase(StreamDefinition.Phase.UPDATING).setVersion(draft.getVersion() + 1);
     }
-    List<ShardDefinition> kept =
-        draft.getShardsList().stream()
-            .filter(shard ->
-                KinesisStream.isOpen(shard)
-                    || shard.getClosedMillis() + StreamLimits.CLOCK_SKEW_MILLIS > horizonMillis)
-            .toList();
-    return draft.clearShards().addAllShards(kept).build();
+    return draft.build();
   }
 
   /**

@@ -88,8 +88,13 @@ public final class StreamLimits {
   /** Shards whose segments one round of upkeep looks at. */
   static final int UPKEEP_SHARDS = 256;
 
-  /** The pause after a partition has found expired segments too young by its retention clock. */
+  /** The pause before a deletion of segments that had no effect is proposed again. */
   static final long TRIM_RETRY_MILLIS = 300_000;
+
+  /**
+   * An idle partition with streams logs its clock this often, or a new leader would set it back.
+   */
+  static final long CLOCK_TICK_MILLIS = 60_000;
 
   /** How far the clocks of clients and nodes may differ. */
   public static final long CLOCK_SKEW_MILLIS = 300_000;

@@ -49,6 +49,9 @@ public record Streams(
   public void join(LeaderTerm term) {
     if (term.partition().isCatalogue()) {
       term.add(new RepeatedTask(node.timer(), StreamLimits.UPKEEP_MILLIS, this::finishChanges));
+      ShardExpiry expiry = new ShardExpiry(this);
+      term.add(expiry);
+      term.add(new RepeatedTask(node.timer(), StreamLimits.UPKEEP_MILLIS, expiry::round));
     } else {
       ShardLeader leader = new ShardLeader(term, node.scans());
       ShardUpkeep upkeep = new ShardUpkeep(node, directory, term, leader);
@@ -60,7 +63,7 @@ public record Streams(
 
   @Override
   public List<LeaderCall<?, ?>> calls() {
-    return List.of(ShardRead.CALL, StreamUsage.CALL);
+    return List.of(ShardRead.CALL, StreamUsage.CALL, ShardExpiry.call(directory));
   }
 
   /** Updates the metrics, which also lets the directory forget deleted streams on every node. */

@@ -219,6 +219,11 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
   }
 
   @Override
+  public long clockMillis() {
+    return term.leaderTask(ShardLeader.class).clockMillis();
+  }
+
+  @Override
   public long nowMillis() {
     return node.clock().wallMillis();
   }

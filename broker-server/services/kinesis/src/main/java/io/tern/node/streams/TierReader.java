@@ -3,10 +3,10 @@ package io.tern.node.streams;
 import com.google.protobuf.ByteString;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.shards.Shards;
 import io.tern.proto.streams.BlockIndex;
 import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.Frames;
-import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ReadRequest;
 import io.tern.proto.streams.ReadResult;
 import io.tern.protocols.TernException;
@@ -76,12 +76,14 @@ final class TierReader {
             throw KinesisError.THROUGHPUT_EXCEEDED.with(
                 "Rate exceeded: too many reads are waiting for the bucket on this node.");
           }
-          return frames(request, segment)
+          return frames(
+                  request.toBuilder().setHorizonMillis(result.getHorizonMillis()).build(), segment)
               .exceptionally(failure -> {
                 throw unreadable(segment, RaftFailure.causeOf(failure));
               })
               .thenComposeAsync(
-                  frames -> use.apply(result.toBuilder().clearTiered().addFrames(frames).build()),
+                  frames ->
+                      use.apply(result.toBuilder().clearTiered().addAllFrames(frames).build()),
                   home);
         });
   }
@@ -91,7 +93,7 @@ final class TierReader {
     return Math.abs(clock.wallMillis() - failedMillis.get()) < TierLimits.READ_FAILURE_MILLIS;
   }
 
-  private CompletableFuture<Frames> frames(ReadRequest request, Extent segment) {
+  private CompletableFuture<List<Frames>> frames(ReadRequest request, Extent segment) {
     TierStore bucket = store;
     if (bucket == null) {
       return CompletableFuture.failedFuture(
@@ -105,7 +107,7 @@ final class TierReader {
         .thenCompose(index -> {
           List<List<Extent>> unread =
               ranges(index).stream()
-                  .dropWhile(range -> isBefore(range.getLast(), request.getPosition()))
+                  .dropWhile(range -> Shards.isBefore(range.getLast(), request))
                   .toList();
           CompletableFuture<ByteString> bytes = range(bucket, segment, unread.getFirst());
           if (unread.size() > 1 && readsAhead.tryAcquire()) {
@@ -140,25 +142,24 @@ final class TierReader {
   }
 
   /** The blocks of a range that cover the request; at least one. */
-  private static Frames wanted(ReadRequest request, List<Extent> range, ByteString content) {
+  private static List<Frames> wanted(ReadRequest request, List<Extent> range, ByteString content) {
     List<Extent> unread =
-        range.stream().dropWhile(block -> isBefore(block, request.getPosition())).toList();
-    Extent first = unread.getFirst();
-    long end = end(first);
-    for (Extent block : unread) {
-      end = end(block) - first.getOffset() <= request.getMaxBytes() ? end(block) : end;
-    }
+        range.stream().dropWhile(block -> Shards.isBefore(block, request)).toList();
+    long last =
+        Math.max(end(unread.getFirst()), unread.getFirst().getOffset() + request.getMaxBytes());
     long start = range.getFirst().getOffset();
-    return Frames.newBuilder()
-        .setSegment(first.getSegment())
-        .setOffset(first.getOffset())
-        .setContent(content.substring((int) (first.getOffset() - start), (int) (end - start)))
-        .build();
-  }
-
-  private static boolean isBefore(Extent block, Position position) {
-    return block.getEndNumber() <= position.getNumber()
-        || block.getLastMillis() < position.getFromMillis();
+    return unread.stream()
+        .takeWhile(block -> end(block) <= last)
+        .map(block ->
+            Frames.newBuilder()
+                .setSegment(block.getSegment())
+                .setOffset(block.getOffset())
+                .setBlock(block)
+                .setContent(
+                    content.substring(
+                        (int) (block.getOffset() - start), (int) (end(block) - start)))
+                .build())
+        .toList();
   }
 
   private static long end(Extent block) {

@@ -46,6 +46,9 @@ final class TierRound {
 
     long nowMillis();
 
+    /** The retention clock. */
+    long clockMillis();
+
     /** How many bytes should leave the disks before their time. */
     long excessBytes();
 
@@ -246,7 +249,7 @@ final class TierRound {
   }
 
   private void deleteReleased() throws IOException {
-    long beforeMillis = partition.nowMillis() - config.deleteDelayMillis();
+    long beforeMillis = partition.clockMillis() - config.deleteDelayMillis();
     int left = TierLimits.ROUND_SEGMENTS;
     for (Release release : partition.rows().releases(beforeMillis, left)) {
       left -= store.delete(names(), release, left);

@@ -46,10 +46,15 @@ class ShardFiltersTest {
     "FROM_TIMESTAMP, 50, 301, 34"
   })
   void eachFilterChoosesItsShards(String type, long millis, long horizonMillis, String indexes) {
+    List<ShardDefinition> listed =
+        SHARDS.stream()
+            .filter(
+                shard -> shard.getClosedMillis() == 0 || shard.getClosedMillis() >= horizonMillis)
+            .toList();
     ShardFilter filter = ShardFilter.newBuilder().setType(type).setTimestamp(millis).build();
 
     assertThat(
-            ShardFilters.select(SHARDS, filter, -1, horizonMillis).stream()
+            ShardFilters.select(listed, filter, -1).stream()
                 .map(shard -> Integer.toString(shard.getIndex()))
                 .collect(Collectors.joining()))
         .isEqualTo(indexes);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.StreamReply;
+import io.tern.state.Logic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class ShardReadingTest {
   @ValueSource(longs = {1, 2, 3})
   void everyReaderSeesWhatWasWritten(long seed, @TempDir Path folder) {
     Random random = new Random(seed);
-    try (TestPartition partition = new TestPartition(folder)) {
+    try (TestPartition partition = new TestPartition(folder, Logic.STREAM_CLOCK)) {
       partition.sync(1, 0);
       List<StoredRecord> followed = new ArrayList<>();
       Position follower = Position.getDefaultInstance();
@@ -67,7 +68,11 @@ class ShardReadingTest {
     for (ByteString each : data) {
       written.add(
           new StoredRecord(
-              number++, reply.getArrivalMillis(0), ByteString.copyFromUtf8("k"), each));
+              number++,
+              reply.getArrivalMillis(0),
+              partition.clockMillis(),
+              ByteString.copyFromUtf8("k"),
+              each));
     }
   }
 

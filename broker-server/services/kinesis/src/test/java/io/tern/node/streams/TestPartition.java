@@ -15,6 +15,7 @@ import io.tern.node.secrets.Keyring;
 import io.tern.node.shards.ShardKey;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.shards.ShardReader;
+import io.tern.node.shards.Shards;
 import io.tern.proto.streams.Append;
 import io.tern.proto.streams.Chunk;
 import io.tern.proto.streams.Position;
@@ -58,9 +59,13 @@ public final class TestPartition implements AutoCloseable {
   private PartitionMachine machine = PartitionMachine.empty(hosted());
 
   public TestPartition(Path folder) {
+    this(folder, Logic.STREAMS);
+  }
+
+  public TestPartition(Path folder, Logic level) {
     this.folder = folder;
     this.store = PartitionStore.open(folder.resolve("live"), null, settings);
-    var _ = apply(new Command.AdvanceLogic(Logic.STREAMS.level()));
+    var _ = apply(new Command.AdvanceLogic(level.level()));
   }
 
   private static List<HostedService> hosted() {
@@ -70,6 +75,14 @@ public final class TestPartition implements AutoCloseable {
   public void pass(Duration time) {
     wallMillis += time.toMillis();
     queueMillis += time.toMillis();
+  }
+
+  public long clockMillis() {
+    return queueMillis + machine.retentionOffsetMillis();
+  }
+
+  public long horizonMillis() {
+    return Shards.horizonMillis(image().getFirst().getStream(), clockMillis());
   }
 
   Reply apply(Command command) {
@@ -129,7 +142,7 @@ public final class TestPartition implements AutoCloseable {
     return append(chunk(List.of(ByteString.copyFromUtf8(text))));
   }
 
-  ShardReader reader() {
+  public ShardReader reader() {
     return new ShardReader(rows(), new ShardKey(STREAM, 0));
   }
 
@@ -162,6 +175,7 @@ public final class TestPartition implements AutoCloseable {
             .setPosition(from)
             .setMaxRecords(records)
             .setMaxBytes(bytes)
+            .setHorizonMillis(Logic.STREAM_CLOCK.in(machine.logic()) ? horizonMillis() : 0)
             .build();
     return RecordPage.of(chunks, request, reader().read(request));
   }
@@ -174,7 +188,7 @@ public final class TestPartition implements AutoCloseable {
   }
 
   /** Proposes all closed segments for deletion, expired or not. */
-  void trim() {
+  public void trim() {
     var _ =
         submit(
             StreamCommand.newBuilder()
@@ -196,7 +210,7 @@ public final class TestPartition implements AutoCloseable {
     open(checkpoint());
   }
 
-  void restore() throws IOException {
+  public void restore() throws IOException {
     Checkpoints place = new Checkpoints(folder.resolve("restored"));
     RestoredCheckpoint.make(checkpoint(), folder.resolve("scratch"), place, settings, _ -> true);
     open(place.newest().orElseThrow().directory());

@@ -118,6 +118,11 @@ final class TieredPartition implements TierRound.Partition {
   }
 
   @Override
+  public long clockMillis() {
+    return partition.clockMillis();
+  }
+
+  @Override
   public long nowMillis() {
     return partition.wallMillis;
   }

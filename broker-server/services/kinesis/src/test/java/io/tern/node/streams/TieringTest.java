@@ -48,7 +48,7 @@ class TieringTest {
     this.folder = folder;
     partition = new TestPartition(folder);
     tiered = new TieredPartition(partition, bucket.store);
-    partition.apply(new Command.AdvanceLogic(Logic.TIERED_STORAGE.level()));
+    partition.apply(new Command.AdvanceLogic(Logic.STREAM_CLOCK.level()));
     partition.sync(1, 0);
   }
 
@@ -99,7 +99,11 @@ class TieringTest {
     for (ByteString each : data) {
       written.add(
           new StoredRecord(
-              written.size() + 1L, reply.getArrivalMillis(0), ByteString.copyFromUtf8("k"), each));
+              written.size() + 1L,
+              reply.getArrivalMillis(0),
+              partition.clockMillis(),
+              ByteString.copyFromUtf8("k"),
+              each));
     }
     partition.pass(Duration.ofMillis(1));
   }

@@ -94,6 +94,12 @@ final class KeyGroup implements Callable<Optional<String>> {
     return progress.build();
   }
 
+  /** How many records of the stream are not done. */
+  int waitingRecords() {
+    return packed.size()
+        + (int) waiting.stream().mapToLong(each -> each.record().number()).distinct().count();
+  }
+
   /** Unpacks enough for a call, and returns whether anything is left. */
   private boolean fill() {
     while (waiting.size() < settings.getBatchSize() && !packed.isEmpty()) {
@@ -157,11 +163,11 @@ final class KeyGroup implements Callable<Optional<String>> {
 
   private int expired(int among) {
     int seconds = settings.getMaximumRecordAgeInSeconds();
-    long oldestMillis = seconds < 0 ? 0 : ports.clock().wallMillis() - 1_000L * seconds;
+
     return (int)
         waiting.stream()
             .limit(among)
-            .takeWhile(each -> each.record().arrivalMillis() < oldestMillis)
+            .takeWhile(each -> seconds >= 0 && batch.ageMillis(each.record()) > 1_000L * seconds)
             .count();
   }
 
@@ -266,6 +272,10 @@ final class KeyGroup implements Callable<Optional<String>> {
       }
     }
     calls.clear();
+    batch.count(Batch.Outcome.DELIVERED, processed);
+    batch.count(
+        mapping.failureDestination().isEmpty() ? Batch.Outcome.ABANDONED : Batch.Outcome.FAILED,
+        givenUp);
     MappingCounts counts = ports.functions().counts();
     counts.add(mapping, MappingMetric.PROCESSED, processed);
     counts.add(

@@ -1,6 +1,7 @@
 package io.tern.node.mappings;
 
 import io.tern.node.kinesis.ConsumerName;
+import io.tern.node.metrics.Connector;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
@@ -97,5 +98,9 @@ public record Mapping(MappingDefinition definition) {
   long timeoutMillis(long defaultMillis) {
     String seconds = definition.getTagsOrDefault(TIMEOUT_TAG, "");
     return seconds.isEmpty() ? defaultMillis : 1_000 * Long.parseLong(seconds);
+  }
+
+  Connector connector() {
+    return new Connector("mapping", region(), account(), uuid());
   }
 }

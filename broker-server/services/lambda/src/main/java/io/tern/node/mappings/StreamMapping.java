@@ -2,6 +2,7 @@ package io.tern.node.mappings;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.Connector;
 import io.tern.node.partition.Codec;
 import io.tern.node.readers.Batch;
 import io.tern.node.readers.Buffering;
@@ -65,6 +66,11 @@ final class StreamMapping implements Reader {
   }
 
   @Override
+  public Connector connector() {
+    return mapping.connector();
+  }
+
+  @Override
   public StreamName stream() {
     return stream;
   }
@@ -114,7 +120,10 @@ final class StreamMapping implements Reader {
     if (problem.isPresent()) {
       List<KeyGroupProgress> progress = groups.stream().map(KeyGroup::progress).toList();
       ByteString note = BatchProgress.newBuilder().addAllGroups(progress).build().toByteString();
-      batch.save(progress.stream().mapToLong(KeyGroupProgress::getNext).min().orElseThrow(), note);
+      batch.save(
+          progress.stream().mapToLong(KeyGroupProgress::getNext).min().orElseThrow(),
+          groups.stream().mapToInt(KeyGroup::waitingRecords).sum(),
+          note);
       throw new DeliveryFailure(problem.get());
     }
   }
@@ -142,7 +151,10 @@ final class StreamMapping implements Reader {
         filtered++;
       }
     }
-    ports.functions().counts().add(mapping, MappingMetric.FILTERED, saved.isEmpty() ? filtered : 0);
+    if (saved.isEmpty()) {
+      batch.count(Batch.Outcome.FILTERED, filtered);
+      ports.functions().counts().add(mapping, MappingMetric.FILTERED, filtered);
+    }
     return groups;
   }
 

@@ -30,7 +30,12 @@ record UserRecord(StoredRecord record, int part) {
       ByteString key = keys.computeIfAbsent(part.key(), ByteString::copyFromUtf8);
       parts.add(
           new UserRecord(
-              new StoredRecord(aggregate.number(), aggregate.arrivalMillis(), key, part.data()),
+              new StoredRecord(
+                  aggregate.number(),
+                  aggregate.arrivalMillis(),
+                  aggregate.clockMillis(),
+                  key,
+                  part.data()),
               parts.size()));
     }
     return parts;

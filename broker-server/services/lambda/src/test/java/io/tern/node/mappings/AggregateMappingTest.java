@@ -116,6 +116,7 @@ class AggregateMappingTest {
     return new StoredRecord(
         number,
         0,
+        0,
         ByteString.copyFromUtf8("key" + number),
         ByteString.fromHex("f3899ac2").concat(message).concat(digest));
   }

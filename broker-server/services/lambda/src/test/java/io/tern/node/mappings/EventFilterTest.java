@@ -57,7 +57,7 @@ class EventFilterTest {
 
   private static boolean accepts(String pattern, String data) {
     StoredRecord record =
-        new StoredRecord(1, 0, ByteString.copyFromUtf8("k"), ByteString.copyFromUtf8(data));
+        new StoredRecord(1, 0, 0, ByteString.copyFromUtf8("k"), ByteString.copyFromUtf8(data));
     return filter(pattern).accepts(() -> EventRecord.forFilters("1", record));
   }
 

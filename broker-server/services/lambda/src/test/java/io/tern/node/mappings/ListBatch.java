@@ -6,11 +6,15 @@ import io.tern.node.streams.StoredRecord;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.streams.ShardDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /** A batch over a list. A record's sequence number is its place, and its key its first letter. */
 final class ListBatch implements Batch {
+  final Map<Batch.Outcome, Integer> outcomes = new ConcurrentHashMap<>();
+  long clockMillis;
   private final List<StoredRecord> records;
   private long doneBefore;
   private ByteString note = ByteString.EMPTY;
@@ -22,6 +26,7 @@ final class ListBatch implements Batch {
             .mapToObj(n ->
                 new StoredRecord(
                     n,
+                    1_000L * n,
                     1_000L * n,
                     ByteString.copyFromUtf8(data.get(n).substring(0, 1)),
                     ByteString.copyFromUtf8(data.get(n))))
@@ -43,7 +48,7 @@ final class ListBatch implements Batch {
   }
 
   @Override
-  public void save(long before, ByteString saved) {
+  public void save(long before, int waiting, ByteString saved) {
     doneBefore = before;
     note = saved;
   }
@@ -104,5 +109,15 @@ final class ListBatch implements Batch {
   @Override
   public void failed(String problem, long pauseMillis) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void count(Batch.Outcome outcome, int count) {
+    outcomes.merge(outcome, count, Integer::sum);
+  }
+
+  @Override
+  public long ageMillis(StoredRecord record) {
+    return clockMillis - record.clockMillis();
   }
 }

@@ -202,7 +202,7 @@ class StreamMappingTest {
         long first = batch.records().iterator().next().number();
         isDone = attempt(batch);
         if (random.nextInt(10) == 0) {
-          batch.save(first, note);
+          batch.save(first, 0, note);
           isDone = false;
         }
       }
@@ -292,6 +292,7 @@ class StreamMappingTest {
     FunctionCalls functions =
         new FunctionCalls((_, payload, _, _) -> invoke(payload), new MappingCounts());
     try {
+      batch.clockMillis = nowMillis;
       new StreamMapping(mapping, new StreamMapping.Ports(functions, destination, clock))
           .deliver(batch);
       return true;
