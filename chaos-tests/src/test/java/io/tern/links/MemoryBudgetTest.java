@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +35,6 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.firehose.FirehoseClient;
 
 /**
@@ -50,9 +47,9 @@ class MemoryBudgetTest {
   private static final String LOCAL = "arn:aws:sqs:us-east-1:000000000000:";
   private static final Duration WITHIN = Duration.ofMinutes(15);
   private static final AwsBasicCredentials KEY = AwsBasicCredentials.create("test", "test");
-  private static final AttributeValue SMALL_MAPS =
-      AttributeValue.fromL(
-          Collections.nCopies(5_000, AttributeValue.fromM(Map.of("n", AttributeValue.fromN("1")))));
+  private static final String SMALL_MAPS =
+      "{'L':" + Collections.nCopies(5_000, "{'M':{'n':{'N':'1'}}}") + "}";
+  private static final String LONG_TEXT = "{'S':'" + "x".repeat(30_000) + "'}";
 
   private final DownstreamServer downstream = new DownstreamServer();
   private final Site site =
@@ -98,13 +95,7 @@ class MemoryBudgetTest {
   @Tag("nightly")
   void hundredsOfConnectorsAndFullTablesOutlastAnOutage() {
     lambda.kinesis().createStream(r -> r.streamName("measured").shardCount(1));
-    inParallel(
-        4,
-        i ->
-            table(
-                "leases" + i,
-                i == 0 ? SMALL_MAPS : AttributeValue.fromS("x".repeat(30_000)),
-                1_000));
+    inParallel(4, i -> table("leases" + i, i == 0 ? SMALL_MAPS : LONG_TEXT, 1_000));
     beginOutage(
         Integer.getInteger("tern.memory.connectors", 300),
         Integer.getInteger("tern.memory.backlog", 2));
@@ -140,7 +131,7 @@ class MemoryBudgetTest {
   @Test
   @Tag("nightly")
   void aFullTableGetsNoTimeToLiveAndNoIndex() {
-    table("leases", AttributeValue.fromS("x".repeat(30_000)), 1_000);
+    table("leases", LONG_TEXT, 1_000);
 
     assertThatThrownBy(() ->
             dynamo.updateTimeToLive(r ->
@@ -236,31 +227,23 @@ class MemoryBudgetTest {
   }
 
   /** Creates a table with that many leases, or as many as fit. */
-  private void table(String name, AttributeValue state, int leases) {
+  private void table(String name, String state, int leases) {
     dynamo.createTable(r ->
         r.tableName(name)
             .billingMode("PAY_PER_REQUEST")
             .attributeDefinitions(a -> a.attributeName("leaseKey").attributeType("S"))
             .keySchema(k -> k.attributeName("leaseKey").keyType("HASH")));
     tables.add(name);
-    try {
-      for (int i = 0; i < leases; i++) {
-        Map<String, AttributeValue> item =
-            Map.of(
-                "leaseKey",
-                AttributeValue.fromS(i == 0 ? "shardId-000000000000" : "other" + i),
-                "checkpoint",
-                AttributeValue.fromS("TRIM_HORIZON"),
-                "leaseCounter",
-                AttributeValue.fromN("1"),
-                "ternStream",
-                AttributeValue.fromS("measured"),
-                "state",
-                state);
-        dynamo.putItem(r -> r.tableName(name).item(item));
-      }
-    } catch (DynamoDbException full) {
-      assertThat(full).hasMessageContaining("reached the size limit");
+    String rest = "'checkpoint':{'S':'TRIM_HORIZON'},'leaseCounter':{'N':'1'},'state':" + state;
+    String outcome = "ok";
+    for (int i = 0; i < leases && !outcome.contains("size limit"); i++) {
+      outcome =
+          call(
+                  "DynamoDB_20120810.PutItem",
+                  "{'TableName':'%s','Item':{'leaseKey':{'S':'%s'},'ternStream':{'S':'measured'},%s}}"
+                      .formatted(name, i == 0 ? "shardId-000000000000" : "other" + i, rest))
+              .join();
+      assertThat(outcome).matches("ok|.*(size limit|ThrottlingException).*");
     }
   }
 
@@ -302,13 +285,13 @@ class MemoryBudgetTest {
                 millis.getMax()));
   }
 
-  /** One attempt, which ends with "ok" or the error. */
+  /** One attempt, which ends with "ok" or the error. Apostrophes stand for quotes. */
   private CompletableFuture<String> call(String target, String json) {
     HttpRequest request =
         HttpRequest.newBuilder(endpoint)
             .timeout(Site.WITHIN)
             .headers("Content-Type", "application/x-amz-json-1.0", "X-Amz-Target", target)
-            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
             .build();
     return http.<String>sendAsync(
             request,

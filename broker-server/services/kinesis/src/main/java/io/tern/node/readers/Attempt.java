@@ -1,6 +1,8 @@
 package io.tern.node.readers;
 
 import com.google.protobuf.ByteString;
+import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.memory.Reservation;
 import io.tern.node.streams.StoredRecord;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.console.ReaderStats;
@@ -17,7 +19,8 @@ final class Attempt implements Batch {
   private final Lane lane;
   private final LanePorts ports;
   private final ShardDefinition shard;
-  private final boolean isSuspect;
+  private final DeliveryHealth health;
+  private final Reservation memory;
   private final Reader revision;
   private final BatchRange range;
 
@@ -26,27 +29,35 @@ final class Attempt implements Batch {
 
   private @Nullable BatchRecords read;
   private long readFromNumber;
-  private DeliveryMemory.@Nullable Share share;
 
-  /** The reader has been told to give up, after its failure was counted. */
+  /** The reader has been told to give up, which counts as no further failure. */
   private boolean isAbandoned;
 
-  Attempt(Lane lane, LanePorts ports, ShardDefinition shard, boolean isSuspect) {
+  Attempt(Lane lane, LanePorts ports, ShardDefinition shard, DeliveryHealth health) {
     this.lane = lane;
     this.ports = ports;
     this.shard = shard;
-    this.isSuspect = isSuspect;
+    this.health = health;
     this.revision = lane.reader();
+    this.memory =
+        ports.memory().reservation("reader " + revision.id(), revision.destination(), health);
     this.range = lane.position().getBatch();
   }
 
   /** Finishes the batch, or else waits for the next attempt. */
   void run() throws InterruptedException {
+    try (memory) {
+      deliver();
+    }
+  }
+
+  private void deliver() throws InterruptedException {
     String problem;
     try {
       takeMemory();
       revision.deliver(this);
-      releaseMemory();
+      health.succeeded();
+      memory.close();
       lane.status().recovered();
       ReaderStats.Builder counts = takeCounts(0);
       lane.finishBatch(
@@ -61,10 +72,10 @@ final class Attempt implements Batch {
       throw superseded;
     } catch (RuntimeException failure) {
       problem = lane.problemOf(failure);
-    } finally {
-      releaseMemory();
     }
     if (!isAbandoned) {
+      read = null;
+      memory.failed();
       lane.failed(revision, problem, revision.retryMillis(failures() + 1));
     }
   }
@@ -72,7 +83,7 @@ final class Attempt implements Batch {
   @Override
   public void failed(String problem, long pauseMillis)
       throws DeliveryFailure, InterruptedException {
-    releaseMemory();
+    memory.failed();
     lane.failed(revision, problem, pauseMillis);
     isAbandoned = !revision.equals(lane.reader()) || !lane.mayDeliver() || lane.hasExpired();
     if (isAbandoned) {
@@ -114,18 +125,11 @@ final class Attempt implements Batch {
     return ports.clockMillis() - record.clockMillis();
   }
 
-  private void takeMemory() throws InterruptedException {
+  private void takeMemory() throws DeliveryFailure, InterruptedException {
     long bytes = revision.heapBytes(bytes()) + Math.min(bytes(), ReaderLimits.PAGE_BYTES);
-    share =
-        ports
-            .memory()
-            .take(revision.id(), revision.destination(), bytes, isSuspect || failures() > 0);
-  }
-
-  private void releaseMemory() {
-    if (share != null) {
-      ports.memory().release(share);
-      share = null;
+    isAbandoned = !memory.reserve(bytes, () -> revision.equals(lane.reader()) && lane.mayDeliver());
+    if (isAbandoned) {
+      throw new DeliveryFailure("The reader has changed while it waited for memory.");
     }
   }
 

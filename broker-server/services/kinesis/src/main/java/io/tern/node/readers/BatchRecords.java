@@ -1,10 +1,12 @@
 package io.tern.node.readers;
 
+import com.google.protobuf.ByteString;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.RecordReader;
 import io.tern.node.streams.StoredRecord;
 import io.tern.proto.streams.Position;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CancellationException;
@@ -14,7 +16,7 @@ final class BatchRecords implements Iterator<StoredRecord> {
   private final LanePorts ports;
   private final long endNumber;
   private Position next;
-  private Iterator<StoredRecord> page = Collections.emptyIterator();
+  private final Deque<StoredRecord> page = new ArrayDeque<>();
   private boolean isLastPage;
   private int count;
   private long bytes;
@@ -27,13 +29,16 @@ final class BatchRecords implements Iterator<StoredRecord> {
 
   @Override
   public boolean hasNext() {
-    while (!page.hasNext() && !isLastPage && next.getNumber() < endNumber) {
+    while (page.isEmpty() && !isLastPage && next.getNumber() < endNumber) {
       RecordPage read = read();
-      page = read.records().stream().filter(record -> record.number() < endNumber).iterator();
+      read.records().stream()
+          .filter(record -> record.number() < endNumber)
+          .map(BatchRecords::copy)
+          .forEach(page::add);
       next = read.next();
       isLastPage = read.caughtUp();
     }
-    return page.hasNext();
+    return !page.isEmpty();
   }
 
   @Override
@@ -41,7 +46,7 @@ final class BatchRecords implements Iterator<StoredRecord> {
     if (!hasNext()) {
       throw new NoSuchElementException();
     }
-    StoredRecord record = page.next();
+    StoredRecord record = page.removeFirst();
     count++;
     bytes += (long) record.key().size() + record.data().size();
     return record;
@@ -54,6 +59,19 @@ final class BatchRecords implements Iterator<StoredRecord> {
 
   long bytes() {
     return bytes;
+  }
+
+  /**
+   * A record shares its bytes with its whole chunk, which can be far larger than the batch's
+   * reservation.
+   */
+  private static StoredRecord copy(StoredRecord record) {
+    return new StoredRecord(
+        record.number(),
+        record.arrivalMillis(),
+        record.clockMillis(),
+        ByteString.copyFrom(record.key().asReadOnlyByteBuffer()),
+        ByteString.copyFrom(record.data().asReadOnlyByteBuffer()));
   }
 
   private RecordPage read() {

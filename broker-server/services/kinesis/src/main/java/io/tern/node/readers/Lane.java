@@ -3,6 +3,7 @@ package io.tern.node.readers;
 import io.tern.node.api.Failures;
 import io.tern.node.config.RandomIds;
 import io.tern.node.kinesis.ShardIds;
+import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.RecordReader;
@@ -30,6 +31,7 @@ final class Lane {
   private final ShardDefinition shard;
   private final ReaderPosition initial;
   private final LaneStatus status;
+  private final DeliveryHealth health = new DeliveryHealth();
   private final Thread thread =
       Thread.ofVirtual()
           .name("reader")
@@ -39,9 +41,6 @@ final class Lane {
   private volatile Reader reader;
   private volatile ReaderPosition position;
   private volatile boolean isStopped;
-
-  /** The batch before has had failures, so the next one may well wait for a timeout too. */
-  private boolean isSuspect;
 
   /** The oldest waiting record by the retention clock, as {@link #skipExpired} last found it. */
   private long oldestMillis = Long.MIN_VALUE;
@@ -70,6 +69,7 @@ final class Lane {
     this.status = new LaneStatus(ports);
     this.position = stored == null ? initial : stored;
     if (position.getBatch().getFailures() > 0) {
+      health.failed();
       status.show("An earlier attempt at the current batch has failed.", true);
     }
   }
@@ -162,7 +162,7 @@ final class Lane {
         skipExpired();
         Thread.sleep(reader.isEnabled() ? ReaderLimits.ASK_MILLIS : ReaderLimits.UPKEEP_MILLIS);
       } else if (position.hasBatch()) {
-        new Attempt(this, ports, shard, isSuspect).run();
+        new Attempt(this, ports, shard, health).run();
       } else {
         gather();
       }
@@ -266,7 +266,7 @@ final class Lane {
 
   /** Commits the position after the current batch. */
   void finishBatch(ReaderStats counts) throws InterruptedException {
-    isSuspect = position.getBatch().getFailures() > 0;
+
     ReaderPosition.Builder next =
         position.toBuilder().clearBatch().setNext(position.getBatch().getEnd());
     oldestMillis = Long.MIN_VALUE;

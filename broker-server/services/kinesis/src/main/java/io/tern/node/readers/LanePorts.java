@@ -1,6 +1,7 @@
 package io.tern.node.readers;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.RecordReader;
 import io.tern.proto.console.ReaderStats;
@@ -14,7 +15,7 @@ import io.tern.proto.streams.Position;
 interface LanePorts {
   WallClock clock();
 
-  DeliveryMemory memory();
+  MemoryShare memory();
 
   /** The unexpired records from a position on. */
   RecordPage read(Position from, RecordReader.Amount amount) throws InterruptedException;

@@ -8,9 +8,6 @@ public final class ReaderLimits {
   /** What one read takes from disk, unless its first block is larger. */
   static final int PAGE_BYTES = 1 << 20;
 
-  /** The batches that one service is delivering may hold this fraction of the heap. */
-  static final int HEAP_DIVISOR = 8;
-
   /** A reader's note in a batch. */
   public static final int NOTE_BYTES = 4_096;
 

@@ -3,6 +3,7 @@ package io.tern.node.readers;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.shards.ShardKey;
 import io.tern.node.shards.ShardMachine;
@@ -36,8 +37,8 @@ record ShardPorts(StreamReaders readers, LeaderTerm term, Reader reader, Positio
   }
 
   @Override
-  public DeliveryMemory memory() {
-    return readers.memory();
+  public MemoryShare memory() {
+    return readers.streams().node().memory().connectors();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.tern.node.readers;
 
 import io.tern.disk.ServiceStorage;
-import io.tern.node.config.HeapBudget;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
@@ -47,8 +46,7 @@ public final class StreamReaders implements Tenant {
   private final Supplier<List<? extends Reader>> readers;
   private final LeaderCall<PositionKey, ReaderPosition> positionCall;
   private final LeaderCall<ReaderStatsRequest, ReaderStatsResult> statsCall;
-  private final DeliveryMemory memory =
-      new DeliveryMemory(HeapBudget.ofThisNode().heapBytes() / ReaderLimits.HEAP_DIVISOR);
+
   private final Map<PartitionId, ReaderTask> tasks = new ConcurrentHashMap<>();
 
   /** What has happened on this node since {@link #localStats} was last called, by reader. */
@@ -229,10 +227,6 @@ public final class StreamReaders implements Tenant {
 
   Streams streams() {
     return streams;
-  }
-
-  DeliveryMemory memory() {
-    return memory;
   }
 
   List<? extends Reader> all() {

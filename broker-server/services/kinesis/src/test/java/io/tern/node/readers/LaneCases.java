@@ -2,6 +2,7 @@ package io.tern.node.readers;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.Connector;
 import io.tern.node.positions.PositionMachine;
 import io.tern.node.streams.RecordPage;
@@ -44,7 +45,7 @@ abstract class LaneCases {
 
   final TestPartition partition;
   final PositionMachine machine = new PositionMachine();
-  final DeliveryMemory memory = new DeliveryMemory(400);
+  final MemoryShare memory = new MemoryShare(400);
   final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
   final AtomicReference<@Nullable String> denial = new AtomicReference<>();
   final List<Lane> lanes = new ArrayList<>();
@@ -231,7 +232,7 @@ abstract class LaneCases {
     }
 
     @Override
-    public DeliveryMemory memory() {
+    public MemoryShare memory() {
       return memory;
     }
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.memory.Reservation;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.ShardState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,27 +136,21 @@ class LaneTest extends LaneCases {
   }
 
   @Test
-  void failingReadersLeaveMemoryForTheOthers() throws InterruptedException {
-    DeliveryMemory.Share first = memory.take(1, "a", 1_000, true);
-    var _ = memory.take(2, "b", 1_000, true);
-    Thread third = waitingFor(3, "c", true);
-    Thread sameReader = waitingFor(2, "b", false);
+  void aBatchWaitsForMemoryAndGivesItBack() throws InterruptedException {
+    DeliveryHealth healthy = new DeliveryHealth();
+    healthy.succeeded();
+    List<Reservation> others =
+        Stream.of("w", "x", "y", "z").map(name -> memory.reservation(name, name, healthy)).toList();
+    assertThat(others).allMatch(other -> other.tryReserve(memory.limitBytes() / 4));
+    append("a");
+    start(new Buffering(9, 99, 0));
+    await().atMost(Duration.ofMinutes(1)).until(() -> memory.waiting() == 1);
+    assertThat(calls).isEmpty();
 
-    var _ = memory.take(4, "d", 1_000, false);
-    memory.release(first);
-    assertThat(third.join(Duration.ofMinutes(1))).isTrue();
-    assertThat(sameReader.isAlive()).isTrue();
-    sameReader.interrupt();
-  }
+    others.forEach(Reservation::close);
 
-  @Test
-  void aDestinationThatHangsLeavesMemoryForTheOthers() throws InterruptedException {
-    var _ = memory.take(1, "hangs", 1_000, false);
-    var _ = memory.take(2, "hangs", 1_000, false);
-    Thread third = waitingFor(3, "hangs", false);
-
-    assertThat(memory.take(4, "works", 1_000, false).bytes()).isEqualTo(100);
-    third.interrupt();
+    assertThat(deliver()).containsExactly("a");
+    await().atMost(Duration.ofMinutes(1)).until(() -> memory.heldBytes() == 0);
   }
 
   @Test
@@ -168,13 +164,5 @@ class LaneTest extends LaneCases {
     sent.batch().save(2, 1, ByteString.EMPTY);
     assertThat(lane.stats(shard.build()).getRecordsBehind()).isEqualTo(2);
     assertThat(lane.stats(shard.setNextNumber(1L << 47).build()).getRecordsBehind()).isEqualTo(1);
-  }
-
-  private Thread waitingFor(long reader, String destination, boolean isRetry) {
-    Thread thread =
-        Thread.startVirtualThread(
-            new FutureTask<>(() -> memory.take(reader, destination, 1, isRetry)));
-    await().atMost(Duration.ofMinutes(1)).until(() -> thread.getState() == Thread.State.WAITING);
-    return thread;
   }
 }
