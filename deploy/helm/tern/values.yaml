@@ -180,6 +180,15 @@ backup:
   region: us-east-1
   # A Secret with the bucket's AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
   secret: ""
+  # Or a Secret whose key "credentials" is an AWS credentials file. Changes take effect without a restart.
+  credentialsSecret: ""
+  # Or an existing ServiceAccount with a web identity. Also set roleArn, unless EKS injects the role (IRSA), and
+  # stsEndpoint, unless the role is AWS's.
+  serviceAccount: ""
+  roleArn: ""
+  stsEndpoint: ""
+  # A Secret whose key ca.crt has the bucket's private CA.
+  caSecret: ""
   # An existing PersistentVolumeClaim. The backups go into a directory that is named after the release.
   claim: ""
   # Also run a pod that archives the logs there, for point-in-time restores. A claim must then be ReadWriteMany.

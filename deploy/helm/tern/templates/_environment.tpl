@@ -45,7 +45,7 @@ TERN_{{ . | upper | replace "-" "_" }}
 {{- define "tern.fileOptions" -}}
 [signing-key, signing-certificate, delivery-ca, master-key-ca, master-key-credentials-file, master-key-token-file,
   master-key-previous-ca, master-key-previous-credentials-file, master-key-previous-token-file, tier-ca,
-  tier-credentials-file, firehose-schemas]
+  tier-credentials-file, delivery-credentials-file, firehose-schemas]
 {{- end -}}
 
 {{/* The secrets that become files, all in one volume; nothing if there are none. */}}

@@ -39,15 +39,22 @@ A pod that runs "tern cluster backup" on the release's backup set, with the root
 {{- if eq (empty $backup.bucket) (empty $backup.claim) -}}
 {{- fail "backups need one destination: set either backup.bucket or backup.claim" -}}
 {{- end -}}
-{{- if and $backup.bucket (empty $backup.secret) -}}
-{{- fail "backup.bucket needs backup.secret, a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY" -}}
+{{- if and $backup.bucket (not (or $backup.secret $backup.credentialsSecret $backup.serviceAccount)) -}}
+{{- fail "backup.bucket needs backup.secret, a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or backup.credentialsSecret, or backup.serviceAccount" -}}
 {{- end -}}
+{{- if and $backup.roleArn (empty $backup.serviceAccount) -}}
+{{- fail "backup.roleArn needs backup.serviceAccount, the ServiceAccount that the role trusts" -}}
+{{- end -}}
+{{- $files := or $backup.credentialsSecret $backup.caSecret $backup.roleArn -}}
 metadata:
   labels:
     {{- include "tern.releaseLabels" $root | nindent 4 }}
     app.kubernetes.io/component: {{ .name }}
 spec:
   restartPolicy: {{ .restart }}
+  {{- with $backup.serviceAccount }}
+  serviceAccountName: {{ . | quote }}
+  {{- end }}
   {{- include "tern.commandPod" $root | nindent 2 }}
   containers:
     - name: {{ .name }}
@@ -62,17 +69,35 @@ spec:
         - backup
         - {{ $backup.bucket | default (printf "/backups/%s" (include "tern.name" $root)) | quote }}
         {{- toYaml .options | nindent 8 }}
+        {{- if $backup.credentialsSecret }}
+        - --bucket-credentials-file=/etc/tern/bucket/credentials
+        {{- end }}
+        {{- if $backup.caSecret }}
+        - --bucket-ca=/etc/tern/bucket/ca.crt
+        {{- end }}
         {{- include "tern.commandEndpoint" $root | nindent 8 }}
       env:
         {{- include "tern.fromRoot" (list $root "TERN_ROOT_ACCESS_KEY" "access-key") | nindent 8 }}
         {{- include "tern.fromRoot" (list $root "TERN_ROOT_SECRET_KEY" "secret-key") | nindent 8 }}
         {{- if $backup.bucket }}
         - {name: AWS_REGION, value: {{ $backup.region | default "us-east-1" | quote }}}
+        {{- end }}
+        {{- with $backup.roleArn }}
+        - {name: AWS_ROLE_ARN, value: {{ . | quote }}}
+        - {name: AWS_WEB_IDENTITY_TOKEN_FILE, value: /etc/tern/bucket/token}
+        {{- end }}
+        {{- with $backup.stsEndpoint }}
+        - {name: AWS_ENDPOINT_URL_STS, value: {{ . | quote }}}
+        {{- end }}
+        {{- if and $backup.bucket $backup.secret }}
       envFrom:
         - secretRef: {name: {{ $backup.secret | quote }}}
         {{- end }}
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
+        {{- if $files }}
+        - {name: bucket, mountPath: /etc/tern/bucket}
+        {{- end }}
         {{- if $backup.claim }}
         - {name: backups, mountPath: /backups}
         {{- end }}
@@ -82,6 +107,20 @@ spec:
   volumes:
     - name: tmp
       emptyDir: {}
+    {{- if $files }}
+    - name: bucket
+      projected:
+        sources:
+          {{- with $backup.credentialsSecret }}
+          - secret: {name: {{ . | quote }}, items: [{key: credentials, path: credentials}]}
+          {{- end }}
+          {{- with $backup.caSecret }}
+          - secret: {name: {{ . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
+          {{- end }}
+          {{- if $backup.roleArn }}
+          - serviceAccountToken: {audience: sts.amazonaws.com, path: token}
+          {{- end }}
+    {{- end }}
     {{- with $backup.claim }}
     - name: backups
       persistentVolumeClaim: {claimName: {{ . | quote }}}

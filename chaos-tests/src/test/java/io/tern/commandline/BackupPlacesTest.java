@@ -240,7 +240,7 @@ class BackupPlacesTest {
       environment.put("TERN_ENDPOINT", node.grpcTargets().getFirst());
       Outcome keyless = tern.run("cluster", "backup", place);
       assertThat(keyless.exit()).isEqualTo(2);
-      assertThat(keyless.err()).contains("set AWS_ACCESS_KEY_ID in the environment");
+      assertThat(keyless.err()).contains("a bucket needs", "AWS_ACCESS_KEY_ID");
       // The stand-in knows this key, and refuses a wrong signature.
       environment.put("AWS_ACCESS_KEY_ID", "S3RVER");
       environment.put("AWS_SECRET_ACCESS_KEY", "S3RVER");

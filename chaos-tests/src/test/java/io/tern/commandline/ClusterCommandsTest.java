@@ -286,4 +286,19 @@ class ClusterCommandsTest {
     tern.run("queue", "list", "--endpoint", NOBODY, "--endpoint", node.grpcTargets().getFirst())
         .done();
   }
+
+  @Test
+  void theBackupSetOfAnotherClusterIsRefusedUntilItIsTakenOver() throws IOException {
+    Files.createDirectories(folder.resolve("set/owner-000001-0f"));
+    String set = folder.resolve("set").toString();
+    assertThat(tern.run("cluster", "backup", set, "--follow").err())
+        .contains("belongs to the cluster 0f,");
+    assertThat(tern.run("cluster", "backup", set, "--take-over", "--keep=1").exit()).isEqualTo(2);
+    String id =
+        tern.run("cluster", "backup", set, "--take-over", "--output=json")
+            .json()
+            .get("clusterId")
+            .asText();
+    assertThat(folder.resolve("set/owner-000002-" + id)).isDirectory();
+  }
 }

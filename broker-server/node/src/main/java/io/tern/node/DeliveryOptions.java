@@ -1,13 +1,19 @@
 package io.tern.node;
 
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.DeliveryConfig.Gateway;
 import io.tern.node.config.DeliveryConfig.MailSecurity;
+import io.tern.node.config.WallClock;
+import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.WebAddress;
 import io.tern.protocols.policy.Cidr;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -184,7 +190,7 @@ final class DeliveryOptions {
       paramLabel = "URL",
       description =
           "The URL of the S3-compatible server that has the buckets of Firehose delivery streams."
-              + " Needs --firehose-store-buckets and --delivery-access-key.")
+              + " Needs --firehose-store-buckets, and a key or a web identity for deliveries.")
   private String storeUrl = "";
 
   @CommandLine.Option(
@@ -210,7 +216,7 @@ final class DeliveryOptions {
       defaultValue = "",
       description =
           "The access key ID that signs requests to the bucket and to Lambda functions"
-              + " (SigV4). Without it, these requests are not signed.")
+              + " (SigV4). Without any credentials, these requests are not signed.")
   private String accessKey = "";
 
   @CommandLine.Option(
@@ -224,8 +230,25 @@ final class DeliveryOptions {
   @CommandLine.Option(
       names = "--delivery-session-token",
       defaultValue = "",
-      description = "The session token, if --delivery-access-key is a temporary key.")
+      description =
+          "The session token, if --delivery-access-key is a temporary key. It is never renewed;"
+              + " prefer --delivery-credentials-file.")
   private String sessionToken = "";
+
+  @CommandLine.Option(
+      names = "--delivery-credentials-file",
+      paramLabel = "FILE",
+      description =
+          "A file with the key for buckets and Lambda functions, in the form of"
+              + " --tier-credentials-file. Changes take effect without a restart.")
+  private @Nullable Path credentialsFile;
+
+  @CommandLine.Option(
+      names = "--delivery-web-identity",
+      description =
+          "Signs requests to buckets and Lambda functions as the role AWS_ROLE_ARN, with the token in"
+              + " AWS_WEB_IDENTITY_TOKEN_FILE. --firehose-store without a key implies it.")
+  private boolean webIdentity;
 
   @CommandLine.Option(
       names = "--delivery-region",
@@ -242,10 +265,7 @@ final class DeliveryOptions {
    * @throws IllegalArgumentException if they contradict each other
    */
   DeliveryConfig config(String region) {
-    Credentials credentials =
-        accessKey.isEmpty()
-            ? null
-            : new Credentials(accessKey, secretKey, region, sessionToken).in(bucketRegion);
+    CredentialsSource credentials = credentials(bucketRegion.isEmpty() ? region : bucketRegion);
     return new DeliveryConfig(
         allow.stream().map(DeliveryOptions::range).toList(),
         authorities.isEmpty() ? null : Path.of(authorities),
@@ -258,7 +278,44 @@ final class DeliveryOptions {
             store(credentials), schemas.isEmpty() ? null : Path.of(schemas)));
   }
 
-  private DeliveryConfig.@Nullable Store store(@Nullable Credentials credentials) {
+  /**
+   * The node's own key or role may be meant for KMS, so callers' deliveries do not simply get it.
+   */
+  private @Nullable CredentialsSource credentials(String region) {
+    require(
+        Collections.frequency(
+                List.of(!accessKey.isEmpty(), credentialsFile != null, webIdentity), true)
+            <= 1,
+        "give only one of --delivery-access-key, --delivery-credentials-file and"
+            + " --delivery-web-identity");
+    if (!accessKey.isEmpty()) {
+      return new Credentials(accessKey, secretKey, region, sessionToken);
+    }
+    if (credentialsFile == null && !webIdentity && storeUrl.isEmpty()) {
+      return null;
+    }
+    AwsAccess access =
+        new AwsAccess(
+            "--delivery",
+            region,
+            credentialsFile,
+            authorities.isEmpty() ? null : Path.of(authorities),
+            System.getenv());
+    try {
+      Optional<CredentialsSource> found =
+          credentialsFile == null
+              ? access.webIdentity(WallClock.system())
+              : access.credentials(WallClock.system());
+      require(
+          found.isPresent() || !webIdentity,
+          "--delivery-web-identity needs AWS_ROLE_ARN and AWS_WEB_IDENTITY_TOKEN_FILE");
+      return found.orElse(null);
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException(unusable.getMessage(), unusable);
+    }
+  }
+
+  private DeliveryConfig.@Nullable Store store(@Nullable CredentialsSource credentials) {
     if (storeUrl.isEmpty()) {
       return null;
     }
@@ -270,7 +327,8 @@ final class DeliveryOptions {
             + "'; it must be like https://host:port");
     require(!storeBuckets.isEmpty(), "--firehose-store needs --firehose-store-buckets");
     if (credentials == null) {
-      throw new IllegalArgumentException("--firehose-store needs --delivery-access-key");
+      throw new IllegalArgumentException(
+          "--firehose-store needs --delivery-access-key, --delivery-credentials-file or a web identity");
     }
     return new DeliveryConfig.Store(storeUrl, storeBuckets, credentials);
   }
@@ -295,7 +353,7 @@ final class DeliveryOptions {
         mailHost, mailPort, mailSecurity, mailUser, mailPassword, mailFrom);
   }
 
-  private DeliveryConfig.@Nullable Streams streams(@Nullable Credentials credentials) {
+  private DeliveryConfig.@Nullable Streams streams(@Nullable CredentialsSource credentials) {
     if (streamUrl.isEmpty() && bucketUrl.isEmpty()) {
       return null;
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.kinesis.Minio;
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.jq.Json;
 import io.tern.node.outbound.Bucket;
@@ -36,7 +37,7 @@ final class Lake implements AutoCloseable {
     minio = new Minio(folder);
     var _ = minio.create();
     server = minio.url.substring(0, minio.url.indexOf("/streams"));
-    Bucket.CredentialsSource credentials = () -> new Credentials(KEY, SECRET, "us-east-1");
+    CredentialsSource credentials = () -> new Credentials(KEY, SECRET, "us-east-1");
     new Bucket(server, credentials, WITHIN, null).put("lake", new byte[0]);
     bucket = new Bucket(server + "/lake", credentials, WITHIN, null);
   }

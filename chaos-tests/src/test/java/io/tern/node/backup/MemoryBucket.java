@@ -39,7 +39,8 @@ final class MemoryBucket implements AutoCloseable {
   BackupStore store() throws IOException {
     return BackupStore.of(
         "http://127.0.0.1:" + server.getAddress().getPort() + "/b",
-        Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret"));
+        new BucketOptions()
+            .access(Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret")));
   }
 
   private void serve(HttpExchange exchange) throws IOException {

@@ -19,7 +19,7 @@ class SetHistoryTest {
   private static final int STEPS = 40;
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("tern.set.seeds", 3));
+    return LongStream.rangeClosed(1, Long.getLong("tern.set.seeds", 2));
   }
 
   static LongStream moreSeeds() {

@@ -69,4 +69,28 @@ class BackupCronJobTest {
     assertThat(String.valueOf(pod.get("volumes")))
         .contains("claimName=mine", "secretName=certificate");
   }
+
+  @Test
+  void aWebIdentityAndAPrivateAuthorityNeedNoKey() throws IOException {
+    Map<String, Object> pod =
+        pod(
+            "backup: {enabled: true, bucket: 'https://s/b', serviceAccount: mine, roleArn: role,"
+                + " stsEndpoint: 'https://s', caSecret: store}");
+    assertThat(pod).containsEntry("serviceAccountName", "mine");
+    assertThat(ofContainer(pod, "args")).contains("--bucket-ca=/etc/tern/bucket/ca.crt");
+    assertThat(ofContainer(pod, "env").toString())
+        .contains("AWS_ROLE_ARN", "/etc/tern/bucket/token", "AWS_ENDPOINT_URL_STS");
+    assertThat(pod.toString())
+        .contains("serviceAccountToken", "name=store")
+        .doesNotContain("envFrom");
+  }
+
+  @Test
+  void aCredentialsFileIsMountedSoThatItCanChange() throws IOException {
+    Map<String, Object> pod =
+        pod("backup: {enabled: true, bucket: 'https://s/b', credentialsSecret: renewed}");
+    assertThat(ofContainer(pod, "args"))
+        .contains("--bucket-credentials-file=/etc/tern/bucket/credentials");
+    assertThat(pod.toString()).contains("name=renewed", "mountPath=/etc/tern/bucket");
+  }
 }

@@ -3,6 +3,7 @@ package io.tern.node.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.outbound.TrustedCertificates;
+import io.tern.node.outbound.WebExchange;
 import io.tern.protocols.JsonValue;
 import io.tern.state.limits.AccessLimits;
 import java.io.IOException;
@@ -13,16 +14,13 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +33,7 @@ final class KeyService {
   private static final int TEMPORARY_REDIRECT = 307;
 
   /** Vault answers 412 while a server has not caught up with the active one. */
-  private static final Set<Integer> PASSING_STATUSES = Set.of(408, 412, 429);
-
-  /** Errors that KMS and STS answer with 400, and that AWS's SDKs retry. */
-  private static final Pattern PASSING_CODES =
-      Pattern.compile("Throttling|IDPCommunicationError|LimitExceeded|RequestTimeout");
+  private static final int NOT_CAUGHT_UP = 412;
 
   private record Response(int status, String location, String body) {}
 
@@ -181,9 +175,7 @@ final class KeyService {
               + status
               + " "
               + told.replaceAll("\\s+", " ").replaceFirst("The Canonical String.*", "").strip();
-      throw status >= 500
-              || PASSING_STATUSES.contains(status)
-              || PASSING_CODES.matcher(answer).find()
+      throw status == NOT_CAUGHT_UP || WebExchange.isTemporary(status, answer)
           ? new Away(line, null)
           : new IOException(line);
     }
@@ -219,10 +211,8 @@ final class KeyService {
 
   private SSLSocketFactory trusting(Path file) throws IOException {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, TrustedCertificates.with(file).getTrustManagers(), null);
-      return context.getSocketFactory();
-    } catch (GeneralSecurityException | IOException unusable) {
+      return TrustedCertificates.context(file).getSocketFactory();
+    } catch (IOException unusable) {
       throw new IOException(option + "-ca: no certificates can be read from " + file, unusable);
     }
   }

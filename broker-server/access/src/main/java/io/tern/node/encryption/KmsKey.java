@@ -2,17 +2,14 @@ package io.tern.node.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.rpc.Credentials;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.AwsSignature;
+import io.tern.node.outbound.BucketFailure;
 import io.tern.state.Bytes;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -29,21 +26,12 @@ final class KmsKey implements MasterKey {
   private static final Pattern ARN =
       Pattern.compile("arn:(aws[a-z-]*):kms:([a-z0-9-]+):\\d+:(key|alias)/[\\w/-]+");
 
-  /** By partition, as in partitions.json of AWS's SDKs. */
-  private static final Map<String, String> DOMAINS =
-      Map.of(
-          "aws", "amazonaws.com",
-          "aws-us-gov", "amazonaws.com",
-          "aws-cn", "amazonaws.com.cn",
-          "aws-eusc", "amazonaws.eu",
-          "aws-iso", "c2s.ic.gov",
-          "aws-iso-b", "sc2s.sgov.gov",
-          "aws-iso-e", "cloud.adc-e.uk",
-          "aws-iso-f", "csp.hci.ic.gov");
+  private static final Pattern KNOWN_PARTITION =
+      Pattern.compile("aws(-us-gov|-cn|-eusc|-iso(-[bef])?)?");
 
   private final String arn;
   private final String partition;
-  private final String region;
+  private final AwsAccess aws;
   private final KeyAccess access;
   private final WallClock clock;
   private final KeyService kms;
@@ -71,7 +59,13 @@ final class KmsKey implements MasterKey {
     }
     this.arn = arn;
     this.partition = parts.group(1);
-    this.region = parts.group(2);
+    this.aws =
+        new AwsAccess(
+            access.option(),
+            parts.group(2),
+            access.credentials(),
+            access.authorities(),
+            access.environment());
     this.access = access;
     this.clock = clock;
     this.sendsKeyId = sendsKeyId;
@@ -105,7 +99,7 @@ final class KmsKey implements MasterKey {
     String body =
         "{%s\"%s\":\"%s\",\"EncryptionContext\":{\"tern\":\"keyring\"}}"
             .formatted(keyId, field, Base64.getEncoder().encodeToString(bytes));
-    Credentials key = credentials();
+
     Map<String, String> headers =
         AwsSignature.ofPost(
             kms.url() + "/",
@@ -115,70 +109,33 @@ final class KmsKey implements MasterKey {
                 "X-Amz-Target",
                 "TrentService." + action),
             Bytes.of(body.getBytes(UTF_8)),
-            new DeliveryConfig.Credentials(
-                key.accessKey(), key.secretKey(), region, key.sessionToken()),
+            credentials(),
             "kms",
             clock.wallMillis());
     return kms.post("/", headers, body);
   }
 
   /** Read for each call: they change more often than they are needed. */
-  private Credentials credentials() throws IOException {
-    Credentials given;
+  private DeliveryConfig.Credentials credentials() throws IOException {
     try {
-      given = Credentials.of(access.credentials(), access.environment());
-    } catch (CommandFailure unusable) {
-      throw new IOException(unusable.getMessage(), unusable);
+      return aws.credentials(clock)
+          .orElseThrow(() -> new IOException("KMS needs " + aws.choices()))
+          .current();
+    } catch (BucketFailure failure) {
+      throw failure.isTemporary()
+          ? new KeyService.Away(String.valueOf(failure.getMessage()), failure)
+          : failure;
     }
-    if (given.isThere()) {
-      return given;
-    }
-    String role = access.variable("AWS_ROLE_ARN");
-    String token = access.variable("AWS_WEB_IDENTITY_TOKEN_FILE");
-    if (role.isEmpty() || token.isEmpty()) {
-      throw new IOException(
-          "KMS needs "
-              + access.option()
-              + "-credentials-file, or AWS_ACCESS_KEY_ID and"
-              + " AWS_SECRET_ACCESS_KEY, or AWS_ROLE_ARN and AWS_WEB_IDENTITY_TOKEN_FILE");
-    }
-    String answer =
-        service(usualUrl("sts"))
-            .post(
-                "/",
-                Map.of("Content-Type", "application/x-www-form-urlencoded", "Accept", "text/xml"),
-                "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleSessionName=tern&RoleArn="
-                    + URLEncoder.encode(role, UTF_8)
-                    + "&WebIdentityToken="
-                    + URLEncoder.encode(MasterKeys.text(Path.of(token)).strip(), UTF_8));
-    return new Credentials(
-        element(answer, "AccessKeyId"),
-        element(answer, "SecretAccessKey"),
-        element(answer, "SessionToken"));
-  }
-
-  private static String element(String answer, String name) throws IOException {
-    Matcher found = Pattern.compile("<" + name + ">([^<]+)<").matcher(answer);
-    if (!found.find()) {
-      throw new IOException("the answer of STS has no " + name);
-    }
-    return found.group(1).strip();
   }
 
   /** Where AWS's SDKs would call that service. */
   String usualUrl(String service) throws IOException {
     String variable = "AWS_ENDPOINT_URL_" + service.toUpperCase(Locale.ROOT);
-    for (String name : List.of(variable, "AWS_ENDPOINT_URL")) {
-      if (!access.variable(name).isEmpty()) {
-        return access.variable(name);
-      }
-    }
-    String domain = DOMAINS.get(partition);
-    if (domain == null) {
+    if (aws.endpoint(service).isEmpty() && !KNOWN_PARTITION.matcher(partition).matches()) {
       throw new IOException(
           "the partition " + partition + " of " + access.option() + " is unknown: set " + variable);
     }
-    return "https://" + service + "." + region + "." + domain;
+    return aws.url(service);
   }
 
   private KeyService service(String url) throws IOException {

@@ -95,6 +95,8 @@ public final class BackupCommand implements Callable<Integer> {
               + " the previous owner is refused, and --keep deletes its backups as they become old.")
   private boolean takeOver;
 
+  @CommandLine.Mixin private BucketOptions bucket = new BucketOptions();
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public BackupCommand(Console console) {
@@ -110,12 +112,12 @@ public final class BackupCommand implements Callable<Integer> {
       return 0;
     }
     if (follow) {
-      BackupStore set = store(place);
+      BackupStore set = bucket.store(place);
       ManifestFile.requireAbsent(set);
       return new LogFollower(console, client, job, set).run();
     }
     if (verify && keep == null) {
-      new Verification(console).run(place, store(place), client.output());
+      new Verification(console).run(place, bucket.store(place), client.output());
       return 0;
     }
 
@@ -123,7 +125,7 @@ public final class BackupCommand implements Callable<Integer> {
     if (maxAge != null || keep != null) {
       job.expect(maxAge == null ? DEFAULT_MAX_AGE_SECONDS : maxAge.count());
     }
-    BackupStore target = store(place);
+    BackupStore target = bucket.store(place);
     Answer answer;
     if (keep == null) {
       answer = single(job, target);
@@ -136,7 +138,7 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private Answer takeOver(BackupJob job) throws IOException {
-    BackupStore set = store(place);
+    BackupStore set = bucket.store(place);
     ManifestFile.requireAbsent(set);
     String cluster = new SetOwner(set).takeOver(job);
     return Answer.of(
@@ -146,7 +148,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   private Answer single(BackupJob job, BackupStore target) throws IOException {
     BackupSet.requireUnused(target);
-    BackupJob.Copy copy = job.copy(target, base == null ? null : store(base), _ -> {});
+    BackupJob.Copy copy = job.copy(target, base == null ? null : bucket.store(base), _ -> {});
     job.complete(target, copy, false);
     return copy.answer(place, base, Value.fields());
   }
@@ -172,9 +174,5 @@ public final class BackupCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           "--verify without --keep only checks existing backups; leave out --base and --max-age");
     }
-  }
-
-  private static BackupStore store(String place) {
-    return BackupStore.of(place, System.getenv());
   }
 }

@@ -2,13 +2,13 @@ package io.tern.node.backup;
 
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Exit;
+import io.tern.node.outbound.AwsAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -18,14 +18,10 @@ import java.util.zip.CheckedOutputStream;
  */
 sealed interface BackupStore permits FolderBackupStore, BucketBackupStore {
 
-  /**
-   * A folder of this machine, or a bucket when the text begins with http:// or https://.
-   *
-   * @param environment has the keys of the bucket, as the AWS tools look for them
-   */
-  static BackupStore of(String text, Map<String, String> environment) {
+  /** A folder of this machine, or a bucket when the text begins with http:// or https://. */
+  static BackupStore of(String text, AwsAccess access) throws IOException {
     if (isBucket(text)) {
-      return BucketBackupStore.of(text, environment);
+      return BucketBackupStore.of(text, access);
     }
     if (text.matches("[A-Za-z][A-Za-z0-9+.-]*://.*")) {
       throw CommandFailure.usage(

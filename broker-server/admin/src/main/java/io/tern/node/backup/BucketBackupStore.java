@@ -1,7 +1,9 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.CommandFailure;
-import io.tern.node.config.DeliveryConfig.Credentials;
+import io.tern.node.config.CredentialsSource;
+import io.tern.node.config.WallClock;
+import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.node.outbound.BucketListing;
@@ -13,7 +15,6 @@ import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,23 +38,12 @@ final class BucketBackupStore implements BackupStore {
     this.bucket = bucket;
   }
 
-  static BucketBackupStore of(String url, Map<String, String> environment) {
-    Credentials credentials =
-        new Credentials(
-            key(environment, "AWS_ACCESS_KEY_ID"),
-            key(environment, "AWS_SECRET_ACCESS_KEY"),
-            Bucket.regionIn(environment),
-            environment.getOrDefault("AWS_SESSION_TOKEN", ""));
-    return new BucketBackupStore(new Bucket(url, () -> credentials, ANSWERS_WITHIN, null), false);
-  }
-
-  private static String key(Map<String, String> environment, String name) {
-    String value = environment.getOrDefault(name, "");
-    if (value.isEmpty()) {
-      throw CommandFailure.usage(
-          "a bucket needs an access key: set " + name + " in the environment");
-    }
-    return value;
+  static BucketBackupStore of(String url, AwsAccess access) throws IOException {
+    CredentialsSource credentials =
+        access
+            .credentials(WallClock.system())
+            .orElseThrow(() -> CommandFailure.usage("a bucket needs " + access.choices()));
+    return new BucketBackupStore(new Bucket(url, credentials, ANSWERS_WITHIN, access.tls()), false);
   }
 
   @Override

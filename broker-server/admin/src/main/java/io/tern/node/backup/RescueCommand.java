@@ -65,6 +65,8 @@ public final class RescueCommand implements Callable<Integer> {
               + " cluster cannot read the damaged records.")
   private boolean keepsDamaged;
 
+  @CommandLine.Mixin private BucketOptions bucket = new BucketOptions();
+
   @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public RescueCommand(Console console, MachineFactory machines, ServiceLosses losses) {
@@ -75,7 +77,7 @@ public final class RescueCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    BackupStore target = BackupStore.of(place, System.getenv());
+    BackupStore target = bucket.store(place);
     BackupSet.requireUnused(target);
     if (!Files.isDirectory(workParent)) {
       throw CommandFailure.usage("--work-dir " + workParent + " is not a directory");

@@ -65,6 +65,8 @@ public final class RestoreCommand implements Callable<Integer> {
               + " log archive. Give every node the same time.")
   private @Nullable String until;
 
+  @CommandLine.Mixin private BucketOptions bucket = new BucketOptions();
+
   @CommandLine.Mixin private OutputOption output = new OutputOption();
 
   public RestoreCommand(Console console, MachineFactory machines) {
@@ -74,7 +76,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    BackupStore location = BackupStore.of(place, System.getenv());
+    BackupStore location = bucket.store(place);
     PointInTime later = until == null ? null : PointInTime.find(location, millis(until), machines);
     BackupStore backup =
         later == null ? BackupSet.resolve(location, Long.MAX_VALUE) : later.backup();

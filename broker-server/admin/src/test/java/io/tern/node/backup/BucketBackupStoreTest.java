@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.BucketFailure;
+import io.tern.node.outbound.TestCertificate;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,18 +18,22 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Names in buckets as their signatures need them, and what a bucket may answer on the way. */
 class BucketBackupStoreTest {
-  private static final Map<String, String> KEYS =
-      Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret");
+  private static final AwsAccess KEYS =
+      new BucketOptions()
+          .access(Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret"));
 
   private final Deque<Answer> answers = new ArrayDeque<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -70,7 +78,7 @@ class BucketBackupStoreTest {
 
   @ParameterizedTest
   @CsvSource({"AccessDenied, 200", "AccessDenied, 403", "InvalidObjectState, 200"})
-  void anUnreadableManifestOfASetIsNotAMissingOne(String code, int listing) {
+  void anUnreadableManifestOfASetIsNotAMissingOne(String code, int listing) throws IOException {
     answers.add(new Answer(403, "<Error><Code>" + code + "</Code></Error>"));
     answers.add(new Answer(listing, "<Key>monday/a/tern-backup.txt/0</Key></ListBucketResult>"));
     assertThatThrownBy(new BackupSet.Member("a", place().child("a"))::usableManifest)
@@ -120,11 +128,11 @@ class BucketBackupStoreTest {
         .hasMessageContaining("must both be directories, or both be buckets on the same host");
   }
 
-  private BucketBackupStore place() {
+  private BucketBackupStore place() throws IOException {
     return at("monday");
   }
 
-  private BucketBackupStore at(String prefix) {
+  private BucketBackupStore at(String prefix) throws IOException {
     return BucketBackupStore.of(
         "http://127.0.0.1:" + bucket.getAddress().getPort() + "/b/" + prefix, KEYS);
   }
@@ -136,7 +144,38 @@ class BucketBackupStoreTest {
     "https://s3.example/b/a%20b/\u00e9, https://s3.example/b/a%20b/%C3%A9",
     "https://bucket.example, https://bucket.example",
   })
-  void whatIsNotPlainIsEncodedOnce(String given, String url) {
+  void whatIsNotPlainIsEncodedOnce(String given, String url) throws IOException {
     assertThat(BucketBackupStore.of(given, KEYS).show("a")).isEqualTo(url + "/a");
+  }
+
+  @Test
+  void anUploadIsRepeatedUntilTheBucketConfirmsIt() throws IOException {
+    answers.add(new Answer(200, "<html>Please sign in</html>"));
+    place().complete("manifest", new byte[1]);
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void aPrivateAuthorityIsTrustedByOptionOrByVariable(@TempDir Path folder) throws Exception {
+    TestCertificate certificate = TestCertificate.make(folder, "localhost");
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(certificate.serverContext()));
+    server.start();
+    try {
+      String url = "https://localhost:" + server.getAddress().getPort() + "/b";
+      assertThatThrownBy(() -> ManifestFile.isIn(BackupStore.of(url, KEYS)))
+          .hasMessageContaining("PKIX");
+      BucketOptions options =
+          CommandLine.populateCommand(new BucketOptions(), "--bucket-ca=" + certificate.pem());
+      assertThat(ManifestFile.isIn(BackupStore.of(url, options.access(KEYS.environment()))))
+          .isFalse();
+      Map<String, String> environment = new HashMap<>(KEYS.environment());
+      environment.put("AWS_CA_BUNDLE", certificate.pem().toString());
+      assertThat(ManifestFile.isIn(BackupStore.of(url, new BucketOptions().access(environment))))
+          .isFalse();
+    } finally {
+      server.stop(0);
+    }
   }
 }

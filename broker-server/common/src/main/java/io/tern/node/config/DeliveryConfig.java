@@ -4,6 +4,7 @@ import io.tern.protocols.policy.Cidr;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ public record DeliveryConfig(
    * @param url the base of the Invoke API, or with {@code {function}} in it the whole URL
    * @param credentials to sign with, or null
    */
-  public record Functions(String url, @Nullable Credentials credentials) {}
+  public record Functions(String url, @Nullable CredentialsSource credentials) {}
 
   /**
    * Something that takes text messages or push notifications over HTTP. URL, headers and body may
@@ -122,7 +123,7 @@ public record DeliveryConfig(
       String prefix,
       int batchBytes,
       long batchMillis,
-      @Nullable Credentials credentials) {}
+      @Nullable CredentialsSource credentials) {}
 
   /**
    * What the destinations of delivery streams may use.
@@ -136,7 +137,7 @@ public record DeliveryConfig(
    *
    * @param buckets those that callers may name; a star at the end stands for any characters
    */
-  public record Store(String url, List<String> buckets, Credentials credentials) {
+  public record Store(String url, List<String> buckets, CredentialsSource credentials) {
     public boolean allows(String bucket) {
       return buckets.stream()
           .anyMatch(name ->
@@ -151,11 +152,21 @@ public record DeliveryConfig(
    *
    * @param sessionToken of a temporary key; empty for others
    */
-  public record Credentials(
-      String accessKey, String secretKey, String region, String sessionToken) {
+  public record Credentials(String accessKey, String secretKey, String region, String sessionToken)
+      implements CredentialsSource {
     /** A lasting key. */
     public Credentials(String accessKey, String secretKey, String region) {
       this(accessKey, secretKey, region, "");
+    }
+
+    @Override
+    public Credentials current() {
+      return this;
+    }
+
+    @Override
+    public CompletableFuture<Credentials> currentAsync() {
+      return CompletableFuture.completedFuture(this);
     }
 
     /** The same for what is in another region; nothing changes for none. */

@@ -1,5 +1,6 @@
 package io.tern.node.outbound;
 
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.protocols.signature.CanonicalRequest;
 import io.tern.protocols.signature.HeaderNames;
@@ -12,6 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Signs a request as AWS's Signature Version 4 says, with the digest of the whole body. */
 public final class AwsSignature {
@@ -48,6 +52,35 @@ public final class AwsSignature {
   public static WebExchange.Request sign(
       WebExchange.Request request, Credentials credentials, String service, long nowMillis) {
     return sign(request, Sha256.digest(request.body().array()), credentials, service, nowMillis);
+  }
+
+  /**
+   * Signs and sends a request without blocking. Without a key at the moment, it counts as not sent.
+   * Cancelling the answer cancels the exchange.
+   *
+   * @param credentials null to send it unsigned
+   */
+  public static CompletableFuture<WebExchange.Answer> send(
+      WebExchange.Request request,
+      @Nullable CredentialsSource credentials,
+      Function<Credentials, WebExchange.Request> signer,
+      Function<WebExchange.Request, CompletableFuture<WebExchange.Answer>> sender) {
+    if (credentials == null) {
+      return sender.apply(request);
+    }
+    CompletableFuture<WebExchange.Answer> answer = new CompletableFuture<>();
+    var _ =
+        credentials
+            .currentAsync()
+            .thenCompose(key -> {
+              CompletableFuture<WebExchange.Answer> sent =
+                  answer.isDone() ? answer : sender.apply(signer.apply(key));
+              var _ = answer.whenComplete((_, _) -> sent.cancel(false));
+              return sent;
+            })
+            .exceptionally(failure -> WebExchange.Unanswered.notSent(Egress.reason(failure)))
+            .thenAccept(answer::complete);
+    return answer;
   }
 
   /** The same for a body that the caller sends by itself, and that has this SHA-256. */

@@ -2,7 +2,7 @@ package io.tern.node.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.node.config.DeliveryConfig.Credentials;
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.WallClock;
 import io.tern.protocols.signature.Sha256;
 import io.tern.state.Bytes;
@@ -33,16 +33,11 @@ import org.jspecify.annotations.Nullable;
  * any thread.
  */
 public final class Bucket {
-  /** Asked before each request, so that credentials can be renewed. */
-  @FunctionalInterface
-  public interface CredentialsSource {
-    Credentials current() throws IOException;
-  }
 
   public static final int FORBIDDEN = 403;
   public static final int NOT_FOUND = 404;
   private static final int OK = 200;
-  private static final int SERVER_ERROR = 500;
+
   static final int NOT_IMPLEMENTED = 501;
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -80,11 +75,7 @@ public final class Bucket {
     this.path = encoded(trimmed.substring(origin.length()), "/%");
     this.credentials = credentials;
     this.timeout = timeout;
-    HttpClient.Builder client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT);
-    this.http = (tls == null ? client : client.sslContext(tls)).build();
+    this.http = client(tls);
   }
 
   private Bucket(Bucket parent, String name) {
@@ -93,6 +84,14 @@ public final class Bucket {
     this.credentials = parent.credentials;
     this.timeout = parent.timeout;
     this.http = parent.http;
+  }
+
+  static HttpClient client(@Nullable SSLContext tls) {
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT);
+    return (tls == null ? client : client.sslContext(tls)).build();
   }
 
   /** The objects whose names begin with this one and a slash. It shares the connections. */
@@ -229,28 +228,32 @@ public final class Bucket {
             timeout.toSeconds() + bytes / SLOWEST_BYTES_PER_SECOND,
             method + " " + url);
     int status = answer.statusCode();
-    if (status < 300) {
+    if (status < 300 && content == null) {
       return answer.body();
     }
     String text = new String(answer.body(), UTF_8);
+    Outcome outcome =
+        WebExchange.outcomeOfUpload(
+            new WebExchange.Answered(status, text, answer.headers().map(), Bytes.EMPTY));
+    if (outcome instanceof Outcome.Delivered) {
+      return answer.body();
+    }
+    String code = BucketListing.errorCode(text).orElse("");
     throw new BucketFailure(
-        "the bucket answers %d to %s %s%s"
+        "the bucket answers %d to %s %s%s%s"
             .formatted(
                 status,
                 method,
                 url,
-                BucketListing.errorCode(text).map(code -> " (" + code + ")").orElse("")),
+                code.isEmpty() ? "" : " (" + code + ")",
+                status < 300 ? ", but does not confirm that the object is stored" : ""),
         status,
-        BucketListing.errorCode(text).orElse(""),
-        status >= SERVER_ERROR
-            || WebExchange.outcomeOfService(
-                    new WebExchange.Answered(status, text, Map.of(), Bytes.EMPTY))
-                instanceof Outcome.Retry);
+        code,
+        outcome instanceof Outcome.Retry);
   }
 
   /** The client's own timeout ends with the headers, and a store may stall after them. */
-  private static <T> T await(CompletableFuture<T> answer, long seconds, String request)
-      throws IOException {
+  static <T> T await(CompletableFuture<T> answer, long seconds, String request) throws IOException {
     try {
       return answer.get(seconds, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {

@@ -1,9 +1,15 @@
 package io.tern.node.outbound;
 
 import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A request to a {@link Bucket} was refused, or got no answer. The message names the request. */
+/**
+ * A request to a {@link Bucket}, or for its credentials, was refused, or got no answer. The message
+ * names the request.
+ */
 public final class BucketFailure extends IOException {
   private static final long serialVersionUID = 1;
 
@@ -22,7 +28,9 @@ public final class BucketFailure extends IOException {
     super(message, cause);
     this.status = 0;
     this.code = "";
-    this.isTemporary = true;
+    this.isTemporary =
+        Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+            .noneMatch(CertificateException.class::isInstance);
   }
 
   /** The HTTP status, or 0 if there was no answer. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,12 @@ public final class FunctionClient implements AutoCloseable {
       return CompletableFuture.completedFuture(
           new FunctionResult.Failed(Cause.FORBIDDEN, 0, "", Egress.reason(problem)));
     }
-    CompletableFuture<Answer> answer = egress.fetch(request, timeoutMillis, PAYLOAD_BYTES);
+    Function<WebExchange.Request, CompletableFuture<Answer>> sender =
+        signed -> egress.fetch(signed, timeoutMillis, PAYLOAD_BYTES);
+    CompletableFuture<Answer> answer =
+        requests != null && Arn.begins(function)
+            ? requests.send(function, request, sender)
+            : sender.apply(request);
     CompletableFuture<FunctionResult> result =
         answer.thenApplyAsync(
             given -> FunctionResponses.result(request.address(), given),

@@ -1,6 +1,6 @@
 package io.tern.node.outbound;
 
-import io.tern.node.config.DeliveryConfig.Credentials;
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig.Functions;
 import io.tern.node.config.WallClock;
 import io.tern.state.Arn;
@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ public final class FunctionRequests {
   private static final int QUALIFIER_PART = 2;
 
   private final Template url;
-  private final @Nullable Credentials credentials;
+  private final @Nullable CredentialsSource credentials;
   private final WallClock clock;
 
   /**
@@ -42,7 +44,7 @@ public final class FunctionRequests {
   }
 
   /**
-   * The request, signed if the operator gave a key.
+   * The request, which {@link #send} signs.
    *
    * @throws IllegalArgumentException if the function has no URL
    */
@@ -67,10 +69,20 @@ public final class FunctionRequests {
     if (!basic.isEmpty()) {
       all.put("Authorization", basic);
     }
-    WebExchange.Request request = new WebExchange.Request("POST", address, all, payload, true);
-    return credentials == null
-        ? request
-        : AwsSignature.sign(request, credentials.in(arn.region()), "lambda", clock.wallMillis());
+    return new WebExchange.Request("POST", address, all, payload, true);
+  }
+
+  /** Sends the function's request, signed if the operator gave credentials. It does not block. */
+  public CompletableFuture<WebExchange.Answer> send(
+      String function,
+      WebExchange.Request request,
+      Function<WebExchange.Request, CompletableFuture<WebExchange.Answer>> sender) {
+    String region = Arn.split(function).map(Arn::region).orElse("");
+    return AwsSignature.send(
+        request,
+        credentials,
+        key -> AwsSignature.sign(request, key.in(region), "lambda", clock.wallMillis()),
+        sender);
   }
 
   private String qualifier(List<String> pieces) {

@@ -12,7 +12,11 @@ public final class WebExchange {
   private static final Pattern PASSING =
       Pattern.compile(
           "RequestTimeout|BadDigest|SlowDown|Throttl|TooManyRequests|OperationAborted"
-              + "|RequestTimeTooSkewed|ExpiredToken|TokenRefreshRequired");
+              + "|IDPCommunicationError|LimitExceeded");
+  private static final Pattern OLD_SIGNATURE =
+      Pattern.compile(
+          "RequestTimeTooSkewed|ExpiredToken|TokenRefreshRequired|security token included in the request is expired");
+  private static final Pattern ERROR_OR_PAGE = Pattern.compile("(?i)<(Error|html|!doctype)\\b");
 
   private WebExchange() {}
 
@@ -87,11 +91,39 @@ public final class WebExchange {
    */
   public static Outcome outcomeOfService(Answer answer) {
     return answer instanceof Answered(int status, String text, _, _)
-            && (status == REQUEST_TIMEOUT
-                || status == CONFLICT
-                || (status >= 400 && status < 500 && PASSING.matcher(text).find()))
+            && status >= 400
+            && (isTemporary(status, text) || OLD_SIGNATURE.matcher(text).find())
         ? new Outcome.Retry(status, answeredWith(status, text))
         : outcome(answer);
+  }
+
+  /** Whether AWS's SDKs would send the same request again after this error of any service. */
+  public static boolean isTemporary(int status, String text) {
+    return status >= 500
+        || status == 429
+        || status == REQUEST_TIMEOUT
+        || status == CONFLICT
+        || PASSING.matcher(text).find();
+  }
+
+  /**
+   * What the answer to the PUT of an object means. S3 may report an error with the status 200, and
+   * a proxy may answer in its place. Some simple stores send no ETag, so a plain 200 without any
+   * words also counts as stored.
+   */
+  public static Outcome outcomeOfUpload(Answer answer) {
+    Outcome outcome = outcomeOfService(answer);
+    if (outcome instanceof Outcome.Delivered && answer instanceof Answered put) {
+      boolean isStored =
+          put.header("etag").isEmpty()
+              ? put.status() == 200 && put.text().chars().noneMatch(Character::isLetter)
+              : !ERROR_OR_PAGE.matcher(put.text()).find();
+      return isStored
+          ? outcome
+          : new Outcome.Retry(
+              put.status(), "the answer does not confirm that the object is stored");
+    }
+    return outcome;
   }
 
   private static String answeredWith(int status, String text) {

@@ -41,7 +41,7 @@ final class Clients implements AutoCloseable {
       store =
           new Bucket(
               given.url(),
-              given::credentials,
+              given.credentials(),
               DestinationLimits.UPLOAD_TIMEOUT,
               authorities == null ? null : TrustedCertificates.context(authorities));
     }

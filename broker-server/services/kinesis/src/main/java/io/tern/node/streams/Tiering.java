@@ -1,14 +1,13 @@
 package io.tern.node.streams;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.rpc.Credentials;
-import io.tern.node.config.DeliveryConfig;
+import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TierConfig;
+import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.Bucket;
-import io.tern.node.outbound.TrustedCertificates;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
@@ -16,7 +15,6 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.shards.Shards;
 import io.tern.proto.streams.ShardState;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -24,7 +22,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,38 +57,20 @@ public final class Tiering implements Tenant {
 
   private static Bucket bucket(TierConfig config) {
     try {
-      var _ = credentials(config);
-      return new Bucket(
-          config.url(),
-          () -> credentials(config),
-          TierLimits.REQUEST_TIMEOUT,
-          config.authorities() == null ? null : tls(config.authorities()));
+      AwsAccess access =
+          new AwsAccess(
+              "--tier",
+              config.region(),
+              config.credentialsFile(),
+              config.authorities(),
+              System.getenv());
+      CredentialsSource credentials =
+          access
+              .credentials(WallClock.system())
+              .orElseThrow(() -> new IOException("--tier-bucket needs " + access.choices()));
+      return new Bucket(config.url(), credentials, TierLimits.REQUEST_TIMEOUT, access.tls());
     } catch (IOException unusable) {
       throw new IllegalArgumentException(unusable.getMessage(), unusable);
-    }
-  }
-
-  private static DeliveryConfig.Credentials credentials(TierConfig config) throws IOException {
-    Credentials key;
-    try {
-      key = Credentials.of(config.credentialsFile(), System.getenv());
-    } catch (CommandFailure | IOException unusable) {
-      throw new IOException("--tier-credentials-file: " + unusable.getMessage(), unusable);
-    }
-    if (!key.isThere()) {
-      throw new IOException(
-          "--tier-bucket needs --tier-credentials-file, or AWS_ACCESS_KEY_ID and"
-              + " AWS_SECRET_ACCESS_KEY");
-    }
-    return new DeliveryConfig.Credentials(
-        key.accessKey(), key.secretKey(), config.region(), key.sessionToken());
-  }
-
-  private static SSLContext tls(Path authorities) throws IOException {
-    try {
-      return TrustedCertificates.context(authorities);
-    } catch (IOException unusable) {
-      throw new IOException("--tier-ca: no certificates can be read from " + authorities, unusable);
     }
   }
 

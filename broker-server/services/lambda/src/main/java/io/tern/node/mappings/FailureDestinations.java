@@ -152,7 +152,7 @@ public final class FailureDestinations implements StreamMapping.FailureDestinati
       store =
           new Bucket(
               given.url(),
-              given::credentials,
+              given.credentials(),
               UPLOAD_TIMEOUT,
               authorities == null ? null : TrustedCertificates.context(authorities));
     }

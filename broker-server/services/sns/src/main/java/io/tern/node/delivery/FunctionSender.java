@@ -44,7 +44,9 @@ final class FunctionSender {
     } catch (IllegalArgumentException noUrl) {
       return refused(Egress.reason(noUrl));
     }
-    return egress.exchange(request).thenApply(FunctionSender::outcome);
+    return requests
+        .send(call.function(), request, egress::exchange)
+        .thenApply(FunctionSender::outcome);
   }
 
   /** What AWS's delivery log tells of an invocation is the id that Lambda gave it. */

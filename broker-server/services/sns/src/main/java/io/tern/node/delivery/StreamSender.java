@@ -1,6 +1,5 @@
 package io.tern.node.delivery;
 
-import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.DeliveryConfig.Streams;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.AwsSignature;
@@ -187,16 +186,14 @@ final class StreamSender implements AutoCloseable {
     WebExchange.Request request =
         new WebExchange.Request(
             config.isBucket() ? "PUT" : "POST", address.get(), headers, Bytes.of(body), true);
-    return egress
-        .exchange(signed(request, nowMillis))
-        .thenApply(config.isBucket() ? WebExchange::outcomeOfService : WebExchange::outcome);
-  }
-
-  private WebExchange.Request signed(WebExchange.Request request, long nowMillis) {
-    Credentials credentials = config.credentials();
-    return credentials == null || !config.isBucket()
-        ? request
-        : AwsSignature.sign(request, credentials, "s3", nowMillis);
+    return config.isBucket()
+        ? AwsSignature.send(
+                request,
+                config.credentials(),
+                key -> AwsSignature.sign(request, key, "s3", nowMillis),
+                egress::exchange)
+            .thenApply(WebExchange::outcomeOfUpload)
+        : egress.exchange(request).thenApply(WebExchange::outcome);
   }
 
   /** As Amazon Data Firehose names its objects; each part encoded, the slashes kept. */

@@ -51,7 +51,7 @@ class SendersTest {
         Receiver.start(
             vertx,
             request -> {
-              request.response().putHeader("x-amzn-RequestId", "id-1");
+              request.response().putHeader("x-amzn-RequestId", "id-1").putHeader("ETag", "1");
               var _ = request.response().setStatusCode(status).end("{\"ok\":1}");
             });
   }
