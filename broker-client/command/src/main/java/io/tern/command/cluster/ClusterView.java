@@ -60,7 +60,7 @@ final class ClusterView {
                 List.of("asked", cluster.getNodeId() + ", tern " + cluster.getVersion())));
     return new Answer(
         lines,
-        Value.fields()
+        backupFields()
             .with("healthy", healthy)
             .with("nodes", nodes)
             .with("reachableNodes", reachable)
@@ -71,15 +71,16 @@ final class ClusterView {
             .with("silentReplicas", silent)
             .with("moves", moves)
             .with("queues", queues)
-            .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""))
-            .withIf(!clusterId().isEmpty(), "clusterId", clusterId())
             .with("logic", cluster.getLogic())
             .with("nodeId", cluster.getNodeId())
             .with("version", cluster.getVersion()));
   }
 
-  private String clusterId() {
-    return cluster.getBackups().getClusterId();
+  private Value.Fields backupFields() {
+    String id = cluster.getBackups().getClusterId();
+    return Value.fields()
+        .withIf(!id.isEmpty(), "clusterId", id)
+        .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""));
   }
 
   private Optional<String> newestBackup() {

@@ -142,13 +142,16 @@ class BucketDeliveryTest extends DestinationCases {
     assertThat(object("data/2016/").text()).isEqualTo(String.join("", records));
   }
 
-  @ParameterizedTest @ValueSource(ints = {403, 200}) void onlyObjectsThatFailedAreSentAgain(int status) throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {403, 200})
+  void onlyObjectsThatFailedAreSentAgain(int status) throws Exception {
     AtomicInteger puts = new AtomicInteger();
     store =
         call -> {
           puts.incrementAndGet();
           boolean fails = call.path().contains("/2/") && puts.get() <= 3;
-          return new Reply(fails ? status : 200, fails ? "<Error><Code>AccessDenied</Code></Error>" : "");
+          return new Reply(
+              fails ? status : 200, fails ? "<Error><Code>AccessDenied</Code></Error>" : "");
         };
 
     ListBatch batch = deliver(partitioned("{k}"), "{\"k\":1}", "{\"k\":2}");
@@ -222,7 +225,9 @@ class BucketDeliveryTest extends DestinationCases {
   void aNameThatTheStoreRefusesKeepsItsRecordsInTheErrorOutput() throws Exception {
     store =
         call ->
-            call.path().contains("//") ? new Reply(400, "<Error><Code>XMinioInvalidObjectName</Code></Error>") : new Reply(200, "");
+            call.path().contains("//")
+                ? new Reply(400, "<Error><Code>XMinioInvalidObjectName</Code></Error>")
+                : new Reply(200, "");
 
     deliver(partitioned("{k}"), "{\"k\":\"a//b\"}", "{\"k\":\"c\"}");
 
