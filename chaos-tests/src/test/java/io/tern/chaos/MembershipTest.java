@@ -67,24 +67,21 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatLostItsDiskIsReplacedByItself() {
+  void eachDiskIsReplacedAsSoonAsThePreviousNodeIsReady() {
     try (TernCluster cluster =
             TernCluster.start(ClusterSpec.ofNodes("wipe", 3).partitions(PARTITIONS).relaxed());
         FaultRun run = FaultRun.start(cluster)) {
       awaitEvenReplicas(cluster.nodes());
-      NodeProcess node = cluster.node(1);
-      run.kill(node);
-      FileTrees.delete(cluster.dataOf(node));
-      node.start();
-      node.awaitReady();
-      awaitEvenReplicas(cluster.nodes());
       run.awaitSends();
-      // Only with what it got anew can the third one be missed.
-      run.kill(cluster.node(2));
+      for (NodeProcess node : cluster.nodes()) {
+        run.kill(node);
+        FileTrees.delete(cluster.dataOf(node));
+        node.start();
+        node.awaitReady();
+        assertThat(node.replicas()).hasSize(1 + PARTITIONS);
+      }
       run.awaitSends();
-      cluster.node(2).start();
-      cluster.node(2).awaitReady();
-      run.finish("a node without its disk");
+      run.finish("three disks are replaced");
     }
   }
 

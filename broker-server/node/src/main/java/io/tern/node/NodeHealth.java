@@ -59,8 +59,8 @@ final class NodeHealth {
       }
     }
     return catchUp
-        .behind()
-        .map(partition -> new Health(false, "partition " + partition.number() + " catches up"))
+        .problem()
+        .map(problem -> new Health(false, problem))
         .orElse(new Health(true, "ready"));
   }
 

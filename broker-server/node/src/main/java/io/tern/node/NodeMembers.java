@@ -43,6 +43,7 @@ import io.tern.state.limits.DiskLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.SegmentLimits;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ final class NodeMembers {
   private final ExecutorService diskWork =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("replicas").factory());
   private final RaftNode raft;
+  private final Supplier<Optional<PartitionId>> notRebuilt;
   private final GreetingService admission;
   private final PeerAddresses introductions;
   private final ReplicaOrders orders;
@@ -92,6 +94,7 @@ final class NodeMembers {
     Member self = config.self();
     KnownPeer here = known(peer, self);
     this.raft = raft;
+    this.notRebuilt = () -> mirror.cluster().notRebuilt(config.nodeId());
     this.quota = new SegmentQuota(config.streams().quota(), config.dataDirectory(), raft);
     this.segments = new SegmentMaintenance(raft, clock);
     this.introductions =
@@ -237,5 +240,9 @@ final class NodeMembers {
         mirror::queuesIn,
         operations.backups()::status,
         logs.readers()::all);
+  }
+
+  CatchUp catchUp(List<Consumer<PartitionId>> passed, ScheduledExecutorService timer) {
+    return new CatchUp(raft::partitions, notRebuilt, raft::barrier, passed, timer);
   }
 }

@@ -154,7 +154,7 @@ public final class TernNode {
     this.keeper = keeper(keys);
     this.nodeHealth = new NodeHealth(clock);
     this.stop = new NodeStop(stopTimes, clock);
-    this.catchUp = catchUp();
+    this.catchUp = members.catchUp(List.of(access::caughtUp, readings::caughtUp), timer);
     this.departures = new PeerDepartures(peers, mirror::cluster);
     this.departure = departure(stopTimes);
     this.peerPort =
@@ -208,11 +208,6 @@ public final class TernNode {
   private KeyringUpdater keeper(NodeKeys keys) {
     return new KeyringUpdater(
         keys, new KeyringUpdater.Ports(folder, mirror, router, this::caughtUp, this::fail, clock));
-  }
-
-  private CatchUp catchUp() {
-    return new CatchUp(
-        raft::partitions, raft::barrier, List.of(access::caughtUp, readings::caughtUp), timer);
   }
 
   private RaftPorts raftPorts() {

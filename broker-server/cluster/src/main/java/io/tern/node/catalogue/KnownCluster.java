@@ -3,7 +3,10 @@ package io.tern.node.catalogue;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
+import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
+import io.tern.state.catalogue.Placement;
+import io.tern.state.placement.PlacementLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,5 +51,34 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
       }
     }
     return Optional.ofNullable(gone);
+  }
+
+  /**
+   * If the node of that name has lost an earlier disk, a partition that still lacks the replica.
+   */
+  public Optional<PartitionId> notRebuilt(String name) {
+    NodeDefinition self = named(name).orElse(null);
+    if (self == null
+        || self.state() != NodeState.ACTIVE
+        || membership.nodes().stream().filter(node -> node.name().equals(name)).count() < 2) {
+      return Optional.empty();
+    }
+    int members =
+        (int) membership.nodes().stream().filter(node -> node.state() == NodeState.ACTIVE).count();
+    return partitions().stream()
+        .map(membership::placement)
+        .filter(each -> each.version() > 0 || each.partition().number() <= firstPartitions)
+        .filter(each -> !each.holds(self.peer()))
+        .filter(each ->
+            each.replicas().stream().filter(peer -> !isGone(peer)).count()
+                < PlacementLimits.DEFAULT.desired(
+                    each.partition(), membership.settings().replicas(), members))
+        .map(Placement::partition)
+        .findFirst();
+  }
+
+  private boolean isGone(PeerId peer) {
+    NodeDefinition node = membership.node(peer);
+    return node != null && node.state().isGone();
   }
 }

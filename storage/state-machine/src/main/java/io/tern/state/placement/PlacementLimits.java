@@ -1,5 +1,6 @@
 package io.tern.state.placement;
 
+import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import java.util.Collection;
 
@@ -34,6 +35,16 @@ public record PlacementLimits(int moves, long graceMillis, int catalogueVoters, 
       partitions++;
     }
     return partitions;
+  }
+
+  /** How many replicas a partition should have among so many nodes, with that setting for data. */
+  public int desired(PartitionId partition, int replicas, int members) {
+    if (!partition.isCatalogue()) {
+      return Math.min(replicas, members);
+    }
+    int voters = Math.min(catalogueVoters, members);
+    // A fourth voter survives no more failures than three, and makes a majority larger.
+    return voters > 2 && voters % 2 == 0 ? voters - 1 : voters;
   }
 
   /** Replicas of so many partitions that the nodes can take. */

@@ -163,12 +163,7 @@ final class PlanDraft {
 
   /** How many replicas the partition should have. */
   int desired(PartitionId partition) {
-    if (!partition.isCatalogue()) {
-      return Math.min(view.settings().replicas(), members);
-    }
-    int voters = Math.min(limits.catalogueVoters(), members);
-    // A fourth voter survives no more failures than three, and makes a majority larger.
-    return voters > 2 && voters % 2 == 0 ? voters - 1 : voters;
+    return limits.desired(partition, view.settings().replicas(), members);
   }
 
   /** Replicas in the zone of that node among those. */
