@@ -51,6 +51,7 @@ final class Sequencer implements LeaderTask {
   private record Tentative(Waiting request, ByteString answer, boolean writes, boolean addsItems) {}
 
   private final NodeContext node;
+  private final ExpiryClock expiryClock = new ExpiryClock();
   private final TableDirectory directory;
   private final LeaderTerm term;
   private final AtomicLong expiredItems;
@@ -295,8 +296,7 @@ final class Sequencer implements LeaderTask {
   }
 
   private int deleteWhatIsDue(ItemStore store) {
-    return store.tables().isEmpty()
-        ? 0
-        : TableUpkeep.run(store, directory.all(), node.clock().wallMillis());
+    long nowMillis = expiryClock.millis(node.clock().wallMillis(), node.clock().monotonicNanos());
+    return store.tables().isEmpty() ? 0 : TableUpkeep.run(store, directory.all(), nowMillis);
   }
 }

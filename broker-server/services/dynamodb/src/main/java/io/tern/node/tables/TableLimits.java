@@ -68,5 +68,8 @@ public final class TableLimits {
   /** Tables that have series of their own in the metrics. */
   static final int METERED_TABLES = 200;
 
+  /** How long a jump of the wall clock must last before items expire by it. */
+  static final long CLOCK_JUMP_MILLIS = 3_600_000;
+
   private TableLimits() {}
 }
