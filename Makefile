@@ -51,7 +51,7 @@ chaos: build ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10
 membership: build ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
 
-mutations: build ## Proves on containers that checkers can fail: eight planted bugs, each found.
+mutations: build ## Proves on containers that checkers can fail: nine planted bugs, each found.
 	@$(JDK) chaos-tests/chaos.sh MutationMain $(ARGS)
 
 fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 INPUTS=2000000 PARSERS="json imports"

@@ -63,13 +63,17 @@ public final class ClusterClients {
         .build();
   }
 
+  public AwsBasicCredentials key() {
+    return key == null ? ANY_KEY : key;
+  }
+
   /** Points a client of the AWS SDK at one node. It tries each call once. */
   public <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B aws(
       B builder, URI endpoint, Duration readTimeout) {
     return builder
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(key == null ? ANY_KEY : key))
+        .credentialsProvider(StaticCredentialsProvider.create(key()))
         .httpClient(http.computeIfAbsent(readTimeout, this::newHttpClient))
         .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()));
   }

@@ -75,6 +75,7 @@ public final class ClusterSecrets {
     }
     if (security.tls()) {
       flags.addAll(List.of(new TlsFiles(folder).flags("require", "required")));
+      flags.add("--delivery-ca=" + folder.resolve("ca.crt"));
     }
     if (security.encryption()) {
       flags.add("--master-key=" + MASTER_KEY);

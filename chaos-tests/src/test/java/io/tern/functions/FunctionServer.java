@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,8 +91,12 @@ public final class FunctionServer implements AutoCloseable {
   }
 
   public FunctionServer(InetAddress address) {
+    this(new InetSocketAddress(address, 0));
+  }
+
+  public FunctionServer(InetSocketAddress address) {
     try {
-      server = HttpServer.create(new InetSocketAddress(address, 0), 0);
+      server = HttpServer.create(address, 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -110,6 +115,11 @@ public final class FunctionServer implements AutoCloseable {
   public String define(String name, Handler function) {
     functions.put(PATH.formatted(name), function);
     return baseUrl() + PATH.formatted(name);
+  }
+
+  /** Serves something else than functions below that path. */
+  public void route(String path, HttpHandler handler) {
+    server.createContext(path, handler);
   }
 
   private void serve(HttpExchange exchange) throws IOException {

@@ -27,6 +27,7 @@ public final class Checkers {
         new StreamNotFoundChecker(),
         new ConditionalWriteChecker(),
         new MappingChecker(),
+        new AccountingChecker(),
         new GapsChecker());
   }
 }

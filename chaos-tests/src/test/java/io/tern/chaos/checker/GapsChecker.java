@@ -95,7 +95,8 @@ public final class GapsChecker implements Checker {
           Call.TakeLease _,
           Call.Submit _,
           Call.Invoke _,
-          Call.GivenUp _ ->
+          Call.GivenUp _,
+          Call.Counted _ ->
           false;
     };
   }

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.HostConfig;
 import io.tern.chaos.ClusterSecrets;
 import io.tern.chaos.Security;
+import io.tern.chaos.workload.FirehoseWorkload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -141,8 +142,9 @@ final class NodeContainers {
     List<String> command =
         new ArrayList<>(List.of("serve", "--node-id", place.nodeId(), "--host", "0.0.0.0"));
     command.addAll(List.of("--data", "/data/node", "--cluster", members));
-    // The functions of mappings run in the test, at the network's gateway.
-    command.addAll(List.of("--delivery-allow", subnet + ".1"));
+    // Functions and buckets run in the test, at the network's gateway. Links lead to the nodes.
+    command.addAll(List.of("--delivery-allow", subnet + ".0/24"));
+    command.addAll(FirehoseWorkload.nodeFlags(subnet + ".1"));
     command.addAll(options.nodeFlags());
     command.addAll(secrets.nodeFlags(CERTIFICATES));
     GenericContainer<?> container =

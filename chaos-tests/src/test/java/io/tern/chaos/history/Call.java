@@ -97,7 +97,7 @@ public sealed interface Call {
   record TakeLease(String target, String key, long counter, String owner) implements Call {}
 
   /**
-   * One message or record for the source of a mapping. It is never retried.
+   * One message or record for the source of a connector. It is never retried.
    *
    * @param group its message group or partition key; null for a standard queue
    */
@@ -105,11 +105,19 @@ public sealed interface Call {
 
   /**
    * A mapping of the target has called its function. The function records this before it answers.
+   * For another connector, its destination has got these items.
    *
    * @param processed those of the bodies that its answer allows the mapping to take as done
    */
   record Invoke(String target, List<String> bodies, List<String> processed) implements Call {}
 
-  /** These items of the target were found in its failure destination. */
+  /** These items of the target were found in its failure destination, or were filtered out. */
   record GivenUp(String target, List<String> bodies) implements Call {}
+
+  /**
+   * After the drain, how many records of the target a connector counts in one state.
+   *
+   * @param found how many the workload has seen in that state; -1 if it cannot tell
+   */
+  record Counted(String target, String state, long counted, long found) implements Call {}
 }

@@ -24,12 +24,7 @@ final class CallFields {
         json.writeNumberField("visibilitySeconds", change.visibilitySeconds());
       }
       case Call.StartMove move -> json.writeStringField("destination", move.destination());
-      case Call.Publish publish -> {
-        json.writeStringField("body", publish.body());
-        OperationLines.texts(json, publish.attributes());
-        json.writeStringField("group", publish.group());
-        json.writeStringField("deduplicationId", publish.deduplicationId());
-      }
+      case Call.Publish publish -> write(json, publish);
       case Call.CreateQueue create -> OperationLines.texts(json, create.attributes());
       case Call.SetAttribute set -> write(json, set);
       case Call.GetAttribute get -> json.writeStringField("name", get.name());
@@ -46,6 +41,7 @@ final class CallFields {
       case Call.TakeLease take -> write(json, take);
       case Call.Submit submit -> write(json, submit);
       case Call.Invoke invoke -> write(json, invoke);
+      case Call.Counted count -> write(json, count);
       case Call.GivenUp found -> words(json, "bodies", found.bodies());
       case Call.Purge _,
           Call.DeleteQueue _,
@@ -81,6 +77,19 @@ final class CallFields {
   private static void write(JsonGenerator json, Call.Invoke invoke) throws IOException {
     words(json, "bodies", invoke.bodies());
     words(json, "processed", invoke.processed());
+  }
+
+  private static void write(JsonGenerator json, Call.Publish publish) throws IOException {
+    json.writeStringField("body", publish.body());
+    OperationLines.texts(json, publish.attributes());
+    json.writeStringField("group", publish.group());
+    json.writeStringField("deduplicationId", publish.deduplicationId());
+  }
+
+  private static void write(JsonGenerator json, Call.Counted count) throws IOException {
+    json.writeStringField("state", count.state());
+    json.writeNumberField("counted", count.counted());
+    json.writeNumberField("found", count.found());
   }
 
   /** The bodies for mappings have no spaces. */
@@ -140,6 +149,9 @@ final class CallFields {
           new Call.TakeLease(target, call.text("key"), call.number("counter"), call.text("owner"));
       case "Submit" -> new Call.Submit(target, call.textOrNull("group"), call.text("body"));
       case "Invoke" -> new Call.Invoke(target, words(call, "bodies"), words(call, "processed"));
+      case "Counted" ->
+          new Call.Counted(
+              target, call.text("state"), call.number("counted"), call.number("found"));
       case "GivenUp" -> new Call.GivenUp(target, words(call, "bodies"));
       default -> throw new IOException("no such call: " + call.text("is"));
     };

@@ -61,6 +61,18 @@ public enum Mutation {
               "broker-server/common/src/main/java/io/tern/node/outbound/FunctionResponses.java",
               "if (found.size() > 1",
               "if (found.size() > ERROR_MEMBERS.size()"))),
+  /** Records expire by the wall clock, and readers skip them without counting. */
+  SILENT_EXPIRY(
+      List.of(
+          new Edit(
+              "broker-server/services/kinesis/src/main/java/io/tern/node/streams/ShardLeader.java",
+              "Shards.horizonMillis(state, clockMillis())",
+              "Shards.horizonMillis(state, term.ports().clock().wallMillis())"),
+          new Edit(
+              "broker-server/services/kinesis/src/main/java/io/tern/node/readers/Stats.java",
+              "position.getExpiredRecords() + counts.getExpiredRecords()",
+              "0"))),
+
   /** No bug but the version after this one: it knows one more gate. */
   NEXT_VERSION(
       List.of(

@@ -39,6 +39,8 @@ public final class Nemeses {
         new FlippedBit(FlippedBit.Where.SEGMENT),
         new ClockFault(true),
         new ClockFault(false),
+        new DaysPass(true),
+        new DaysPass(false),
         new ZoneDown(),
         new RollingRestart());
   }

@@ -27,7 +27,7 @@ record PlantedBug(
   }
 
   static List<PlantedBug> all() {
-    return Stream.of(ofQueuesAndTopics(), ofStreams(), ofLeaseTables(), ofMappings())
+    return Stream.of(ofQueuesAndTopics(), ofStreams(), ofLeaseTables(), ofConnectors())
         .flatMap(List::stream)
         .toList();
   }
@@ -94,14 +94,20 @@ record PlantedBug(
             Set.of("conditional-writes")));
   }
 
-  private static List<PlantedBug> ofMappings() {
+  private static List<PlantedBug> ofConnectors() {
     return List.of(
         new PlantedBug(
             "emulated-errors-succeed",
             Optional.of(Mutation.EMULATED_ERRORS_SUCCEED),
             List.of("mappings"),
             List.of(new Step(List.of(), 10_000, 0)),
-            Set.of("mappings")));
+            Set.of("mappings")),
+        new PlantedBug(
+            "silent-expiry",
+            Optional.of(Mutation.SILENT_EXPIRY),
+            List.of("firehose"),
+            List.of(new Step(List.of(nemesis("long-clock-jump")), 5_000, 2_000)),
+            Set.of("accounting")));
   }
 
   private static Nemesis nemesis(String name) {

@@ -5,6 +5,7 @@ import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.History;
 import io.tern.chaos.history.Operation;
+import io.tern.chaos.nemesis.DaysPass;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +30,15 @@ final class SecurityChecks {
 
   private SecurityChecks() {}
 
-  /** The workloads have a valid key with all permissions: no fault is a reason to reject it. */
+  /**
+   * The workloads have a valid key with all permissions: only wrong clocks are a reason to reject
+   * it.
+   */
   static Verdict authentication(History history) {
     List<String> denied =
         history.operations().stream()
             .filter(operation -> DENIED.matcher(String.valueOf(operation.error())).find())
+            .filter(operation -> !metWrongClocks(operation, history))
             .map(o -> "operation %d at %s: %s".formatted(o.id(), o.node(), o.error()))
             .toList();
     return new Verdict(
@@ -70,5 +75,13 @@ final class SecurityChecks {
         .filter(text -> text.length() >= SEARCHED_CHARACTERS)
         .map(text -> text.substring(0, SEARCHED_CHARACTERS))
         .limit(SEARCHED_BODIES);
+  }
+
+  private static boolean metWrongClocks(Operation operation, History history) {
+    return history.faults().stream()
+        .anyMatch(fault ->
+            DaysPass.NAMES.contains(fault.nemesis())
+                && operation.endedNanos() >= fault.injectedNanos()
+                && operation.invokedNanos() <= fault.recoveredNanos());
   }
 }

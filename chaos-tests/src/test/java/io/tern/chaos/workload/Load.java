@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import software.amazon.awssdk.services.firehose.model.CreateDeliveryStreamRequest;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
 
 /**
@@ -79,6 +80,14 @@ final class Load {
 
   void mapping(Consumer<CreateEventSourceMappingRequest.Builder> request) {
     setup.createMapping(request);
+  }
+
+  void deliveryStream(CreateDeliveryStreamRequest request) {
+    setup.createDeliveryStream(request);
+  }
+
+  long count(LoadQueue queue) {
+    return setup.count(queue).orElseThrow();
   }
 
   /** See {@link Setup#collect}. */

@@ -3,17 +3,12 @@ package io.tern.chaos.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.history.Answer;
 import io.tern.chaos.history.Call;
-import io.tern.chaos.history.Operation;
 import io.tern.functions.FunctionServer;
 import io.tern.functions.Lambda;
-import java.io.UncheckedIOException;
+import io.tern.proto.console.ConsoleGrpc;
+import io.tern.proto.console.ListMappingStatsRequest;
+import io.tern.proto.console.ReaderStats;
 import java.math.BigInteger;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
-import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,22 +17,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.services.kinesis.model.PutRecordResponse;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
 
 /**
  * A standard queue, a FIFO queue and a stream that is resharded, each mapped to an {@link
- * UnreliableFunction} and with a failure destination. A body is its group, a slash and a name.
+ * UnreliableFunction} and with a failure destination.
  */
 final class MappingsWorkload implements LoadedWorkload {
   private static final String NAME = "mappings";
-  private static final int GROUPS = 5;
+
   private static final int MAX_RECEIVES = 4;
   private static final int BURST = 4;
-
-  /** Longer than the longest pause before a retry. */
-  private static final Duration STALLED = Duration.ofSeconds(90);
 
   /** A queue that failures reach, and the items that one of its messages stands for. */
   private record Failures(String source, LoadQueue queue, Function<String, List<String>> bodies) {}
@@ -47,24 +37,15 @@ final class MappingsWorkload implements LoadedWorkload {
   private final FunctionServer server;
   private final List<UnreliableFunction> functions = new ArrayList<>();
   private final List<Failures> failures = new ArrayList<>();
-  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final ConnectorLoad connectors;
   private final Set<String> done = ConcurrentHashMap.newKeySet();
   private final Map<String, Answer.Written> written = new ConcurrentHashMap<>();
 
   MappingsWorkload(WorkloadContext context) {
     this.context = context;
     this.load = new Load(NAME, context);
-    this.server = new FunctionServer(addressSeenBy(context.addresses().getFirst()));
-  }
-
-  /** Connecting a datagram socket sends nothing. */
-  private static InetAddress addressSeenBy(URI node) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(new InetSocketAddress(node.getHost(), node.getPort()));
-      return socket.getLocalAddress();
-    } catch (SocketException e) {
-      throw new UncheckedIOException(e);
-    }
+    this.connectors = new ConnectorLoad(load, context);
+    this.server = new FunctionServer(connectors.ownAddress());
   }
 
   @Override
@@ -75,7 +56,7 @@ final class MappingsWorkload implements LoadedWorkload {
   @Override
   public void prepare() {
     prepareQueue(load.standardQueue("standard"), load.standardQueue("dead"), body -> body);
-    prepareQueue(load.fifoQueue("fifo"), load.fifoQueue("dead"), MappingsWorkload::group);
+    prepareQueue(load.fifoQueue("fifo"), load.fifoQueue("dead"), ConnectorLoad::group);
     prepareStream();
   }
 
@@ -91,19 +72,7 @@ final class MappingsWorkload implements LoadedWorkload {
             queue.arn(),
             failsWith,
             r -> r.maximumBatchingWindowInSeconds(queue.fifo() ? 0 : 1));
-    submitter(
-        queue.name(),
-        queue.fifo(),
-        submit ->
-            node -> {
-              node.sqs()
-                  .sendMessage(r ->
-                      r.queueUrl(queue.url())
-                          .messageBody(submit.body())
-                          .messageGroupId(submit.group())
-                          .messageDeduplicationId(queue.fifo() ? submit.body() : null));
-              return new Answer.Nothing();
-            });
+    connectors.submitTo(queue);
   }
 
   private void prepareStream() {
@@ -123,22 +92,7 @@ final class MappingsWorkload implements LoadedWorkload {
                         .parallelizationFactor(3)
                         .bisectBatchOnFunctionError(true)));
     failures.add(new Failures(stream, reports, report -> reported(function, report)));
-    submitter(
-        stream,
-        true,
-        submit ->
-            node -> {
-              PutRecordResponse put =
-                  node.kinesis()
-                      .putRecord(r ->
-                          r.streamName(stream)
-                              .partitionKey(submit.group())
-                              .data(SdkBytes.fromUtf8String(submit.body())));
-              Answer.Written answer = new Answer.Written(put.shardId(), put.sequenceNumber());
-              written.put(submit.body(), answer);
-              return answer;
-            });
-    load.client("reshard", new Reshard(stream));
+    connectors.submitTo(stream, written::put);
   }
 
   private UnreliableFunction map(
@@ -162,28 +116,6 @@ final class MappingsWorkload implements LoadedWorkload {
             .andThen(r -> r.eventSourceArn(arn).functionName(url).batchSize(BURST).tags(timeout))
             .andThen(settings));
     return function;
-  }
-
-  /** One client for each source, so that the items of a group have an order. */
-  private void submitter(
-      String source,
-      boolean isOrdered,
-      Function<Call.Submit, Function<NodeClients, Answer>> request) {
-    load.client(
-        "submit-" + functions.size(),
-        client -> {
-          String body = "g" + client.random().nextInt(GROUPS) + "/" + client.nextKey();
-          String group = isOrdered ? group(body) : null;
-          Call.Submit submit = new Call.Submit(source, group, body);
-          Operation operation = client.calls().one(submit, request.apply(submit));
-          if (operation.isOk()) {
-            acknowledged.add(body);
-          }
-        });
-  }
-
-  private static String group(String body) {
-    return body.substring(0, body.indexOf('/'));
   }
 
   /**
@@ -219,9 +151,9 @@ final class MappingsWorkload implements LoadedWorkload {
       long progressNanos = System.nanoTime();
       int known = 0;
       boolean isComplete = false;
-      while (!isComplete && System.nanoTime() - progressNanos < STALLED.toNanos()) {
+      while (!isComplete && System.nanoTime() - progressNanos < ConnectorLoad.STALLED.toNanos()) {
         // Before the destinations are read: a report may excuse what was processed later too.
-        isComplete = done.containsAll(acknowledged);
+        isComplete = connectors.areAllAmong(done);
         for (Failures each : failures) {
           isComplete &= load.collect(each.queue(), message -> givenUp(client, each, message));
         }
@@ -229,6 +161,18 @@ final class MappingsWorkload implements LoadedWorkload {
         known = done.size();
         client.rest();
       }
+      String stream = load.name("stream");
+      ListMappingStatsRequest request =
+          ListMappingStatsRequest.newBuilder().setContains(stream).build();
+      ReaderStats stats =
+          connectors.awaitIdle(
+              stream,
+              tern ->
+                  tern.call(ConsoleGrpc.getListMappingStatsMethod(), request)
+                      .getMappings(0)
+                      .getReader());
+      // After a failover, a record can be both processed and in the failure destination.
+      connectors.account(stream, stats, -1, 0, -1);
     } finally {
       load.close();
     }

@@ -4,6 +4,7 @@ import io.tern.chaos.ClusterClients;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.firehose.FirehoseClient;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -22,7 +23,8 @@ record NodeClients(
     SnsClient sns,
     KinesisClient kinesis,
     DynamoDbClient tables,
-    LambdaClient lambda)
+    LambdaClient lambda,
+    FirehoseClient firehose)
     implements AutoCloseable {
   /** No workload waits longer for a message. */
   static final int MAX_WAIT_SECONDS = 5;
@@ -37,7 +39,8 @@ record NodeClients(
         clients.aws(SnsClient.builder(), endpoint, READ_TIMEOUT).build(),
         clients.aws(KinesisClient.builder(), endpoint, READ_TIMEOUT).build(),
         clients.aws(DynamoDbClient.builder(), endpoint, READ_TIMEOUT).build(),
-        clients.aws(LambdaClient.builder(), endpoint, READ_TIMEOUT).build());
+        clients.aws(LambdaClient.builder(), endpoint, READ_TIMEOUT).build(),
+        clients.aws(FirehoseClient.builder(), endpoint, READ_TIMEOUT).build());
   }
 
   @Override
@@ -48,6 +51,7 @@ record NodeClients(
     kinesis.close();
     tables.close();
     lambda.close();
+    firehose.close();
   }
 
   private static SqsClient sqs(ClusterClients clients, URI endpoint, Duration readTimeout) {

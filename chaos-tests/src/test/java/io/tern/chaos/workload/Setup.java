@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.firehose.model.CreateDeliveryStreamRequest;
 import software.amazon.awssdk.services.kinesis.model.ResourceInUseException;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
 import software.amazon.awssdk.services.lambda.model.ResourceConflictException;
@@ -125,6 +126,14 @@ final class Setup {
     try {
       done(node -> node.lambda().createEventSourceMapping(request));
     } catch (ResourceConflictException _) {
+      // An earlier attempt has created it, and its answer was lost.
+    }
+  }
+
+  void createDeliveryStream(CreateDeliveryStreamRequest request) {
+    try {
+      done(node -> node.firehose().createDeliveryStream(request));
+    } catch (software.amazon.awssdk.services.firehose.model.ResourceInUseException _) {
       // An earlier attempt has created it, and its answer was lost.
     }
   }

@@ -40,6 +40,8 @@ public final class Workloads {
     all.put("kinesis", KinesisWorkload::new);
     all.put("lease-table", LeaseTableWorkload::new);
     all.put("mappings", MappingsWorkload::new);
+    all.put("firehose", FirehoseWorkload::new);
+    all.put("links", LinksWorkload::new);
     return all;
   }
 }

@@ -70,6 +70,8 @@ class WorkloadsTest {
           Map.entry("kinesis", Set.of("PutRecord", "GetRecords", "ListShards", "Reshard")),
           Map.entry("lease-table", Set.of("ReadLease", "TakeLease")),
           Map.entry("mappings", Set.of("Submit", "Invoke", "Reshard")),
+          Map.entry("firehose", Set.of("Submit", "Reshard")),
+          Map.entry("links", Set.of("Submit")),
           Map.entry("java-client", with(MESSAGES, Set.of("ChangeVisibility"))),
           Map.entry("consume-streams", with(MESSAGES, Set.of("ChangeVisibility"))));
 
@@ -95,7 +97,11 @@ class WorkloadsTest {
   void runAll() throws InterruptedException, ExecutionException {
     Recorder recorder = new Recorder();
     try (TernCluster cluster =
-        TernCluster.start(ClusterSpec.ofNodes("workloads", 3).relaxed().deliversToLoopback())) {
+        TernCluster.start(
+            ClusterSpec.ofNodes("workloads", 3)
+                .relaxed()
+                .deliversToLoopback()
+                .withFlags(FirehoseWorkload.nodeFlags("127.0.0.1").toArray(String[]::new)))) {
       Map<String, URI> endpoints = new LinkedHashMap<>();
       cluster.nodes().forEach(n -> endpoints.put(n.address().nodeId(), n.address().endpoint()));
       Map<String, String> grpcTargets = new LinkedHashMap<>();
