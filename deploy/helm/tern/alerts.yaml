@@ -86,6 +86,21 @@
   labels: {severity: warning}
   annotations:
     summary: Application {{ $labels.application }} is behind by more than half the retention period of stream {{ $labels.stream }}.
+- alert: TernRecordsDiscarded
+  # A series may begin with a loss, which increase() does not see.
+  expr: >-
+    sum by (kind, account, connector) (increase(tern_connector_discarded_records_total{NODES}[10m])) > 0
+    or sum by (kind, account, connector) (tern_connector_discarded_records_total{NODES}
+    unless tern_connector_discarded_records_total{NODES} offset 10m) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Connector {{ $labels.connector }} has lost records.
+- alert: TernConnectorBehind
+  expr: max by (kind, account, connector) (tern_connector_retention_ratio{NODES}) > 0.5
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: Connector {{ $labels.connector }} is behind by more than half the retention period.
 - alert: TernMappingFailing
   expr: max by (region, account, mapping) (lambda_mapping_failing{NODES}) > 0
   for: 5m

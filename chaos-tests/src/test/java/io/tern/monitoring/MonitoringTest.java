@@ -41,6 +41,8 @@ class MonitoringTest {
           "TernStreamReaderBehind",
           "TernApplicationBehind",
           "TernMappingFailing",
+          "TernRecordsDiscarded",
+          "TernConnectorBehind",
           "TernLinkFailing",
           "TernLinkLoop",
           "TernStreamStuck",

@@ -271,6 +271,10 @@ tests:
         values: _x3 0.6x17
       - series: kinesis_application_lag_ratio{job="tern",instance="n2",region="r",account="0",stream="late",application="slow"}
         values: 0.4x20
+      - series: tern_connector_discarded_records_total{job="tern",instance="n1",kind="link",account="0",connector="lossy"}
+        values: 7x20
+      - series: tern_connector_retention_ratio{job="tern",instance="n1",kind="link",account="0",connector="slow"}
+        values: 0.6x20
       - series: firehose_failing{job="tern",instance="n1",region="r",account="0",delivery_stream="logs"}
         values: 1x20
       - series: lambda_mapping_failing{job="tern",instance="n1",region="r",account="0",mapping="dead"}
@@ -280,6 +284,20 @@ tests:
       - series: kinesis_stream_updating{job="tern",instance="n2",region="r",account="0",stream="stuck"}
         values: 0x5 1x15
     alert_rule_test:
+      - alertname: TernRecordsDiscarded
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: link, account: "0", connector: lossy}
+            exp_annotations:
+              summary: Connector lossy has lost records.
+      - alertname: TernRecordsDiscarded
+        eval_time: 15m
+      - alertname: TernConnectorBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: link, account: "0", connector: slow}
+            exp_annotations:
+              summary: Connector slow is behind by more than half the retention period.
       - alertname: TernStreamReaderBehind
         eval_time: 6m
         exp_alerts:

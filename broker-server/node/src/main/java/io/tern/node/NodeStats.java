@@ -167,7 +167,9 @@ public final class NodeStats implements AutoCloseable {
         "reading the metrics",
         Limits.METERS_MILLIS,
         () -> {
+          metrics.connectors().begin();
           tenants.read();
+          metrics.connectors().show();
           ofPartitions.read();
           signs.read(metrics.samples(NodeAlerts.METERS), clock.wallMillis());
           vitals.read(

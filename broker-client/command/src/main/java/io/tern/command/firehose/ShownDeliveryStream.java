@@ -48,6 +48,8 @@ record ShownDeliveryStream(DeliveryStreamStats stream) {
     pairs.add(List.of("Arn", stream.getArn()));
     pairs.add(List.of("Function", stream.getFunctionArn()));
     pairs.add(List.of("DeliveredRecords", Long.toString(reader.getDeliveredRecords())));
+    pairs.add(List.of("FilteredRecords", Long.toString(reader.getFilteredRecords())));
+    pairs.add(List.of("FailedRecords", Long.toString(reader.getFailedRecords())));
     pairs.add(List.of("ExpiredRecords", Long.toString(reader.getExpiredRecords())));
     pairs.add(List.of("LastDelivery", time(reader.getLastDeliveryMillis())));
     pairs.add(List.of("LastErrorTime", time(reader.getLastErrorMillis())));
@@ -74,6 +76,8 @@ record ShownDeliveryStream(DeliveryStreamStats stream) {
             .with("waitingRecords", reader.getRecordsBehind())
             .with("millisBehind", reader.getMillisBehind())
             .with("deliveredRecords", reader.getDeliveredRecords())
+            .with("filteredRecords", reader.getFilteredRecords())
+            .with("failedRecords", reader.getFailedRecords())
             .with("expiredRecords", reader.getExpiredRecords())
             .withIf(
                 reader.getLastDeliveryMillis() > 0,

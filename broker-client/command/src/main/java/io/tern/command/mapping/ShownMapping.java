@@ -27,6 +27,7 @@ record ShownMapping(MappingStats mapping) {
   Value.Fields value() {
     ReaderStats reader = mapping.getReader();
     String destination = mapping.getFailureDestinationArn();
+    long discarded = reader.getExpiredRecords() + reader.getAbandonedRecords();
     boolean hasError = !reader.getLastError().isEmpty();
     Value.Fields fields =
         Value.fields()
@@ -43,7 +44,7 @@ record ShownMapping(MappingStats mapping) {
               .with("oldestSeconds", reader.getMillisBehind() / 1_000)
               .with("failing", reader.getFailing());
     }
-    return fields
+    return (discarded > 0 ? fields.with("discarded", discarded) : fields)
         .withIf(
             reader.getLastDeliveryMillis() > 0, "lastSuccess", time(reader.getLastDeliveryMillis()))
         .withIf(hasError, "lastError", reader.getLastError())

@@ -34,6 +34,10 @@ enum Alert {
       Severity.LOOK,
       "On the Topics page, find the subscription whose endpoint is failing or whose queue was deleted,"
           + " and give it a dead-letter queue."),
+  RECORDS_DISCARDED(
+      "TernRecordsDiscarded",
+      Severity.LOOK,
+      "Search the node's log for the connector's name to see how many records were lost, and why."),
   WEBHOOK_REJECTS(
       "TernWebhookRejects",
       Severity.LOOK,
@@ -66,6 +70,10 @@ enum Alert {
       "TernApplicationBehind",
       Severity.LOOK,
       "Check that the application is running. Extend the stream's retention before its unprocessed records expire."),
+  CONNECTOR_BEHIND(
+      "TernConnectorBehind",
+      Severity.LOOK,
+      "Extend the retention of its source before records expire. Then repair or speed up its destination."),
   MAPPING_FAILING(
       "TernMappingFailing",
       Severity.LOOK,

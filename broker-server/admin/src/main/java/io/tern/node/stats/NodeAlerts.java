@@ -8,6 +8,7 @@ import io.tern.state.limits.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +39,8 @@ public final class NodeAlerts {
           MeterName.FIREHOSE_FAILING,
           MeterName.MAPPING_FAILING,
           MeterName.LINK_FAILING,
+          MeterName.CONNECTOR_DISCARDED,
+          MeterName.CONNECTOR_RETENTION_RATIO,
           MeterName.LINK_LOOPING,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
@@ -56,10 +59,12 @@ public final class NodeAlerts {
   static final double MOST_STREAM_QUOTA = 0.8;
   static final double MOST_ITERATOR_AGE = 0.8;
   static final double MOST_APPLICATION_LAG = 0.5;
+  static final double MOST_CONNECTOR_LAG = 0.5;
   static final double SLOW_FLUSH_SECONDS = 0.5;
   static final int LOG_ARCHIVE_SECONDS = 60;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
+  private static final String DISCARDED = "discarded ";
   private static final long MINUTE = 60_000;
 
   /**
@@ -104,6 +109,7 @@ public final class NodeAlerts {
     addStreams(samples, signs);
     addMappings(samples, signs);
     addLinks(samples, signs);
+    addConnectors(samples, wallMillis, signs);
     addSafety(samples, signs);
     addBackups(samples, signs);
     addLogArchives(samples, signs);
@@ -213,6 +219,34 @@ public final class NodeAlerts {
         signs.add(new Sign(Alert.LINK_LOOP.about("link " + link, sentence), 0));
       }
     }
+  }
+
+  private void addConnectors(List<Sample> samples, long now, List<Sign> signs) {
+    Set<String> seen = new HashSet<>();
+    for (Sample sample : samples) {
+      if (sample.name() == MeterName.CONNECTOR_DISCARDED) {
+        String counter = DISCARDED + sample.labels();
+        seen.add(counter);
+        if (rises(counter, sample.value(), now, 10 * MINUTE) > 0) {
+          signs.add(ofConnector(Alert.RECORDS_DISCARDED, sample, "has lost records.", 0));
+        }
+      } else if (sample.name() == MeterName.CONNECTOR_RETENTION_RATIO
+          && sample.value() > MOST_CONNECTOR_LAG) {
+        signs.add(
+            ofConnector(
+                Alert.CONNECTOR_BEHIND,
+                sample,
+                "is behind by more than half the retention period.",
+                MINUTE));
+      }
+    }
+    counters.keySet().removeIf(counter -> counter.startsWith(DISCARDED) && !seen.contains(counter));
+  }
+
+  private static Sign ofConnector(Alert alert, Sample sample, String problem, long forMillis) {
+    String name = sample.label("connector");
+    String kind = sample.label("kind").replace("firehose", "delivery stream");
+    return new Sign(alert.about(kind + " " + name, "Connector " + name + " " + problem), forMillis);
   }
 
   private void addSafety(List<Sample> samples, List<Sign> signs) {

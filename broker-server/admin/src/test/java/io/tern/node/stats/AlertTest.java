@@ -49,6 +49,7 @@ class AlertTest {
             "tern_raft_flush_p99_seconds{NODES}) > "
                 + NodeAlerts.SLOW_FLUSH_SECONDS
                 + "\n  for: 10m",
+            "retention_ratio{NODES}) > " + NodeAlerts.MOST_CONNECTOR_LAG + "\n  for: 1m",
             "behind_seconds{NODES}) > " + NodeAlerts.LOG_ARCHIVE_SECONDS + "\n  for: 5m",
             "tern_raft_term{NODES}[15m])) > " + NodeAlerts.ELECTIONS + "\n",
             "tern_certificate_expiry_seconds{NODES} < " + NodeAlerts.CERTIFICATE_DAYS + " * 86400");
@@ -74,6 +75,10 @@ class AlertTest {
     "MAPPING_FAILING, 1, 0, 295, ''",
     "LINK_FAILING, 1, 0, 300, TernLinkFailing",
     "LINK_FAILING, 1, 0, 295, ''",
+    "CONNECTOR_DISCARDED, 1, 0, 595, TernRecordsDiscarded",
+    "CONNECTOR_DISCARDED, 1, 0, 600, ''",
+    "CONNECTOR_RETENTION_RATIO, 0.51, 0, 60, TernConnectorBehind",
+    "CONNECTOR_RETENTION_RATIO, 0.5, 0, 60, ''",
     "LINK_LOOPING, 1, 0, 0, TernLinkLoop",
     "STREAM_UPDATING, 1, 0, 600, TernStreamStuck",
     "STREAM_UPDATING, 1, 0, 595, ''",

@@ -125,7 +125,7 @@ class LeaderStatsTest {
     Trend trend = new Trend(0);
     PartReading.Builder told = PartReading.newBuilder();
     for (long now = 5_000; now <= 600_000; now += 5_000) {
-      trend.note(gauge(0, now), new QueueFlow(3, 0, 0, now <= 300_000 ? 2 : 0, 0, 2, 0), now);
+      trend.note(gauge(0, now), new QueueFlow(3, 0, 0, now <= 300_000 ? 2 : 0, 0, 2, 0, 0), now);
       trend.foundFirst(1, now / 2);
       trend.tell(told, gauge(0, now), now);
     }
@@ -137,7 +137,7 @@ class LeaderStatsTest {
                 told.getUnaskedSeconds(),
                 told.getBehindSeconds()))
         .containsExactly(36, 24, 300, 300, 600);
-    trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99, 0), 605_000);
+    trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99, 0, 0), 605_000);
     trend.tell(told, gauge(0, 1), 605_000);
     assertThat(told.getUnaskedSeconds() + told.getBehindSeconds()).isZero();
   }
@@ -148,7 +148,7 @@ class LeaderStatsTest {
     PartReading.Builder told = PartReading.newBuilder();
     List<Integer> unasked = new ArrayList<>();
     for (long now : new long[] {5_000, 60_000, 65_000}) {
-      trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, now == 65_000 ? 1 : 0, 0, 0, 0), now);
+      trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, now == 65_000 ? 1 : 0, 0, 0, 0, 0), now);
       trend.foundFirst(1, -1_800_000);
       trend.tell(told, gauge(0, 1), now);
       unasked.add(told.getUnaskedSeconds());
@@ -200,7 +200,7 @@ class LeaderStatsTest {
   }
 
   private Reading readAsFollower(int queue, long sent) {
-    QueueFlow flow = new QueueFlow(sent, 0, 0, 0, 0, 0, 0);
+    QueueFlow flow = new QueueFlow(sent, 0, 0, 0, 0, 0, 0, 0);
     return reading(() -> led.saw(queue(queue), queue(queue).part(0), null, flow));
   }
 

@@ -106,6 +106,12 @@ public enum MeterName implements MetricName {
       "How far an application is behind, divided by the stream's retention period"),
   ITERATOR_AGE_RATIO(
       "kinesis_iterator_age_ratio", "The iterator age divided by the stream's retention period"),
+  CONNECTOR_DISCARDED(
+      "tern_connector_discarded_records",
+      "Records that a connector has lost: expired, or given up without a failure destination"),
+  CONNECTOR_RETENTION_RATIO(
+      "tern_connector_retention_ratio",
+      "The part of the retention period that a connector's oldest waiting record has used up"),
   FIREHOSE_FAILING("firehose_failing", "1 while the deliveries of a delivery stream are failing"),
   STREAM_UPDATING(
       "kinesis_stream_updating",

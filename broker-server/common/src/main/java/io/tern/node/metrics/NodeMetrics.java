@@ -13,6 +13,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.tern.node.tracing.Tracing;
+import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class NodeMetrics implements AutoCloseable {
 
   private final Tracing tracing;
   private final PrometheusMeterRegistry registry;
+  private final ConnectorMeters connectors;
   private final JvmGcMetrics collections = new JvmGcMetrics();
 
   /** The meters of a node that traces nothing. */
@@ -46,6 +48,10 @@ public final class NodeMetrics implements AutoCloseable {
     this.registry =
         new PrometheusMeterRegistry(
             PrometheusConfig.DEFAULT, new PrometheusRegistry(), Clock.SYSTEM, tracing.exemplars());
+    this.connectors =
+        new ConnectorMeters(
+            resources(
+                List.of("kind", "region", "account", "connector"), StatsLimits.METERED_CONNECTORS));
     collections.bindTo(registry);
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
@@ -85,6 +91,10 @@ public final class NodeMetrics implements AutoCloseable {
    */
   public ResourceMeters resources(List<String> labelNames, int most) {
     return new ResourceMeters(registry, labelNames, most);
+  }
+
+  public ConnectorMeters connectors() {
+    return connectors;
   }
 
   /** The meters of partitions. */

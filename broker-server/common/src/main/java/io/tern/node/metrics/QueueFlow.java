@@ -7,6 +7,7 @@ package io.tern.node.metrics;
  * @param deduplicated sends that repeated an earlier one, so that nothing was stored
  * @param deleted deletions that succeeded, repeated ones too
  * @param expired messages that reached the end of their retention period
+ * @param deadLetters messages that left for the dead-letter queue
  */
 public record QueueFlow(
     long sent,
@@ -15,10 +16,11 @@ public record QueueFlow(
     long received,
     long emptyReceives,
     long deleted,
-    long expired) {
+    long expired,
+    long deadLetters) {
 
   /** Nothing. */
-  public static final QueueFlow NONE = new QueueFlow(0, 0, 0, 0, 0, 0, 0);
+  public static final QueueFlow NONE = new QueueFlow(0, 0, 0, 0, 0, 0, 0, 0);
 
   public QueueFlow plus(QueueFlow other) {
     return new QueueFlow(
@@ -28,6 +30,7 @@ public record QueueFlow(
         received + other.received,
         emptyReceives + other.emptyReceives,
         deleted + other.deleted,
-        expired + other.expired);
+        expired + other.expired,
+        deadLetters + other.deadLetters);
   }
 }

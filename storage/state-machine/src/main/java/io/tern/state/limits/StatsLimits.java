@@ -82,5 +82,8 @@ public final class StatsLimits {
   /** Requests for figures that a node has under way. */
   public static final int LOOKS_AT_ONCE = 256;
 
+  /** Connectors that have metrics of their own on a node. */
+  public static final int METERED_CONNECTORS = 200;
+
   private StatsLimits() {}
 }

@@ -39,8 +39,7 @@ final class FirehoseMeters {
   private static final Metric FAILED_ATTEMPTS =
       new Metric("firehose_failed_attempts", "Attempts at a batch that failed and are repeated");
   private static final Metric EXPIRED_RECORDS =
-      new Metric(
-          "firehose_expired_records", "Records of batches that expired before they were delivered");
+      new Metric("firehose_expired_records", "Records that expired before they were delivered");
   private static final Metric BACKLOG =
       new Metric("firehose_backlog_records", "Records that wait for their delivery");
   private static final Metric AGE =

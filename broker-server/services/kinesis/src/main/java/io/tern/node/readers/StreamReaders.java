@@ -1,6 +1,9 @@
 package io.tern.node.readers;
 
 import io.tern.disk.ServiceStorage;
+import io.tern.node.metrics.Connector;
+import io.tern.node.metrics.ConnectorMeters;
+import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
@@ -205,10 +208,30 @@ public final class StreamReaders implements Tenant {
     for (Long id : List.copyOf(counts.keySet())) {
       stats.merge(id, Objects.requireNonNull(counts.remove(id)), Stats::sum);
     }
-    if (streams.node().router().term(PartitionId.CATALOGUE).isPresent()) {
-      all().forEach(reader -> stats.merge(reader.id(), ofSource(reader), Stats::sum));
+    boolean leadsCatalogue = streams.node().router().term(PartitionId.CATALOGUE).isPresent();
+    for (Reader reader : all()) {
+      if (leadsCatalogue) {
+        stats.merge(reader.id(), ofSource(reader), Stats::sum);
+      }
+      show(reader.connector(), stats.getOrDefault(reader.id(), ReaderStats.getDefaultInstance()));
     }
     return stats;
+  }
+
+  private void show(Connector connector, ReaderStats stats) {
+    ConnectorMeters meters = streams.node().metrics().connectors();
+    meters.add(
+        connector,
+        State.DELIVERED,
+        stats.getDeliveredRecords()
+            - stats.getFilteredRecords()
+            - stats.getFailedRecords()
+            - stats.getAbandonedRecords());
+    meters.add(connector, State.WAITING, stats.getRecordsBehind());
+    meters.add(connector, State.FILTERED, stats.getFilteredRecords());
+    meters.add(connector, State.FAILED, stats.getFailedRecords());
+    meters.add(connector, State.DISCARDED, stats.getExpiredRecords() + stats.getAbandonedRecords());
+    meters.retentionRatio(connector, stats.getRetentionRatio());
   }
 
   /** Starts, changes and stops the readers on this node now, as the mirror says. */

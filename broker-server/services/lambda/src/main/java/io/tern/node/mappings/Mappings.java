@@ -1,6 +1,9 @@
 package io.tern.node.mappings;
 
 import com.google.protobuf.Empty;
+import io.tern.node.metrics.Connector;
+import io.tern.node.metrics.ConnectorMeters;
+import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
@@ -19,6 +22,7 @@ import io.tern.node.streams.Streams;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.state.PartitionId;
+import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,6 +62,7 @@ public final class Mappings implements Tenant, AutoCloseable {
     this.meters =
         node.metrics()
             .resources(List.of("region", "account", "mapping"), MappingLimits.METERED_MAPPINGS);
+    node.metrics().connectors().addQueueSources(this::queueSources);
     this.followCall =
         LeaderCall.of(
             "lambda.follow",
@@ -157,6 +162,16 @@ public final class Mappings implements Tenant, AutoCloseable {
     Map<Long, ReaderStats> running = new HashMap<>(ofQueues.localStats());
     running.putAll(readers().localStats());
     Map<Long, Map<MappingMetric, Long>> counts = functions.counts().take();
+    ConnectorMeters connectors = node.metrics().connectors();
+    for (Mapping mapping : directory.all()) {
+      Map<MappingMetric, Long> own = counts.get(mapping.id());
+      if (own != null && mapping.queue().isPresent()) {
+        connectors.add(
+            mapping.connector(), State.DELIVERED, own.getOrDefault(MappingMetric.PROCESSED, 0L));
+        connectors.add(
+            mapping.connector(), State.FILTERED, own.getOrDefault(MappingMetric.FILTERED, 0L));
+      }
+    }
     meters.show(
         directory.all().stream()
             .filter(
@@ -167,6 +182,14 @@ public final class Mappings implements Tenant, AutoCloseable {
                     running.getOrDefault(mapping.id(), ReaderStats.getDefaultInstance()),
                     counts.getOrDefault(mapping.id(), Map.of())))
             .toList());
+  }
+
+  private Map<Connector, QueueName> queueSources() {
+    Map<Connector, QueueName> sources = new HashMap<>();
+    directory
+        .all()
+        .forEach(each -> each.queue().ifPresent(queue -> sources.put(each.connector(), queue)));
+    return sources;
   }
 
   private static Reading reading(

@@ -2,6 +2,7 @@ package io.tern.node.links;
 
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.RandomIds;
+import io.tern.node.metrics.Connector;
 import io.tern.proto.links.Link;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
@@ -81,6 +82,10 @@ record LinkDefinition(Link link, String account, String epoch, long id, long rev
 
   QueueName queue() {
     return new QueueName(account, link.getQueue());
+  }
+
+  Connector connector() {
+    return new Connector("link", "", account, name());
   }
 
   boolean isPull() {

@@ -1,6 +1,7 @@
 package io.tern.node.links;
 
 import io.tern.node.config.PeriodicTask;
+import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
@@ -15,12 +16,14 @@ import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.proto.links.UpdateLinkResult;
+import io.tern.state.QueueName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +78,7 @@ final class LinkRunner implements Tenant {
     this.directory = directory;
     this.remotes = remotes;
     this.meters = node.metrics().resources(List.of("remote", "link"), LinkLimits.METERED_LINKS);
+    node.metrics().connectors().addQueueSources(this::queueSources);
   }
 
   synchronized void start(LinkedQueues local) {
@@ -99,7 +103,14 @@ final class LinkRunner implements Tenant {
 
   @Override
   public void read() {
-    meters.show(running.values().stream().map(RunningLink::reading).toList());
+    meters.show(
+        running.values().stream().map(link -> link.reading(node.metrics().connectors())).toList());
+  }
+
+  private Map<Connector, QueueName> queueSources() {
+    return directory.links().stream()
+        .filter(link -> !link.isPull())
+        .collect(Collectors.toMap(LinkDefinition::connector, LinkDefinition::queue));
   }
 
   /** A cluster without remotes costs one look at the mirror. */

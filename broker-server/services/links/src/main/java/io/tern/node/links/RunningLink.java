@@ -2,6 +2,8 @@ package io.tern.node.links;
 
 import io.tern.node.config.WallClock;
 import io.tern.node.memory.MemoryShare;
+import io.tern.node.metrics.ConnectorMeters;
+import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
@@ -108,10 +110,14 @@ final class RunningLink {
   }
 
   /** For the thread that reads the metrics. Links in trouble are the first to get series. */
-  Reading reading() {
+  Reading reading(ConnectorMeters connectors) {
     LinkStatus status = status();
     long moved = status.getMoved() - meteredMessages;
     meteredMessages = status.getMoved();
+    connectors.add(definition.connector(), State.DELIVERED, moved);
+    if (definition.isPull()) {
+      connectors.add(definition.connector(), State.WAITING, status.getBacklog());
+    }
     boolean isLooping = status.getState() == LinkStatus.State.LOOP;
     boolean isFailing = !status.getProblem().isEmpty() && !isLooping;
     return new Reading(

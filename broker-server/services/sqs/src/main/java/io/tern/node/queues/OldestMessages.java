@@ -76,6 +76,11 @@ public final class OldestMessages {
         : queueMillis - row.visibleAtMillis();
   }
 
+  /** Another one, whose looks begin at the start of each queue. */
+  OldestMessages another() {
+    return new OldestMessages(readers, clock);
+  }
+
   /** Forgets all other queues. */
   void retain(Set<QueueId> queues) {
     first.keySet().retainAll(queues);

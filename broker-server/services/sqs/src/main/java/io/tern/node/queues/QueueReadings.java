@@ -1,7 +1,11 @@
 package io.tern.node.queues;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.metrics.Connector;
+import io.tern.node.metrics.ConnectorMeters;
+import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.metrics.GroupsReading;
+import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.QueueFlow;
 import io.tern.node.metrics.QueueMeters;
 import io.tern.node.metrics.QueueReading;
@@ -9,6 +13,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.QueueAttributes;
 import io.tern.state.queue.QueueGauge;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +36,11 @@ final class QueueReadings {
   private final OldestMessages oldest;
   private final GroupReadings groups = new GroupReadings();
   private final QueueMeters meters;
+  private final ConnectorMeters connectors;
+
+  /** Does not pass over messages that keep failing, because those expire first. */
+  private final OldestMessages firstToExpire;
+
   private final QueueObserver observer;
 
   QueueReadings(
@@ -38,14 +48,16 @@ final class QueueReadings {
       Function<PartitionId, Optional<QueueLeaderTask>> leaderTasks,
       QueueTraffic traffic,
       OldestMessages oldest,
-      QueueMeters meters,
+      NodeMetrics metrics,
       QueueObserver observer) {
     this.observer = observer;
     this.mirror = mirror;
     this.leaderTasks = leaderTasks;
     this.traffic = traffic;
     this.oldest = oldest;
-    this.meters = meters;
+    this.meters = metrics.queues();
+    this.connectors = metrics.connectors();
+    this.firstToExpire = oldest.another();
   }
 
   /** What one reading gathers. */
@@ -74,6 +86,7 @@ final class QueueReadings {
     observer.sawAll();
     traffic.retain(round.parts::contains);
     oldest.retain(round.parts);
+    firstToExpire.retain(round.parts);
     groups.retain(round.parts);
     // One tick brings all gauges of a partition up to date, for the next reading.
     round.stale.forEach((partition, queue) ->
@@ -121,7 +134,25 @@ final class QueueReadings {
     }
     if (sum != null) {
       round.readings.add(sum);
+      for (Connector connector : connectors.consumersOf(queue.name())) {
+        show(connector, queue, sum, round.filled.getOrDefault(name, List.of()));
+      }
     }
+  }
+
+  /** What happens in a connector's source queue without the connector noticing. */
+  private void show(
+      Connector connector, QueueDefinition queue, QueueReading reading, List<QueuePart> filled) {
+    connectors.add(connector, State.WAITING, reading.messages());
+    connectors.add(connector, State.FAILED, reading.flow().deadLetters());
+    connectors.add(connector, State.DISCARDED, reading.flow().expired());
+    if (reading.flow().expired() > 0) {
+      connector.logDiscarded(reading.flow().expired(), queue.name().name(), "expired");
+    }
+    long seconds =
+        QueueAttributes.number(queue.attributes(), QueueAttributes.MESSAGE_RETENTION_PERIOD);
+    filled.forEach(part ->
+        connectors.retentionRatio(connector, firstToExpire.ageSeconds(part, true, 0) / seconds));
   }
 
   private QueueReading read(

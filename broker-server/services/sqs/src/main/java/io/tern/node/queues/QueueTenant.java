@@ -35,7 +35,7 @@ public final class QueueTenant implements Tenant {
             partition -> router.term(partition).map(QueueLeaderTask::of),
             ports.traffic(),
             oldest,
-            metrics.queues(),
+            metrics,
             observer);
     metrics.gauge(MeterName.PARKED_POLLS, () -> queues.parkedPolls() + parkedAtLeaders());
   }

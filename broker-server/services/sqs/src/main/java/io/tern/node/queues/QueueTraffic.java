@@ -7,6 +7,7 @@ import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.TopicChange;
+import io.tern.state.crossing.MoveReason;
 import io.tern.state.limits.StatsLimits;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ final class QueueTraffic {
     private final AtomicLong emptyReceives = new AtomicLong();
     private final AtomicLong deleted = new AtomicLong();
     private final AtomicLong expired = new AtomicLong();
+    private final AtomicLong deadLetters = new AtomicLong();
 
     /** Readings that have ended since it was taken. Known to their thread alone. */
     private int untaken;
@@ -38,6 +40,7 @@ final class QueueTraffic {
               + emptyReceives.get()
               + deleted.get()
               + expired.get()
+              + deadLetters.get()
           == 0;
     }
 
@@ -50,7 +53,8 @@ final class QueueTraffic {
           received.getAndSet(0),
           emptyReceives.getAndSet(0),
           deleted.getAndSet(0),
-          expired.getAndSet(0));
+          expired.getAndSet(0),
+          deadLetters.getAndSet(0));
     }
   }
 
@@ -65,6 +69,9 @@ final class QueueTraffic {
         counts.sentBytes.addAndGet(stored.content().size());
       } else if (change instanceof TopicChange.NotificationStored stored) {
         counts(stored.queue()).sent.incrementAndGet();
+      } else if (change instanceof Change.MessageParked parked
+          && parked.crossing().reason() == MoveReason.DEAD_LETTER) {
+        counts(parked.queue()).deadLetters.incrementAndGet();
       }
     }
     for (int i = 0; i < asked.size(); i++) {
