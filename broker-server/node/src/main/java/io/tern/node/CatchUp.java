@@ -59,16 +59,15 @@ final class CatchUp {
     }
     // Asked first, because a replica is here before the catalogue records it.
     boolean isRebuilt = notRebuilt.get().isEmpty();
-    if (!begun.isEmpty() && !isRebuilt) {
-      var _ = timer.schedule(this::begin, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-      return;
-    }
+
     List<PartitionId> more = partitions.get().stream().filter(begun::add).toList();
     behind.addAll(more);
     more.forEach(this::pass);
-    if (more.isEmpty()) {
+    if (more.isEmpty() && isRebuilt) {
       LOG.info("caught up with the other nodes");
       done.complete(null);
+    } else if (more.isEmpty()) {
+      var _ = timer.schedule(this::begin, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -85,6 +84,9 @@ final class CatchUp {
             .whenComplete((_, failure) -> {
               // A replica that was moved away meanwhile has nothing to catch up with.
               if (failure == null || !partitions.get().contains(partition)) {
+                if (failure != null) {
+                  begun.remove(partition);
+                }
                 behind.remove(partition);
                 begin();
               } else if (!timer.isShutdown()) {

@@ -94,7 +94,7 @@ final class NodeMembers {
     Member self = config.self();
     KnownPeer here = known(peer, self);
     this.raft = raft;
-    this.notRebuilt = () -> mirror.cluster().notRebuilt(config.nodeId());
+    this.notRebuilt = () -> mirror.cluster().notRebuilt(new PeerId(peer), config.nodeId());
     this.quota = new SegmentQuota(config.streams().quota(), config.dataDirectory(), raft);
     this.segments = new SegmentMaintenance(raft, clock);
     this.introductions =

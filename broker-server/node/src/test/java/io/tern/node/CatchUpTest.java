@@ -35,14 +35,14 @@ class CatchUpTest {
 
   @Test
   void aReplacedDiskWaitsForItsReplicasAndThenForTheirData() {
-    Set<PartitionId> here = new ConcurrentSkipListSet<>(Set.of(PartitionId.CATALOGUE));
+    Set<PartitionId> here = new ConcurrentSkipListSet<>();
     CompletableFuture<Void> barrier = new CompletableFuture<>();
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       CatchUp catchUp =
           new CatchUp(
               () -> here,
               () -> Optional.of(ONE).filter(each -> !here.contains(each)),
-              each -> each.isCatalogue() ? CompletableFuture.completedFuture(null) : barrier,
+              _ -> barrier,
               List.of(),
               timer);
       catchUp.begin();

@@ -56,10 +56,13 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
   /**
    * If the node of that name has lost an earlier disk, a partition that still lacks the replica.
    */
-  public Optional<PartitionId> notRebuilt(String name) {
-    NodeDefinition self = named(name).orElse(null);
-    if (self == null
-        || self.state() != NodeState.ACTIVE
+  public Optional<PartitionId> notRebuilt(PeerId disk, String name) {
+    NodeDefinition self = membership.node(disk);
+    if (self == null) {
+      // Only a founder is called as its node. Another one does not know yet what it replaces.
+      return disk.text().equals(name) ? Optional.empty() : Optional.of(PartitionId.CATALOGUE);
+    }
+    if (self.state() != NodeState.ACTIVE
         || membership.nodes().stream().filter(node -> node.name().equals(name)).count() < 2) {
       return Optional.empty();
     }
