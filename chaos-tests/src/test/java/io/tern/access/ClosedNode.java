@@ -74,6 +74,11 @@ final class ClosedNode implements AutoCloseable {
                     owner.secret(),
                     "--log-format=json",
                     "--master-key-file=" + master.toAbsolutePath(),
+                    "--lambda-url=" + web.url(""),
+                    "--firehose-store=" + web.url(""),
+                    "--firehose-store-buckets=lake",
+                    "--delivery-access-key=node",
+                    "--delivery-secret-key=the-secret-of-the-node",
                     "--sms-url=" + web.url("/sms")));
     channel = Grpc.newChannelBuilder(address().grpc(), InsecureChannelCredentials.create()).build();
     try {
@@ -153,6 +158,28 @@ keys { account: '%1$s' id: '%2$s' user: '%2$s' secret: '%5$s' }
 """
             .formatted(account, name, allowed, resource, with(name).secret()));
     return with(name);
+  }
+
+  /** A user of the first account with these statements, in which apostrophes stand for quotes. */
+  Visitor userWith(String name, String... statements) {
+    declare(
+        """
+        policies { name: '%1$s' document: '{"Statement":[%2$s]}' }
+        users { name: '%1$s' policies: '%1$s' }
+        keys { id: '%1$s' user: '%1$s' secret: '%3$s' }
+        """
+            .formatted(name, String.join(",", statements).replace('\'', '"'), with(name).secret()));
+    return with(name);
+  }
+
+  static String statement(String effect, String action, String resource) {
+    return "{'Effect':'%s','Action':'%s','Resource':'%s'}".formatted(effect, action, resource);
+  }
+
+  /** Waits until the command prints this text for that caller, and returns all that it prints. */
+  String awaitOutput(Visitor who, String words, String text) throws IOException {
+    String[] line = signed(who, log().resolveSibling(who.key() + ".key"), words.split(" ", -1));
+    return await().atMost(WITHIN).until(() -> command(line), printed -> printed.contains(text));
   }
 
   /** A role that may do everything, for those who are named; its ARN. */

@@ -1,8 +1,16 @@
 package io.tern.access;
 
+import static io.tern.access.ClosedNode.policy;
+import static io.tern.access.ClosedNode.statement;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.functions.Lambda;
+import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.webhooks.WebhooksGrpc;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +39,144 @@ class DeliveryStreamAccessTest {
         .hasMessageContaining("kinesis:GetRecords");
     assertThatThrownBy(() -> create(user, "wages", stream + "/" + stream, PLACEHOLDER, ""))
         .isInstanceOf(InvalidArgumentException.class);
+  }
+
+  @Test
+  void anotherAccountReadsOnlyWhileTheStreamsPolicyAllowsIt() throws IOException {
+    String stream = owner.stream("hose_shared");
+    Visitor partner = node.user(ClosedNode.B, "hose_partner", "*", List.of("*"));
+    share(stream, "arn:aws:iam::" + ClosedNode.B + ":user/hose_partner");
+    create(partner, "copy", stream, PLACEHOLDER, "copy/");
+    owner.put(stream, "first");
+    awaitObject("copy/", "first");
+
+    owner.kinesis().deleteResourcePolicy(r -> r.resourceARN(stream));
+    owner.put(stream, "second");
+    node.awaitOutput(partner, "firehose describe copy", "no resource-based policy allows");
+    node.logLine("WARN", "hose_shared", "Access is denied");
+    assertThat(node.web.bodiesUnder("/lake/copy/")).containsExactly("first");
+
+    share(stream, ClosedNode.B);
+    awaitObject("copy/", "second");
+  }
+
+  @Test
+  void aRemovedAccountsDeliveryStreamsAndWebhooksStop() {
+    String account = "333333333333";
+    String file = "whole: true file_name: 'hose' declaration { %s }";
+    Visitor leaver = node.with("hose_leaver");
+    String declared =
+        "accounts { id: '%1$s' } users { account: '%1$s' name: 'u' policies: 'TernFullAccess' } keys { account: '%1$s' id: '%2$s' user: 'u' secret: '%3$s' }"
+            .formatted(account, leaver.key(), leaver.secret());
+    node.owner.grpc(AccessGrpc.getApplyAccessMethod(), file.formatted(declared)).done();
+    String stream = owner.stream("hose_left");
+    share(stream, account);
+    create(leaver, "left", stream, PLACEHOLDER, "left/");
+    String queue = Lambda.at(node.address().endpoint(), leaver.credentials()).queue("left");
+    leaver
+        .grpc(
+            WebhooksGrpc.getCreateWebhookMethod(),
+            "name: 'left' token: '%s' settings { target_arn: '%s' }"
+                .formatted(leaver.secret(), queue.replace(ClosedNode.A, account)))
+        .done();
+
+    node.owner.grpc(AccessGrpc.getApplyAccessMethod(), file.formatted("")).done();
+    owner.put(stream, "late");
+
+    node.logLine("hose_left", account + " has been removed");
+    assertThat(node.web.bodiesUnder("/lake/left/")).isEmpty();
+    HttpResponse<String> answer =
+        node.send(
+            HttpRequest.newBuilder(node.address().endpoint().resolve("/hooks/" + account + "/left"))
+                .header("Authorization", "Bearer " + leaver.secret())
+                .POST(HttpRequest.BodyPublishers.ofString("tea")));
+    assertThat(answer.statusCode()).isEqualTo(403);
+    assertThat(answer.body()).contains("has been removed");
+  }
+
+  @Test
+  void aRoleThatExistsMustBePassedAndThenDecides() throws IOException {
+    String stream = owner.stream("hose_role");
+    String role = role("kinesis:*", "firehose");
+    Visitor user = node.user(ClosedNode.A, "hose_deployer", "*", List.of("firehose:*"));
+    assertThatThrownBy(() -> create(user, "role", stream, role, "role/"))
+        .hasMessageContaining("iam:PassRole");
+
+    node.user(ClosedNode.A, "hose_deployer", "*", List.of("firehose:*", "iam:PassRole"));
+    create(user, "role", stream, role, "role/");
+    owner.put(stream, "tea");
+    node.awaitOutput(user, "firehose describe role", "s3:PutObject");
+    role("s3:*", "firehose");
+    node.awaitOutput(user, "firehose describe role", "kinesis:GetRecords");
+    role("*", "lambda");
+    node.awaitOutput(user, "firehose describe role", "trust policy");
+    assertThatThrownBy(() -> create(user, "role2", stream, role, ""))
+        .isInstanceOf(InvalidArgumentException.class);
+    assertThat(node.web.bodiesUnder("/lake/role/")).isEmpty();
+
+    role("*", "firehose");
+    awaitObject("role/", "tea");
+    node.owner
+        .call(
+            "iam DetachRolePolicy",
+            "RoleName=hose",
+            "PolicyArn=arn:aws:iam::" + ClosedNode.A + ":policy/hose")
+        .done();
+    node.owner.call("iam DeleteRole", "RoleName=hose").done();
+    node.awaitOutput(user, "firehose describe role", "has been deleted");
+  }
+
+  @Test
+  void aPlaceholderOutlastsItsAuthorsPermissionsAndALaterRoleOfItsName() {
+    String stream = owner.stream("hose_lasting");
+    create(
+        node.user(ClosedNode.A, "hose_author", "*", List.of("*")),
+        "lasting",
+        stream,
+        ClosedNode.ROLES + "hose_later",
+        "lasting/");
+
+    node.user(ClosedNode.A, "hose_author", "*", List.of());
+    node.role("hose_later", "{'Service':'lambda.amazonaws.com'}");
+    owner.put(stream, "tea");
+
+    awaitObject("lasting/", "tea");
+  }
+
+  @Test
+  void aDenyOnObjectsHoldsHoweverThePrefixIsWritten() {
+    String stream = owner.stream("hose_teams");
+    Visitor user =
+        node.userWith(
+            "hose_team",
+            statement("Allow", "firehose:*", "*"),
+            statement("Allow", "kinesis:*", "*"),
+            statement("Deny", "s3:*", "arn:aws:s3:::lake/theirs/*"));
+
+    for (String prefix : List.of("theirs/", "/theirs/", "!{timestamp:'theirs'}/")) {
+      assertThatThrownBy(() -> create(user, "team", stream, PLACEHOLDER, prefix))
+          .hasMessageContaining("s3:PutObject");
+    }
+    create(user, "team", stream, PLACEHOLDER, "mine/");
+  }
+
+  private String role(String action, String trusted) {
+    node.declare(
+        "policies { name: 'hose' document: '{\"Statement\":%s}' } roles { name: 'hose' policies: 'hose' trust: '%s' }"
+            .formatted(
+                statement("Allow", action, "*").replace('\'', '"'),
+                policy("Allow", "sts:AssumeRole", "{'Service':'" + trusted + ".amazonaws.com'}")));
+    return ClosedNode.ROLES + "hose";
+  }
+
+  private void share(String stream, String whom) {
+    String policy =
+        policy("Allow", "kinesis:GetRecords", "{'AWS':'" + whom + "'}").replace("*", stream);
+    owner.kinesis().putResourcePolicy(r -> r.resourceARN(stream).policy(policy));
+  }
+
+  private void awaitObject(String prefix, String content) {
+    Lambda.until(() -> node.web.bodiesUnder("/lake/" + prefix).contains(content));
   }
 
   private void create(Visitor who, String name, String stream, String role, String prefix) {

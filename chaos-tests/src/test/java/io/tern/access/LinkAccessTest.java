@@ -1,5 +1,6 @@
 package io.tern.access;
 
+import static io.tern.access.ClosedNode.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,5 +87,24 @@ class LinkAccessTest {
         .untilAsserted(() ->
             assertThat(node.owner.call("sqs ReceiveMessage", "QueueUrl=" + target).get("Body"))
                 .contains(own.get("topic")));
+  }
+
+  @Test
+  void aLinkWaitsWhileItsQueueDeniesIt() throws IOException {
+    Things things = new Things(node.owner, "link-denied");
+    String link = things.get("link");
+
+    things.queuePolicy(policy("Deny", "sqs:ReceiveMessage", "'*'"));
+    things.call("sqs SendMessage QueueUrl={queue} MessageBody=tea").done();
+    node.logLine(link, "FAILING", "explicit deny");
+    assertThat(things.call("sqs ReceiveMessage QueueUrl={other-queue}").text())
+        .doesNotContain("<Body>");
+    assertThat(node.tern("link", "resume", link)).contains("not authorized");
+
+    things.queuePolicy(policy("Deny", "sqs:PurgeQueue", "'*'"));
+    assertThat(node.tern("link", "wait", link)).contains("is empty");
+    assertThat(things.call("sqs ReceiveMessage QueueUrl={other-queue}").get("Body"))
+        .isEqualTo("tea");
+    assertThat(node.tern("link", "delete", link)).contains("is deleted");
   }
 }

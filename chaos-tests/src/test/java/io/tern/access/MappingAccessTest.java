@@ -1,9 +1,13 @@
 package io.tern.access;
 
+import static io.tern.access.ClosedNode.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.functions.FunctionServer;
 import io.tern.functions.Lambda;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +23,7 @@ import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 @ExtendWith(SharedNode.class)
 class MappingAccessTest {
   private static final String CREATE = "lambda:CreateEventSourceMapping";
+  private static final String INVOKE = "lambda:InvokeFunction";
   private static final String UPDATE = "lambda:UpdateEventSourceMapping";
 
   private final ClosedNode node;
@@ -106,6 +111,89 @@ class MappingAccessTest {
     assertThatExceptionOfType(ResourceNotFoundException.class)
         .isThrownBy(() -> stranger.api().deleteEventSourceMapping(r -> r.uuid(uuid)));
     denied(() -> stranger.api().listTags(r -> r.resource(arn)), "lambda:ListTags");
+  }
+
+  @Test
+  void theFunctionThatWillBeCalledIsChecked() {
+    String payout = "arn:aws:lambda:us-east-1:" + ClosedNode.A + ":function:payout";
+    String queue = owner.queue("payout_queue");
+    Visitor limited =
+        node.userWith(
+            "payout_mapper", statement("Allow", "*", "*"), statement("Deny", INVOKE, payout));
+    Lambda user = as(limited);
+    Lambda stranger = as(node.user(ClosedNode.B, "payout_stranger", "*", List.of("*")));
+    String theirs = stranger.queue("payout_queue").replace(ClosedNode.A, ClosedNode.B);
+
+    for (String name :
+        List.of(
+            "payout",
+            "payout:$LATEST",
+            payout.replace("us-east-1", "eu-west-1"),
+            payout.replace(":aws:", ":aws-cn:"),
+            payout.replace(ClosedNode.A, "123456789012"))) {
+      denied(() -> user.map(queue, name, _ -> {}), INVOKE);
+      denied(() -> stranger.map(theirs, name, _ -> {}), INVOKE);
+    }
+    String uuid = owner.map(queue, payout, r -> r.enabled(false));
+    denied(() -> user.api().updateEventSourceMapping(r -> r.uuid(uuid).enabled(true)), INVOKE);
+    Things things = new Things(node.owner, "payout");
+    String subscribe = "sns Subscribe TopicArn={topic} Protocol=lambda Endpoint=" + payout;
+    things.call(limited, subscribe).refused();
+    things.call(limited, subscribe + "-other").done();
+  }
+
+  @Test
+  void aMappingWaitsWhileItsAuthorIsDenied() throws IOException {
+    String queue = owner.queue("withdrawn_queue");
+    String stream = owner.stream("withdrawn_stream");
+    String all = statement("Allow", "*", "*");
+    String onlyFromHere =
+        "{'Effect':'Deny','Action':'*','Resource':'*','Condition':{'NotIpAddress':{'aws:SourceIp':'127.0.0.0/8'}}}";
+    Lambda user = as(node.userWith("withdrawn_mapper", all, onlyFromHere));
+    String ofQueue = user.map(queue, node.web.url("/withdrawn/queue"), _ -> {});
+    String ofStream = user.map(stream, node.web.url("/withdrawn/stream"), _ -> {});
+
+    node.userWith("withdrawn_mapper", all, statement("Deny", "*", "arn:aws:*:*:*:*withdrawn_*"));
+    owner.send(queue, "tea");
+    owner.put(stream, "tea");
+    node.awaitOutput(node.owner, "mapping describe " + ofQueue, "explicit deny");
+    node.logLine("WARN", "withdrawn_stream", "explicit deny");
+    assertThat(owner.api().getEventSourceMapping(r -> r.uuid(ofStream)).lastProcessingResult())
+        .startsWith("PROBLEM: Access is denied");
+    assertThat(node.web.bodiesUnder("/withdrawn/")).isEmpty();
+
+    node.userWith("withdrawn_mapper", all, onlyFromHere);
+    assertThat(node.web.next("/withdrawn/queue").body()).contains("tea");
+    assertThat(node.web.next("/withdrawn/stream").body()).contains("dGVh", ":role/TernMapping");
+  }
+
+  @Test
+  void aFunctionsResponseIsShownOnlyToReadersOfTheSource() throws IOException {
+    String queue = owner.queue("quoted_queue");
+    String stream = owner.stream("quoted_stream");
+    owner.send(queue, "card-4711");
+    owner.put(stream, "card-4711");
+    Visitor viewer =
+        node.user(ClosedNode.A, "quote_viewer", "*", List.of("lambda:*", "tern:Describe*"));
+    try (FunctionServer functions = new FunctionServer()) {
+      String echo =
+          functions.define(
+              "echo", event -> new FunctionServer.Response(500, "", event.bodies().getFirst()));
+      for (String source : List.of(queue, stream)) {
+        String uuid = owner.map(source, echo, _ -> {});
+
+        node.awaitOutput(node.owner, "mapping describe " + uuid, "card-4711");
+        assertThat(node.awaitOutput(viewer, "mapping describe " + uuid, "answered 500"))
+            .doesNotContain("card-4711");
+        assertThat(node.logLine(source.equals(queue) ? uuid : "quoted_stream", "answered 500"))
+            .doesNotContain("card-4711");
+
+        String arn =
+            owner.api().deleteEventSourceMapping(r -> r.uuid(uuid)).eventSourceMappingArn();
+        assertThatThrownBy(() -> owner.api().listTags(r -> r.resource(arn)))
+            .hasMessageContaining("Event source mapping not found: " + arn);
+      }
+    }
   }
 
   private void needsExactly(String name, List<String> actions, Consumer<Lambda> call) {

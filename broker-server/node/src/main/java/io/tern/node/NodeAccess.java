@@ -13,11 +13,13 @@ import io.tern.node.access.RootKeys;
 import io.tern.node.access.SessionTokens;
 import io.tern.node.access.WebIdentities;
 import io.tern.node.access.WebhookIdentities;
+import io.tern.node.api.ConnectorAccess;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.AccessConfig;
+import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
@@ -139,6 +141,12 @@ final class NodeAccess {
 
   DeliveryPermissions deliveries() {
     return deliveries;
+  }
+
+  ConnectorAccess connectors(QueueDirectory queues) {
+    DeliveryConfig.Functions functions = config.delivery().functions();
+    return new ConnectorAccess(
+        directory, authorizer, queues, functions == null ? "" : functions.url(), clock);
   }
 
   WebhookIdentities webhooks(NodeContext node) {

@@ -110,7 +110,7 @@ final class Services implements AutoCloseable {
     services.add(kinesis);
     applications = new Applications(kinesis.streams());
     services.add(firehose);
-    lambda = new LambdaService(node, sqs, kinesis.streams(), this::resolvers);
+    lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
     services.add(new WebhookService(node, access.webhooks(node)));
     services.add(new CloudWatchService());
@@ -119,6 +119,7 @@ final class Services implements AutoCloseable {
       services.add(factory.create(node));
     }
     all = List.copyOf(services);
+    node.connectors().resolveWith(resolvers());
     all.forEach(Service::checkLimits);
     all.forEach(service -> service.registerMetrics(node.metrics()));
   }
@@ -203,7 +204,7 @@ final class Services implements AutoCloseable {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
     handlers.and(applications.operations(authorizer));
-    handlers.and(links.start(sqs.queues(), authorizer, clusterKey));
+    handlers.and(links.start(sqs.queues(), clusterKey));
     lambda.sendWith(handlers);
     return handlers.guarded(authorizer::admit).audited(authorizer::auditedArn);
   }

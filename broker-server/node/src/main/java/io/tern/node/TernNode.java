@@ -68,10 +68,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The whole node, wired by hand: disk and replication first, then partitions and their tenants,
- * then the ports.
- */
+/** The node, wired by hand: disk and replication, then partitions and tenants, then ports. */
 public final class TernNode {
   private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
 
@@ -194,6 +191,7 @@ public final class TernNode {
             threads.scans(),
             partition -> Optional.of(partition).filter(this::hosts).map(this::rows),
             vertx,
+            access.connectors(directory),
             testMode.clock()),
         new Services.Parts(
             access,

@@ -96,6 +96,15 @@ public final class WebReceiver implements AutoCloseable {
     }
   }
 
+  /** The bodies that nobody has read of all paths that begin so, as of the objects in a bucket. */
+  public List<String> bodiesUnder(String prefix) {
+    return requests.entrySet().stream()
+        .filter(path -> path.getKey().startsWith(prefix))
+        .flatMap(path -> path.getValue().stream())
+        .map(Request::body)
+        .toList();
+  }
+
   /** How many requests to the path are here that nobody has read. */
   int waiting(String path) {
     return queue(path).size();
@@ -117,6 +126,9 @@ public final class WebReceiver implements AutoCloseable {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       queue(path).add(new Request(exchange.getRequestMethod(), exchange.getRequestHeaders(), body));
       int status = statusFor(path);
+      if (exchange.getRequestMethod().equals("PUT")) {
+        exchange.getResponseHeaders().add("ETag", "\"stored\"");
+      }
       if (status / 100 == 3) {
         exchange.getResponseHeaders().add("Location", url(path + "/elsewhere"));
       }

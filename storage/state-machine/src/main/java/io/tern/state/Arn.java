@@ -139,7 +139,8 @@ public final class Arn {
     return START + partition + ":" + service + ":" + region + ":" + account + ":" + resource;
   }
 
-  private static String partitionOf(String region) {
+  /** The part of the world that a region is in. */
+  public static String partitionOf(String region) {
     if (region.startsWith("cn-")) {
       return "aws-cn";
     }

@@ -174,6 +174,15 @@ public final class AccessDirectory {
     };
   }
 
+  /** The users and roles of an account. */
+  Stream<PolicyHolder> holders(String account) {
+    return Stream.of(ResourceKind.USER, ResourceKind.ROLE)
+        .flatMap(mirror.resources()::all)
+        .map(ResourceDefinition::key)
+        .filter(key -> key.account().equals(account))
+        .flatMap(key -> now().holder(key).stream());
+  }
+
   private AccessSnapshot now() {
     long changes = mirror.resources().accessChanges();
     AccessSnapshot known = book;

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param policy that of the resource, as it is stored; null when it has none
  * @param tags those of the resource
  * @param facts what conditions compare of the request, by key in lower case
+ * @param isInEveryRegion whether it is the same resource whatever region its ARN names
  */
 public record AccessRequest(
     String action,
@@ -29,9 +30,21 @@ public record AccessRequest(
     String owner,
     @Nullable String policy,
     Map<String, String> tags,
-    Map<String, List<String>> facts) {
+    Map<String, List<String>> facts,
+    boolean isInEveryRegion) {
   private static final String APPLICATION = "app/";
   private static final Pattern ENDPOINT = Pattern.compile("endpoint/([^/]*/[^/]*)/[^/]*");
+
+  /** About a queue, or about a resource of one region. */
+  public AccessRequest(
+      String action,
+      String resource,
+      String owner,
+      @Nullable String policy,
+      Map<String, String> tags,
+      Map<String, List<String>> facts) {
+    this(action, resource, owner, policy, tags, facts, action.startsWith("sqs:"));
+  }
 
   /** About what has neither a policy nor tags. */
   public static AccessRequest of(String action, String resource, String owner) {
@@ -105,6 +118,6 @@ public record AccessRequest(
     }
     Map<String, List<String>> all = new HashMap<>(facts);
     all.putAll(known);
-    return new AccessRequest(action, resource, owner, policy, tags, all);
+    return new AccessRequest(action, resource, owner, policy, tags, all, isInEveryRegion);
   }
 }

@@ -114,7 +114,7 @@ final class AccessSnapshot {
     return holder(AccessNames.of(ResourceKind.ROLE, account, name));
   }
 
-  private Optional<PolicyHolder> holder(ResourceKey key) {
+  Optional<PolicyHolder> holder(ResourceKey key) {
     PolicyHolder known = holders.get(key);
     if (known != null) {
       return Optional.of(known);

@@ -205,7 +205,7 @@ public final class Authorizer {
               isLookedAt.setPlain(true);
               return facts.apply(key);
             },
-            isOfQueues(accessRequest.action()));
+            accessRequest.isInEveryRegion());
     PolicyHolder holder = proof.holder();
 
     Verdict verdict =

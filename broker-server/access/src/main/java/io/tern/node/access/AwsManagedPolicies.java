@@ -53,6 +53,9 @@ public final class AwsManagedPolicies {
           Map.entry("AmazonKinesisFullAccess", allow("kinesis:*")),
           Map.entry(
               "AmazonKinesisReadOnlyAccess", allow("kinesis:Get* kinesis:List* kinesis:Describe*")),
+          Map.entry("AmazonS3FullAccess", allow("s3:*")),
+          Map.entry("AWSLambdaExecute", allow("s3:PutObject")),
+          Map.entry("service-role/AWSLambdaRole", allow("lambda:InvokeFunction")),
           Map.entry("AWSLambda_FullAccess", allow("lambda:*")),
           Map.entry("AWSLambda_ReadOnlyAccess", allow("lambda:Get* lambda:List*")),
           Map.entry("AmazonKinesisFirehoseFullAccess", allow("firehose:*")),

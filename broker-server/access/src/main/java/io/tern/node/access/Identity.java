@@ -146,7 +146,7 @@ public final class Identity {
   }
 
   /** Whether the caller proved to have an access key; an open cluster does not check. */
-  boolean isAuthenticated() {
+  public boolean isAuthenticated() {
     return proof.key() != null;
   }
 

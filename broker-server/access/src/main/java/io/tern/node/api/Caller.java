@@ -1,6 +1,7 @@
 package io.tern.node.api;
 
 import io.tern.node.access.Identity;
+import io.tern.node.access.ServiceIdentities;
 import io.tern.node.tracing.RequestTrace;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -25,6 +26,18 @@ public record Caller(
     boolean userAgentAcceptsHtml,
     Executor home,
     CompletableFuture<Void> gone) {
+
+  /** One of the node's services; see {@link ServiceIdentities}. */
+  public static Caller ofService(String name, String account, String region) {
+    return new Caller(
+        ServiceIdentities.of(name, account, region),
+        "",
+        null,
+        RequestTrace.NONE,
+        false,
+        Thread::startVirtualThread,
+        new CompletableFuture<>());
+  }
 
   /** What receivers see as the sender of a message. */
   public String senderId() {

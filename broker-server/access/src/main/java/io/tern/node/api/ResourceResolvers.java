@@ -16,7 +16,11 @@ public record ResourceResolvers(Map<String, ResourceResolver> byService) {
   private static final ResourceResolver MISSING = (_, _, _) -> Resources.UNRECOGNIZED;
 
   ResourceResolver of(Right right) {
-    return byService.getOrDefault(right.service(), MISSING);
+    return of(right.service());
+  }
+
+  ResourceResolver of(String service) {
+    return byService.getOrDefault(service, MISSING);
   }
 
   /** See {@link ResourceResolver#byArn}. */

@@ -3,10 +3,8 @@ package io.tern.node.outbound;
 import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig.Functions;
 import io.tern.node.config.WallClock;
-import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FunctionRequests {
   private static final String INVOKE = "/2015-03-31/functions/{function}/invocations";
-  private static final int NAME_PART = 1;
-  private static final int QUALIFIER_PART = 2;
 
   private final Template url;
   private final @Nullable CredentialsSource credentials;
@@ -49,19 +45,18 @@ public final class FunctionRequests {
    * @throws IllegalArgumentException if the function has no URL
    */
   public WebExchange.Request request(String function, Map<String, String> headers, Bytes payload) {
-    Arn arn = Arn.split(function).orElse(null);
-    List<String> pieces = arn == null ? List.of() : arn.resourcePieces();
-    if (arn == null || pieces.size() <= NAME_PART || pieces.get(NAME_PART).isEmpty()) {
+    FunctionArn arn = FunctionArn.parse(function).orElse(null);
+    if (arn == null) {
       throw new IllegalArgumentException("'" + function + "' is not the ARN of a function");
     }
     Map<String, String> values =
         Map.of(
-            "function", pieces.get(NAME_PART),
-            "qualifier", pieces.size() > QUALIFIER_PART ? pieces.get(QUALIFIER_PART) : "$LATEST",
+            "function", arn.name(),
+            "qualifier", arn.qualifier().isEmpty() ? FunctionArn.LATEST : arn.qualifier(),
             "account", arn.account(),
             "region", arn.region());
     WebAddress address =
-        WebAddress.parse(url.fill(values, Template.Escape.URL) + qualifier(pieces))
+        WebAddress.parse(url.fill(values, Template.Escape.URL) + qualifier(arn))
             .orElseThrow(
                 () -> new IllegalArgumentException("cannot build a URL for '" + function + "'"));
     Map<String, String> all = new LinkedHashMap<>(headers);
@@ -77,7 +72,7 @@ public final class FunctionRequests {
       String function,
       WebExchange.Request request,
       Function<WebExchange.Request, CompletableFuture<WebExchange.Answer>> sender) {
-    String region = Arn.split(function).map(Arn::region).orElse("");
+    String region = FunctionArn.parse(function).map(FunctionArn::region).orElse("");
     return AwsSignature.send(
         request,
         credentials,
@@ -85,10 +80,10 @@ public final class FunctionRequests {
         sender);
   }
 
-  private String qualifier(List<String> pieces) {
+  private String qualifier(FunctionArn arn) {
     boolean isOwnUrl = !url.text().endsWith(INVOKE);
-    return isOwnUrl || pieces.size() <= QUALIFIER_PART
+    return isOwnUrl || arn.qualifier().isEmpty()
         ? ""
-        : "?Qualifier=" + Template.Escape.URL.apply(pieces.get(QUALIFIER_PART));
+        : "?Qualifier=" + Template.Escape.URL.apply(arn.qualifier());
   }
 }

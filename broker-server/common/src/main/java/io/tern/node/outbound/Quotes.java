@@ -1,5 +1,7 @@
 package io.tern.node.outbound;
 
+import io.tern.proto.console.ReaderStats;
+
 /**
  * Marks the part of an error text that comes from a function or an endpoint. It may repeat a
  * message, so it is left out of the log and shown only to those who may read the source.
@@ -18,5 +20,10 @@ public final class Quotes {
   public static String removed(String text) {
     int mark = text.indexOf(MARK);
     return mark < 0 ? text : text.substring(0, mark);
+  }
+
+  /** The statistics for somebody who may not read the source. */
+  public static ReaderStats removed(ReaderStats stats) {
+    return stats.toBuilder().setLastError(removed(stats.getLastError())).build();
   }
 }

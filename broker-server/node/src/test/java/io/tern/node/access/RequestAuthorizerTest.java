@@ -202,11 +202,18 @@ class RequestAuthorizerTest {
         news,
         queues ->
             Map.of(
-                "sqs", new QueueResolver(queues),
-                "sns", new TopicResolver(queues),
-                // Subscribe asks whether its endpoint is a delivery stream; none here is.
-                "firehose", (_, _, _) -> Resources.NONE,
-                "sts", new RoleResolver(access.directory())));
+                "sqs",
+                new QueueResolver(queues),
+                "sns",
+                new TopicResolver(queues),
+                // Subscribe asks whether its endpoint is a delivery stream or a function; none here
+                // is.
+                "firehose",
+                (_, _, _) -> Resources.NONE,
+                "lambda",
+                (_, _, _) -> Resources.NONE,
+                "sts",
+                new RoleResolver(access.directory())));
   }
 
   private static void cutOff() {

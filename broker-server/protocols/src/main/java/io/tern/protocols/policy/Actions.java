@@ -48,12 +48,14 @@ public final class Actions {
   private static final String BATCH = "batch";
 
   /**
-   * These are not in the descriptions: one is a page, and the others need no access key or
-   * permission.
+   * These are not in the descriptions: one is a page, two are for connectors, and the others need
+   * no access key or permission.
    */
   private static final List<String> UNDESCRIBED =
       List.of(
           "tern:ReadMetrics",
+          "iam:PassRole",
+          "s3:PutObject",
           "sts:AssumeRoleWithWebIdentity",
           "sts:GetCallerIdentity",
           "sts:GetSessionToken");

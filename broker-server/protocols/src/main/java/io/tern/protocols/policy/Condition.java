@@ -72,10 +72,14 @@ record Condition(
   /**
    * Whether it holds.
    *
-   * @param otherwise what is said of values that are too long to be compared in no time
+   * @param otherwise what is said of values that are unknown, or too long to be compared in no time
    */
   boolean holds(Asked asked, boolean otherwise) {
     List<String> found = asked.fact(key);
+    if (found instanceof UnknownFact unknown
+        && (unknown.isTrusted() || operator != Operator.NULL)) {
+      return otherwise != unknown.isTrusted();
+    }
     if (operator == Operator.NULL) {
       return test.fits(found.isEmpty() ? "" : found.getFirst(), asked);
     }

@@ -1,6 +1,7 @@
 package io.tern.node.service;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.api.ConnectorAccess;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  * @param scans for reading rows from disk
  * @param replicas the rows of this node's replica of a partition, if it has one; it may be behind
  * @param vertx for requests to external servers
+ * @param connectors says what work may be done without a request
  * @param clock tests can advance it in test mode; see {@link WallClock#real}
  */
 public record NodeContext(
@@ -41,6 +43,7 @@ public record NodeContext(
     ScanPool scans,
     Function<PartitionId, Optional<MessageReader>> replicas,
     Vertx vertx,
+    ConnectorAccess connectors,
     WallClock clock) {
 
   /** The catalogue as this node knows it. */

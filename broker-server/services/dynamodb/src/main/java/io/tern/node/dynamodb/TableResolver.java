@@ -1,5 +1,6 @@
 package io.tern.node.dynamodb;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
@@ -14,22 +15,22 @@ import io.tern.proto.dynamodb.ScanRequest;
 import io.tern.proto.dynamodb.TransactWriteItem;
 import io.tern.proto.dynamodb.TransactWriteItemsRequest;
 import io.tern.protocols.Needs.Right;
+import io.tern.protocols.policy.UnknownFact;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Finds the tables or the index that a request is about, for the permission check. */
 record TableResolver(TableDirectory directory) implements ResourceResolver {
   private static final String INDEX = "/index/";
 
-  /**
-   * Tern has no permissions for single items or attributes. Policies limit them with ForAllValues,
-   * which holds for an absent key, so these keys get a value that no such policy allows.
-   */
-  private static final Map<String, List<String>> UNSUPPORTED_KEYS =
-      Map.of("dynamodb:leadingkeys", List.of("\0"), "dynamodb:attributes", List.of("\0"));
+  /** Tern has no permissions for single items or attributes. */
+  private static final List<String> ITEM_KEYS =
+      List.of("dynamodb:leadingkeys", "dynamodb:firstpartitionkeyvalues", "dynamodb:attributes");
 
   /** Waits for the mirror as the operations do, so that both see the same table and tags. */
   @Override
@@ -49,7 +50,8 @@ record TableResolver(TableDirectory directory) implements ResourceResolver {
         .upToDate(caller.home())
         .thenApply(_ -> {
           List<AccessRequest> needed = new ArrayList<>();
-          names.forEach(name -> needed.add(about(right.action(), name, indexOf(request))));
+          names.forEach(name ->
+              needed.add(about(right.action(), name, indexOf(request)).with(parameters(request))));
           if (request instanceof CreateTableRequest create && create.getTagsCount() > 0) {
             needed.add(about("dynamodb:TagResource", names.getFirst(), ""));
           }
@@ -97,6 +99,32 @@ record TableResolver(TableDirectory directory) implements ResourceResolver {
         name.account(),
         null,
         directory.known(name).map(Table::tags).orElse(Map.of()),
-        UNSUPPORTED_KEYS);
+        itemKeys(action));
+  }
+
+  /**
+   * A Deny of some items denies all. An Allow of some, whose ForAllValues would hold for an absent
+   * key, allows neither items nor anything else.
+   */
+  private static Map<String, List<String>> itemKeys(String action) {
+    boolean isAboutItems =
+        action.endsWith("Item") || action.endsWith(":Query") || action.endsWith(":Scan");
+    List<String> values = isAboutItems ? UnknownFact.UNSUPPORTED : List.of("\0");
+    return ITEM_KEYS.stream().collect(Collectors.toMap(key -> key, _ -> values));
+  }
+
+  /** The condition keys that repeat a parameter of the request. */
+  private static Map<String, List<String>> parameters(Message request) {
+    Map<String, List<String>> facts = new HashMap<>();
+    for (String name : List.of("select", "return_values", "return_consumed_capacity")) {
+      FieldDescriptor field = request.getDescriptorForType().findFieldByName(name);
+      if (field != null && request.getField(field) instanceof String value && !value.isEmpty()) {
+        facts.put("dynamodb:" + name.replace("_", ""), List.of(value));
+      }
+    }
+    if (request instanceof TransactWriteItemsRequest) {
+      facts.put("dynamodb:enclosingoperation", List.of("TransactWriteItems"));
+    }
+    return facts;
   }
 }

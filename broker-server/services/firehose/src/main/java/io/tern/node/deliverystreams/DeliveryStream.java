@@ -7,6 +7,7 @@ import io.tern.proto.deliverystreams.Destination;
 import io.tern.proto.firehose.BufferingHints;
 import io.tern.proto.firehose.HttpEndpointBufferingHints;
 import io.tern.proto.firehose.ProcessingConfiguration;
+import io.tern.proto.firehose.Processor;
 import io.tern.proto.firehose.ProcessorParameter;
 import io.tern.proto.firehose.SearchBufferingHints;
 import io.tern.topics.policy.Endpoints;
@@ -125,15 +126,20 @@ public record DeliveryStream(
     return Endpoints.shown(url).split("\\?", 2)[0];
   }
 
-  /** The function that transforms its records. */
-  public Optional<String> functionArn() {
+  /** Those that are enabled. */
+  public Stream<Processor> processors() {
     Destination to = destination();
     return Stream.of(
             to.getS3().getProcessingConfiguration(),
             to.getHttp().getProcessingConfiguration(),
             to.getSearch().getProcessingConfiguration())
         .filter(ProcessingConfiguration::getEnabled)
-        .flatMap(processing -> processing.getProcessorsList().stream())
+        .flatMap(processing -> processing.getProcessorsList().stream());
+  }
+
+  /** The function that transforms its records. */
+  public Optional<String> functionArn() {
+    return processors()
         .flatMap(processor -> processor.getParametersList().stream())
         .filter(parameter -> parameter.getParameterName().equals("LambdaArn"))
         .map(ProcessorParameter::getParameterValue)

@@ -33,19 +33,27 @@ final class BatchDelivery implements RecordOutput {
   private final Plan plan;
   private final Clients clients;
   private final Spool spool;
+  private final ObjectAccess access;
   private final ObjectNames names;
   private final ErrorOutput errors;
   private final SourceOutcomes outcomes = new SourceOutcomes();
   private final Partitions objects;
   private final @Nullable EndpointDelivery toEndpoint;
 
-  BatchDelivery(DeliveryStream stream, Batch batch, Plan plan, Clients clients, Spool spool)
+  BatchDelivery(
+      DeliveryStream stream,
+      Batch batch,
+      Plan plan,
+      Clients clients,
+      Spool spool,
+      ObjectAccess access)
       throws IOException {
     this.stream = stream;
     this.batch = batch;
     this.plan = plan;
     this.clients = clients;
     this.spool = spool;
+    this.access = access;
     this.names = new ObjectNames(stream.name().name(), batch, plan.zone());
     this.errors = new ErrorOutput(spool, clients.clock(), outcomes);
     this.objects = new Partitions("records", plan.location(), names, spool, errors);
@@ -127,11 +135,13 @@ final class BatchDelivery implements RecordOutput {
   private void upload(List<Upload> uploads)
       throws IOException, DeliveryFailure, InterruptedException {
     for (int failures = 1; !uploads.isEmpty(); failures++) {
-      Optional<IOException> failure = Upload.attempt(uploads, clients);
+      Optional<String> refusal = access.refusal(uploads.stream().map(Upload::permission).toList());
+      Optional<String> failure =
+          refusal.isPresent() ? refusal : Upload.attempt(uploads, clients).map(Egress::reason);
       if (failure.isEmpty()) {
         return;
       }
-      backOff(Egress.reason(failure.get()), failures, DestinationLimits.LONGEST_STORE_PAUSE_MILLIS);
+      backOff(failure.get(), failures, DestinationLimits.LONGEST_STORE_PAUSE_MILLIS);
     }
   }
 

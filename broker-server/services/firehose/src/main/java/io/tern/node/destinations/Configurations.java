@@ -128,6 +128,7 @@ final class Configurations {
 
   private static S3DestinationConfiguration plain(ExtendedS3DestinationConfiguration s3) {
     return S3DestinationConfiguration.newBuilder()
+        .setRoleArn(s3.getRoleArn())
         .setBucketArn(s3.getBucketArn())
         .setPrefix(s3.getPrefix())
         .setErrorOutputPrefix(s3.getErrorOutputPrefix())

@@ -1,5 +1,6 @@
 package io.tern.node.destinations;
 
+import io.tern.node.api.Permission;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.jq.JqQuery;
@@ -16,8 +17,12 @@ import io.tern.state.Arn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /** Checks the destinations of delivery streams, and delivers their batches. */
 public final class Destinations implements AutoCloseable {
@@ -76,6 +81,17 @@ public final class Destinations implements AutoCloseable {
     }
   }
 
+  /** Samples of the objects that a valid destination writes. It may block. */
+  public List<Permission> writes(DeliveryStream stream) {
+    Plan plan = configurations.plan(stream);
+    ZonedDateTime now = Instant.ofEpochMilli(clients.clock().wallMillis()).atZone(plan.zone());
+    return Stream.concat(
+            plan.location().sampleWrites(now, plan.extension()),
+            Stream.ofNullable(plan.backup())
+                .flatMap(backup -> backup.sampleWrites(now, backup.compression.extension).limit(1)))
+        .toList();
+  }
+
   /** An estimate for {@link io.tern.node.readers.Reader#heapBytes}; the rest goes to disk. */
   public long heapBytes(DeliveryStream stream, long storedBytes) {
     Destination to = stream.destination();
@@ -93,7 +109,7 @@ public final class Destinations implements AutoCloseable {
   }
 
   /** See {@link io.tern.node.readers.Reader#deliver}. */
-  public void deliver(DeliveryStream stream, Batch batch)
+  public void deliver(DeliveryStream stream, Batch batch, ObjectAccess access)
       throws DeliveryFailure, InterruptedException {
     Plan plan;
     try {
@@ -103,7 +119,7 @@ public final class Destinations implements AutoCloseable {
       throw new DeliveryFailure(Egress.reason(refused));
     }
     try (Spool spool = new Spool(folder)) {
-      errorRecords.add(new BatchDelivery(stream, batch, plan, clients, spool).run());
+      errorRecords.add(new BatchDelivery(stream, batch, plan, clients, spool, access).run());
     } catch (IOException failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException();

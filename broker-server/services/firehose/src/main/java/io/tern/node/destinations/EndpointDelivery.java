@@ -3,6 +3,7 @@ package io.tern.node.destinations;
 import io.tern.node.config.WallClock;
 import io.tern.node.destinations.Endpoint.Refusal;
 import io.tern.node.outbound.Egress;
+import io.tern.node.outbound.Quotes;
 import io.tern.node.outbound.WebExchange.Answer;
 import io.tern.node.processing.DataRecord;
 import io.tern.node.processing.RecordFailure;
@@ -94,7 +95,7 @@ final class EndpointDelivery {
       }
       open = left.records();
       output.backOff(
-          left.failure().code() + ": " + left.failure().message(),
+          Quotes.added(left.failure().code(), left.failure().message()),
           attempts,
           Math.clamp(deadlineMillis - nowMillis(), 0, DestinationLimits.LONGEST_PAUSE_MILLIS));
     }

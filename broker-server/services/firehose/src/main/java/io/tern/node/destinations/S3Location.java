@@ -2,13 +2,17 @@ package io.tern.node.destinations;
 
 import static io.tern.node.destinations.Configurations.require;
 
+import io.tern.node.api.Permission;
 import io.tern.node.destinations.Prefix.Context;
 import io.tern.node.processing.RecordFailure;
 import io.tern.proto.firehose.S3DestinationConfiguration;
+import io.tern.state.Arn;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A valid S3 configuration: a bucket, the prefixes in it, and how objects are stored there. */
 final class S3Location {
@@ -18,12 +22,16 @@ final class S3Location {
 
   private final Prefix errorPrefix;
   private final String kmsKey;
+  private final String role;
+  private final String partition;
 
   /** Throws {@link IllegalArgumentException} with the text for the caller. */
   S3Location(S3DestinationConfiguration configuration) {
     String arn = configuration.getBucketArn();
     String errors = configuration.getErrorOutputPrefix();
     this.bucket = arn.substring(arn.lastIndexOf(':') + 1);
+    this.role = configuration.getRoleArn();
+    this.partition = Arn.split(arn).map(Arn::partition).orElse("aws");
     this.prefix = new Prefix(configuration.getPrefix());
     this.errorPrefix = errors.isEmpty() ? prefix : new Prefix(errors);
     this.compression =
@@ -61,6 +69,24 @@ final class S3Location {
     String given =
         errorPrefix.text(new Context(time, seed, Map.of(Prefix.ERROR_TYPE, type.text())));
     return errorPrefix.hasExpressions() ? given : given + type.text() + "/" + Prefix.hour(time);
+  }
+
+  /** Some stores take a backslash for a slash, and ignore empty folder names. */
+  Permission writing(String key) {
+    String path = (bucket + "/" + key).replaceAll("[/\\\\]+", "/");
+    return Permission.of(Permission.PUT_OBJECT, "arn:" + partition + ":s3:::" + path)
+        .under(role)
+        .implied();
+  }
+
+  /** For an object of records and one of errors, with an asterisk for what is not known yet. */
+  Stream<Permission> sampleWrites(ZonedDateTime time, String extension) {
+    Map<String, String> keys =
+        prefix.keys().stream().distinct().collect(Collectors.toMap(key -> key, _ -> "*"));
+    return Stream.of(
+            dataPrefix(time, "", keys) + "*" + extension,
+            errorPrefix(time, "", RecordFailure.Type.PROCESSING) + "*")
+        .map(this::writing);
   }
 
   Map<String, String> headers() {

@@ -1,5 +1,6 @@
 package io.tern.node.destinations;
 
+import io.tern.node.api.Permission;
 import io.tern.node.outbound.BucketContent;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.node.processing.Spool;
@@ -35,6 +36,10 @@ final class Upload {
     this.key = key;
     this.content = BucketContent.of(content::read);
     this.isNamedByRecords = isNamedByRecords;
+  }
+
+  Permission permission() {
+    return location.writing(key);
   }
 
   /** Why the store will never take an object of this name. */

@@ -1,14 +1,16 @@
 package io.tern.node.firehose;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Permission;
 import io.tern.node.config.RandomIds;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.node.service.NodeContext;
-import io.tern.node.streams.StreamName;
+import io.tern.node.streams.KinesisStream;
 import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import io.tern.proto.firehose.CreateDeliveryStreamResult;
@@ -23,6 +25,7 @@ import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, describes, lists, updates and deletes delivery streams. */
 final class DeliveryStreamApi {
@@ -50,9 +53,11 @@ final class DeliveryStreamApi {
       Caller caller, CreateDeliveryStreamRequest request) {
     DeliveryStreamName name = DeliveryStreamName.of(caller, request.getDeliveryStreamName());
     DeliveryStreamDefinition.Builder definition = definition(request);
-    return checked(
-            caller,
-            DeliveryStream.of(name, definition.build(), DestinationRequests.created(request)))
+    DeliveryStream draft =
+        DeliveryStream.of(name, definition.build(), DestinationRequests.created(request));
+    return directory
+        .upToDate(caller.home())
+        .thenCompose(_ -> checked(caller, request, draft, null))
         .thenCompose(stream -> withStart(caller, stream))
         .thenCompose(stream -> directory.create(caller, stream))
         .thenApply(
@@ -95,26 +100,39 @@ final class DeliveryStreamApi {
     if (arn == null) {
       return CompletableFuture.completedFuture(stream);
     }
-    return directory
-        .upToDate(caller.home())
-        .thenApply(_ ->
-            StreamName.ofArn(arn)
-                .flatMap(parts.streams().directory()::known)
-                .orElseThrow(() ->
-                    FirehoseError.INVALID_ARGUMENT.with(
-                        "The source stream " + arn + " does not exist.")))
-        .thenCompose(source -> parts.readers().latest(source, caller.home()))
+    KinesisStream source =
+        parts
+            .streams()
+            .directory()
+            .known(stream.stream())
+            .orElseThrow(() ->
+                FirehoseError.INVALID_ARGUMENT.with(
+                    "The source stream " + arn + " does not exist."));
+    return parts
+        .readers()
+        .latest(source, caller.home())
         .thenApply(start -> stream.with(stream.definition().toBuilder().setStart(start)));
   }
 
+  /** Checks the destination and the caller's permissions, and adds whom it will act as. */
+  private CompletableFuture<DeliveryStream> checked(
+      Caller caller, Message request, DeliveryStream stream, @Nullable DeliveryStream before) {
+    return checkDestination(caller, stream)
+        .thenApply(DeliveryStreamPermissions.of(stream, before)::and)
+        .thenApply(connector ->
+            node.connectors().grant(caller, request, connector, FirehoseError.INVALID_ARGUMENT))
+        .thenApply(grant -> stream.with(stream.definition().toBuilder().setGrant(grant)));
+  }
+
   /** The check may read a schema from disk. */
-  private CompletableFuture<DeliveryStream> checked(Caller caller, DeliveryStream stream) {
+  private CompletableFuture<List<Permission>> checkDestination(
+      Caller caller, DeliveryStream stream) {
     return caller.bringHome(
         node.scans()
             .read(() -> {
               try {
                 parts.destinations().check(stream);
-                return stream;
+                return parts.destinations().writes(stream);
               } catch (IllegalArgumentException invalid) {
                 throw FirehoseError.INVALID_ARGUMENT.with(String.valueOf(invalid.getMessage()));
               }
@@ -163,7 +181,7 @@ final class DeliveryStreamApi {
         .edit(
             caller,
             DeliveryStreamName.of(caller, request.getDeliveryStreamName()),
-            stream -> checked(caller, updated(stream, request)))
+            stream -> checked(caller, request, updated(stream, request), stream))
         .thenApply(_ -> EmptyResult.getDefaultInstance());
   }
 

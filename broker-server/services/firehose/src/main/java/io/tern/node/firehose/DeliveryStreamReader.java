@@ -1,5 +1,7 @@
 package io.tern.node.firehose;
 
+import io.tern.node.api.ConnectorAccess;
+import io.tern.node.api.Permission;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.destinations.Destinations;
@@ -10,6 +12,8 @@ import io.tern.node.readers.DeliveryFailure;
 import io.tern.node.readers.Reader;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.readers.ReaderStart;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A delivery stream as a reader of its source or its buffer.
@@ -17,7 +21,11 @@ import io.tern.proto.readers.ReaderStart;
  * @param isTest in test mode, records do not wait for a batch to fill
  */
 record DeliveryStreamReader(
-    DeliveryStream deliveryStream, Destinations destinations, boolean isTest) implements Reader {
+    DeliveryStream deliveryStream,
+    Destinations destinations,
+    ConnectorAccess access,
+    boolean isTest)
+    implements Reader {
   @Override
   public long id() {
     return deliveryStream.id();
@@ -77,6 +85,20 @@ record DeliveryStreamReader(
 
   @Override
   public void deliver(Batch batch) throws DeliveryFailure, InterruptedException {
-    destinations.deliver(deliveryStream, batch);
+    destinations.deliver(deliveryStream, batch, this::refusal);
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    return refusal(List.of());
+  }
+
+  private Optional<String> refusal(List<Permission> writes) {
+    try {
+      return access.refusal(() -> DeliveryStreamPermissions.of(deliveryStream, null).and(writes));
+    } catch (RuntimeException unreadable) {
+      // A missing data key must not fail the statistics of other delivery streams.
+      return Optional.of("The destination cannot be read: " + unreadable.getMessage());
+    }
   }
 }

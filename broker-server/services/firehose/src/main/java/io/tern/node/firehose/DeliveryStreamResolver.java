@@ -5,32 +5,24 @@ import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
-import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.deliverystreams.DeliveryStreamName;
-import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
-import io.tern.proto.firehose.ProcessorParameter;
-import io.tern.proto.firehose.UpdateDestinationRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.protocols.Needs.Right;
-import io.tern.state.Arn;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds what a request is about, for the permission check. Tern does not assume the roles in a
- * configuration, so the caller must have the permissions that the delivery stream will use.
+ * Finds what a request is about, for the permission check. What the delivery stream itself does is
+ * checked by {@link io.tern.node.api.ConnectorAccess}.
  *
- * @param streams the resolver of Kinesis
  * @param hasGateway whether the node has --firehose-bucket or --firehose-url
  */
-record DeliveryStreamResolver(
-    DeliveryStreamDirectory directory, ResourceResolver streams, boolean hasGateway)
+record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGateway)
     implements ResourceResolver {
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
@@ -48,24 +40,9 @@ record DeliveryStreamResolver(
         .upToDate(caller.home())
         .thenApply(_ -> {
           List<AccessRequest> needed = new ArrayList<>(List.of(about(right.action(), name)));
-          if (request instanceof CreateDeliveryStreamRequest create) {
-            if (create.getTagsCount() > 0) {
-              needed.add(about("firehose:TagDeliveryStream", name));
-            }
-            if (create.hasKinesisStreamSourceConfiguration()) {
-              needed.add(
-                  reading(
-                      caller, create.getKinesisStreamSourceConfiguration().getKinesisStreamArn()));
-            }
-          } else if (request instanceof UpdateDestinationRequest) {
-            // Whoever chooses the destination can read the source.
-            directory
-                .known(name)
-                .flatMap(DeliveryStream::sourceArn)
-                .map(arn -> reading(caller, arn))
-                .ifPresent(needed::add);
+          if (request instanceof CreateDeliveryStreamRequest create && create.getTagsCount() > 0) {
+            needed.add(about("firehose:TagDeliveryStream", name));
           }
-          addFunctions(caller, request, needed);
           return Resources.of(needed);
         });
   }
@@ -85,26 +62,6 @@ record DeliveryStreamResolver(
                 hasGateway && directory.known(name).isEmpty()
                     ? List.of()
                     : List.of(about(action, name))));
-  }
-
-  private AccessRequest reading(Caller caller, String streamArn) {
-    return streams
-        .byArn("kinesis:GetRecords", caller, streamArn)
-        .orElseThrow(
-            () -> FirehoseError.INVALID_ARGUMENT.with(streamArn + " is not the ARN of a stream."));
-  }
-
-  private static void addFunctions(Caller caller, Object member, List<AccessRequest> needed) {
-    switch (member) {
-      case ProcessorParameter parameter when parameter.getParameterName().equals("LambdaArn") -> {
-        String function = parameter.getParameterValue();
-        String owner = Arn.parse("lambda", function).map(Arn::account).orElse(caller.account());
-        needed.add(AccessRequest.of("lambda:InvokeFunction", function, owner));
-      }
-      case Message message -> addFunctions(caller, message.getAllFields().values(), needed);
-      case Collection<?> members -> members.forEach(each -> addFunctions(caller, each, needed));
-      default -> {}
-    }
   }
 
   private AccessRequest about(String action, DeliveryStreamName name) {

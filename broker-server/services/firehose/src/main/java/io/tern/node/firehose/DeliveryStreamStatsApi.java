@@ -5,6 +5,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.FirehoseLimits;
+import io.tern.node.outbound.Quotes;
 import io.tern.proto.console.DeliveryStreamStats;
 import io.tern.proto.console.ListDeliveryStreamStatsRequest;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
@@ -70,6 +71,14 @@ record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorize
     if (!authorizer.allows(caller, "firehose:DescribeDeliveryStream", shown.getArn())) {
       return shown.setDenied(true).build();
     }
+    ReaderStats reader = stats.getOrDefault(stream.id(), ReaderStats.getDefaultInstance());
+    // Directly put records can be read only by whoever may choose their destination.
+    boolean mayRead =
+        stream
+            .sourceArn()
+            .map(arn -> authorizer.allows(caller, DeliveryStreamPermissions.READ, arn))
+            .orElseGet(
+                () -> authorizer.allows(caller, "firehose:UpdateDestination", shown.getArn()));
     return shown
         .setStatus("ACTIVE")
         .setCreatedMillis(stream.definition().getCreatedMillis())
@@ -77,7 +86,7 @@ record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorize
         .setDestinationType(stream.destinationType())
         .setDestination(stream.destinationName())
         .setFunctionArn(stream.functionArn().orElse(""))
-        .setReader(stats.getOrDefault(stream.id(), ReaderStats.getDefaultInstance()))
+        .setReader(mayRead ? reader : Quotes.removed(reader))
         .build();
   }
 }

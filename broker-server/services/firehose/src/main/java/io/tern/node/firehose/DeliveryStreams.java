@@ -123,6 +123,9 @@ public final class DeliveryStreams implements Tenant {
 
   private List<DeliveryStreamReader> readers(List<DeliveryStream> all) {
     boolean isTest = streams.node().config().testMode();
-    return all.stream().map(each -> new DeliveryStreamReader(each, destinations, isTest)).toList();
+    return all.stream()
+        .map(each ->
+            new DeliveryStreamReader(each, destinations, streams.node().connectors(), isTest))
+        .toList();
   }
 }

@@ -28,12 +28,12 @@ public final class FirehoseService implements Service {
       ServiceWire.json11(OperationTable.of(FirehoseGrpc.getServiceDescriptor()))
           .withErrors(Map.of(ErrorCode.SERVICE_UNAVAILABLE, FirehoseError.UNAVAILABLE));
   private final DeliveryStreams deliveryStreams;
-  private final ResourceResolver streamResolver;
+
   private final boolean hasGateway;
 
   public FirehoseService(NodeContext node, KinesisService kinesis) throws IOException {
     this.deliveryStreams = new DeliveryStreams(kinesis.streams(), new Destinations(node));
-    this.streamResolver = kinesis.resolver();
+
     this.hasGateway = node.config().delivery().streams() != null;
   }
 
@@ -54,7 +54,7 @@ public final class FirehoseService implements Service {
 
   @Override
   public ResourceResolver resolver() {
-    return new DeliveryStreamResolver(deliveryStreams.directory(), streamResolver, hasGateway);
+    return new DeliveryStreamResolver(deliveryStreams.directory(), hasGateway);
   }
 
   @Override

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.readers.Buffering;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.streams.StreamName;
+import io.tern.proto.connectors.ConnectorGrant;
+import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,18 @@ class GoldenDeliveryStreamsTest {
                   "0:EiIKGgoTaHR0cHM6Ly9leGFtcGxlLmNvbRoDa2V5EgQIAhA8",
                   "tern:id",
                   "7")));
+
+  @Test
+  void aGrantKeepsItsBytes() {
+    ConnectorGrant.Builder grant =
+        ConnectorGrant.newBuilder().setAuthorArn("a").setAuthorId("i").addRoles("r");
+
+    assertThat(
+            HexFormat.of()
+                .formatHex(
+                    DeliveryStreamDefinition.newBuilder().setGrant(grant).build().toByteArray()))
+        .isEqualTo("52090a01611201691a0172");
+  }
 
   @Test
   void theDefinitionIsTheSame() {

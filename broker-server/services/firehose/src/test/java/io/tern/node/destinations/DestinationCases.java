@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -169,7 +170,7 @@ abstract class DestinationCases {
     ListBatch batch = new ListBatch(records, pausedMillis::addAndGet);
     try (Destinations destinations = destinations()) {
       destinations.check(stream);
-      destinations.deliver(stream, batch);
+      destinations.deliver(stream, batch, _ -> Optional.empty());
     }
     return batch;
   }

@@ -4,7 +4,6 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.api.ResourceResolvers;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.partition.Tenant;
@@ -19,25 +18,19 @@ import io.tern.state.Bytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Event source mappings: the part of Lambda that passes queues and streams to functions. */
 public final class LambdaService implements Service {
   private final ServiceWire wire = LambdaProtocol.wire();
   private final NodeContext node;
   private final SqsService sqs;
-  private final Supplier<ResourceResolvers> resolvers;
+
   private final Mappings mappings;
 
-  /**
-   * @param resolvers those of all services; not asked before requests arrive
-   */
-  public LambdaService(
-      NodeContext node, SqsService sqs, Streams streams, Supplier<ResourceResolvers> resolvers)
-      throws IOException {
+  public LambdaService(NodeContext node, SqsService sqs, Streams streams) throws IOException {
     this.node = node;
     this.sqs = sqs;
-    this.resolvers = resolvers;
+
     this.mappings = new Mappings(node, sqs.queues(), streams);
   }
 
@@ -53,7 +46,7 @@ public final class LambdaService implements Service {
 
   @Override
   public ResourceResolver resolver() {
-    return new MappingResolver(mappings.directory(), resolvers);
+    return new MappingResolver(mappings.directory(), node.connectors());
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.tern.node.lambda;
 
 import static io.tern.node.mappings.LambdaError.require;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
+import io.tern.node.api.ConnectorNeeds;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.config.RandomIds;
 import io.tern.node.kinesis.ConsumerName;
@@ -81,6 +83,7 @@ final class MappingApi {
     Mapping draft = new Mapping(definition.build());
     return directory
         .upToDate(caller)
+        .thenRun(() -> authorize(caller, request, definition))
         .thenRun(() -> mappings.destinations().check(draft))
         .thenCompose(_ -> start(caller, draft))
         .thenCompose(
@@ -89,10 +92,20 @@ final class MappingApi {
             made -> answer(caller, made, made.isEnabled() ? "Creating" : Mapping.DISABLED));
   }
 
-  /**
-   * The source's owner could not stop the mapping of another account, because permissions are
-   * checked only when it is created or updated.
-   */
+  private void authorize(Caller caller, Message request, MappingDefinition.Builder definition) {
+    ConnectorNeeds connector = new Mapping(definition.build()).needs();
+    definition.setGrant(
+        node.connectors().grant(caller, request, connector, LambdaError.INVALID_PARAMETER));
+  }
+
+  private static boolean onlyDisables(UpdateEventSourceMappingRequest request) {
+    return request.equals(
+        UpdateEventSourceMappingRequest.newBuilder()
+            .setUuid(request.getUuid())
+            .setEnabled(false)
+            .build());
+  }
+
   private static void checkSourceArn(Caller caller, String source) {
     require(!source.isEmpty(), "Unrecognized event source.");
     require(
@@ -181,6 +194,9 @@ final class MappingApi {
                 settings.setState(state(request.getEnabled()));
               }
               settings.setLastModified(node.clock().wallMillis());
+              if (!onlyDisables(request)) {
+                authorize(caller, request, definition);
+              }
               if (request.hasDestinationConfig()) {
                 mappings.destinations().check(new Mapping(definition.build()));
               }
@@ -251,13 +267,17 @@ final class MappingApi {
                 .map(each -> {
                   ReaderStats found = stats.get(each.id());
                   return each.configuration().toBuilder()
-                      .setLastProcessingResult(found == null ? "" : result(found))
+                      .setLastProcessingResult(found == null ? "" : result(each, found))
                       .build();
                 })
                 .toList());
   }
 
-  private static String result(ReaderStats stats) {
+  private String result(Mapping mapping, ReaderStats stats) {
+    Optional<String> refusal = node.connectors().refusal(mapping::needs);
+    if (refusal.isPresent()) {
+      return "PROBLEM: " + refusal.get();
+    }
     if (stats.getFailing()) {
       return "PROBLEM: Function call failed";
     }

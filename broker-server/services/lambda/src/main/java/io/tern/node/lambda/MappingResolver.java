@@ -3,14 +3,15 @@ package io.tern.node.lambda;
 import com.google.protobuf.Message;
 import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
+import io.tern.node.api.ConnectorAccess;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.api.ResourceResolvers;
 import io.tern.node.api.Resources;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingDirectory;
+import io.tern.node.outbound.FunctionArn;
 import io.tern.proto.lambda.CreateEventSourceMappingRequest;
-import io.tern.proto.lambda.DestinationConfig;
 import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
+import io.tern.proto.sns.SubscribeRequest;
 import io.tern.protocols.Needs.Right;
 import io.tern.state.Arn;
 import java.util.ArrayList;
@@ -18,25 +19,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Finds what a request about a mapping needs permissions for. A mapping has no execution role, so
- * whoever creates or changes it must be allowed to do what it does.
- *
- * @param others the resolvers of the services that have sources and destinations
+ * Finds what a request about a mapping needs permissions for. What the mapping itself does is
+ * checked by {@link ConnectorAccess}.
  */
-record MappingResolver(MappingDirectory directory, Supplier<ResourceResolvers> others)
+record MappingResolver(MappingDirectory directory, ConnectorAccess connectors)
     implements ResourceResolver {
   private static final String FUNCTION_KEY = "lambda:functionarn";
 
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
     String named = right.named(request);
-    if (right.field().equals("function_name")) {
-      return Resources.found(
-          AccessRequest.of(
-              right.action(), MappingSettings.function(caller, named), caller.account()));
+    if (request instanceof SubscribeRequest) {
+      // An endpoint that is not the ARN of a function is never called as one.
+      return Arn.begins(named)
+          ? CompletableFuture.completedFuture(
+              Resources.of(connectors.function(named, caller.account())))
+          : Resources.NONE;
     }
     String arn = right.field().equals("uuid") ? MappingDirectory.arn(caller, named) : named;
     return directory
@@ -61,7 +62,7 @@ record MappingResolver(MappingDirectory directory, Supplier<ResourceResolvers> o
     if (request.getTagsCount() > 0) {
       needed.add(about("lambda:TagResource", caller, MappingDirectory.arn(caller, "*")));
     }
-    addUse(needed, caller, request.getEventSourceArn(), request.getDestinationConfig());
+
     return needed;
   }
 
@@ -71,56 +72,7 @@ record MappingResolver(MappingDirectory directory, Supplier<ResourceResolvers> o
     if (request.hasFunctionName()) {
       needed.add(withFunction(needed.getFirst(), caller, request.getFunctionName()));
     }
-    boolean onlyDisables =
-        request.equals(
-            UpdateEventSourceMappingRequest.newBuilder()
-                .setUuid(request.getUuid())
-                .setEnabled(false)
-                .build());
-    Mapping mapping = directory.known(arn).orElse(null);
-    if (mapping != null && !onlyDisables) {
-      addUse(
-          needed,
-          caller,
-          mapping.sourceArn(),
-          request.hasDestinationConfig()
-              ? request.getDestinationConfig()
-              : mapping.configuration().getDestinationConfig());
-    }
     return needed;
-  }
-
-  /** The operations refuse a source or a destination of any other kind. */
-  private void addUse(
-      List<AccessRequest> needed, Caller caller, String source, DestinationConfig destinations) {
-    List<String> reading =
-        switch (service(source)) {
-          case "sqs" -> List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
-          case "kinesis" ->
-              source.contains("/consumer/")
-                  ? List.of("kinesis:SubscribeToShard")
-                  : List.of("kinesis:GetShardIterator", "kinesis:GetRecords");
-          default -> List.of();
-        };
-    reading.forEach(action -> needed.add(foreign(action, caller, source)));
-    String destination = destinations.getOnFailure().getDestination();
-    switch (service(destination)) {
-      case "sqs" -> needed.add(foreign("sqs:SendMessage", caller, destination));
-      case "sns" -> needed.add(foreign("sns:Publish", caller, destination));
-      case "s3" -> needed.add(foreign("s3:PutObject", caller, destination + "/aws/lambda/*"));
-      default -> {}
-    }
-  }
-
-  private static String service(String arn) {
-    return Arn.split(arn).map(Arn::service).orElse("");
-  }
-
-  private AccessRequest foreign(String action, Caller caller, String arn) {
-    return others
-        .get()
-        .byArn(action, caller, arn)
-        .orElseGet(() -> AccessRequest.of(action, arn, caller.account()));
   }
 
   @Override
@@ -140,11 +92,34 @@ record MappingResolver(MappingDirectory directory, Supplier<ResourceResolvers> o
                 mapping.account(),
                 null,
                 mapping.definition().getTagsMap(),
-                Map.of(FUNCTION_KEY, List.of(mapping.function()))))
+                Map.of(FUNCTION_KEY, names(caller, mapping.function()))))
         .orElseGet(() -> AccessRequest.of(action, arn, caller.account()));
   }
 
-  private static AccessRequest withFunction(AccessRequest request, Caller caller, String name) {
-    return request.with(Map.of(FUNCTION_KEY, List.of(MappingSettings.function(caller, name))));
+  private AccessRequest withFunction(AccessRequest request, Caller caller, String name) {
+    return request.with(
+        Map.of(FUNCTION_KEY, names(caller, MappingSettings.function(caller, name))));
+  }
+
+  /**
+   * The function as it is written, and as the caller's policies would name the one that is called.
+   */
+  private List<String> names(Caller caller, String function) {
+    Stream<String> usual =
+        connectors.function(function, caller.account()).stream()
+            .limit(1)
+            .flatMap(called ->
+                FunctionArn.parse(called.resource()).stream()
+                    .map(arn -> {
+                      String region = called.isInEveryRegion() ? caller.region() : arn.region();
+                      return new FunctionArn(
+                              Arn.partitionOf(region),
+                              region,
+                              arn.account(),
+                              arn.name(),
+                              arn.qualifier())
+                          .text();
+                    }));
+    return Stream.concat(Stream.of(function), usual).distinct().toList();
   }
 }

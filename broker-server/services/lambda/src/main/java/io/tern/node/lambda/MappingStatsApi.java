@@ -7,6 +7,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingLimits;
 import io.tern.node.mappings.Mappings;
+import io.tern.node.outbound.Quotes;
 import io.tern.proto.console.ListMappingStatsRequest;
 import io.tern.proto.console.ListMappingStatsResult;
 import io.tern.proto.console.MappingStats;
@@ -68,7 +69,7 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
               ListMappingStatsResult.newBuilder()
                   .setMatching(matching.size())
                   .setReadMillis(clock.wallMillis());
-          page.forEach(each -> result.addMappings(shown(each, stats.get(each.id()))));
+          page.forEach(each -> result.addMappings(shown(caller, each, stats.get(each.id()))));
           return result.build();
         });
   }
@@ -78,7 +79,7 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
     return function.replaceFirst("(?s)^(https?://[^/?#]*).*", "$1");
   }
 
-  private static MappingStats.Builder shown(Mapping mapping, @Nullable ReaderStats reader) {
+  private MappingStats.Builder shown(Caller caller, Mapping mapping, @Nullable ReaderStats reader) {
     MappingStats.Builder stats =
         MappingStats.newBuilder()
             .setUuid(mapping.uuid())
@@ -90,6 +91,11 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
             .setFunction(mapping.function())
             .setFailureDestinationArn(mapping.failureDestination())
             .setBatchSize(mapping.configuration().getBatchSize());
-    return reader == null ? stats.setDenied(true) : stats.setReader(reader);
+    if (reader == null) {
+      return stats.setDenied(true);
+    }
+    boolean mayRead =
+        authorizer.allows(caller, mapping.readActions().getFirst(), mapping.sourceArn());
+    return stats.setReader(mayRead ? reader : Quotes.removed(reader));
   }
 }

@@ -4,7 +4,6 @@ import static io.tern.node.mappings.LambdaError.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
-import io.tern.node.access.ServiceIdentities;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
 import io.tern.node.api.OperationHandlers;
@@ -14,7 +13,6 @@ import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.TrustedCertificates;
 import io.tern.node.readers.DeliveryFailure;
 import io.tern.node.service.NodeContext;
-import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.sns.PublishRequest;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.protocols.Operation;
@@ -120,15 +118,7 @@ public final class FailureDestinations implements StreamMapping.FailureDestinati
                 .setQueueUrl("/" + queue.account() + "/" + queue.name())
                 .setMessageBody(text)
                 .build();
-    Caller caller =
-        new Caller(
-            ServiceIdentities.of("lambda.amazonaws.com", mapping.account(), mapping.region()),
-            "",
-            null,
-            RequestTrace.NONE,
-            false,
-            Thread::startVirtualThread,
-            new CompletableFuture<>());
+    Caller caller = Caller.ofService("lambda.amazonaws.com", mapping.account(), mapping.region());
     Operation operation = queue == null ? Operations.PUBLISH : Operations.SEND;
     var _ =
         FunctionCalls.await(handlers.thenCompose(all -> all.handle(operation, caller, request)));

@@ -124,6 +124,10 @@ final class KeyGroup implements Callable<Optional<String>> {
   }
 
   private void step() throws DeliveryFailure, InterruptedException {
+    Optional<String> refusal = ports.refusal().apply(mapping);
+    if (refusal.isPresent()) {
+      throw new DeliveryFailure(refusal.get());
+    }
     List<EventRecord> events = nextCall();
     int expired = expired(events.size());
     if (expired > 0) {

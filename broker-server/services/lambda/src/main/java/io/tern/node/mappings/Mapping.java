@@ -1,5 +1,7 @@
 package io.tern.node.mappings;
 
+import io.tern.node.api.ConnectorNeeds;
+import io.tern.node.api.Permission;
 import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.metrics.Connector;
 import io.tern.node.streams.StreamName;
@@ -7,6 +9,8 @@ import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** One revision of an event source mapping. */
@@ -81,6 +85,35 @@ public record Mapping(MappingDefinition definition) {
   /** An ARN, or empty. */
   public String failureDestination() {
     return configuration().getDestinationConfig().getOnFailure().getDestination();
+  }
+
+  /** The actions with which a client would read its source. The first one returns the data. */
+  public List<String> readActions() {
+    if (queue().isPresent()) {
+      return List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
+    }
+    return hasConsumer()
+        ? List.of("kinesis:SubscribeToShard")
+        : List.of("kinesis:GetRecords", "kinesis:GetShardIterator");
+  }
+
+  /** All that it needs permissions for. */
+  public ConnectorNeeds needs() {
+    List<Permission> needed = new ArrayList<>();
+    readActions().forEach(action -> needed.add(Permission.of(action, sourceArn())));
+    needed.add(Permission.of(Permission.INVOKE, function()).implied());
+    String destination = failureDestination();
+    Arn bucket = Arn.parse("s3", destination).orElse(null);
+    if (bucket != null) {
+      String objects =
+          "arn:%s:s3:::%s/aws/lambda/%s/*".formatted(bucket.partition(), bucket.resource(), uuid());
+      needed.add(Permission.of(Permission.PUT_OBJECT, objects));
+    } else if (Arn.queue(destination).isPresent()) {
+      needed.add(Permission.of("sqs:SendMessage", destination));
+    } else if (Arn.topic(destination).isPresent()) {
+      needed.add(Permission.of("sns:Publish", destination));
+    }
+    return new ConnectorNeeds(arn(), definition.getGrant(), List.of(), needed);
   }
 
   public boolean isEnabled() {

@@ -58,7 +58,13 @@ public final class Mappings implements Tenant, AutoCloseable {
     this.ofQueues = new QueueMappings(node, queues, directory);
     this.ofStreams =
         new StreamMappings(
-            streams, directory, new StreamMapping.Ports(functions, destinations, node.clock()));
+            streams,
+            directory,
+            new StreamMapping.Ports(
+                functions,
+                destinations,
+                mapping -> node.connectors().refusal(mapping::needs),
+                node.clock()));
     this.meters =
         node.metrics()
             .resources(List.of("region", "account", "mapping"), MappingLimits.METERED_MAPPINGS);

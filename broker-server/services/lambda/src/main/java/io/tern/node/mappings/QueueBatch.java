@@ -118,7 +118,7 @@ final class QueueBatch {
   void add(List<HeldMessage> messages) {
     messages.forEach(message -> waiting.add(new Item(message)));
     long bytes = heapBytes(waiting);
-    if (bytes > 0 && bytes <= memory.mostBytes() && memory.tryReserve(bytes)) {
+    if (bytes > 0 && isAllowed() && bytes <= memory.mostBytes() && memory.tryReserve(bytes)) {
       load(waiting.stream().filter(item -> !events.containsKey(item)).toList());
     } else {
       unload();
@@ -192,8 +192,12 @@ final class QueueBatch {
     return hasWork();
   }
 
+  private boolean isAllowed() {
+    return ports.refusal(mapping).isEmpty();
+  }
+
   private boolean hasWork() {
-    return !waiting.isEmpty() && mapping.function().equals(shared.function().get());
+    return !waiting.isEmpty() && mapping.function().equals(shared.function().get()) && isAllowed();
   }
 
   private static long heapBytes(Collection<Item> items) {

@@ -58,6 +58,7 @@ final class QueueMappings implements Tenant {
             functions,
             node.memory().connectors(),
             new AtomicInteger(),
+            node.connectors(),
             node.clock()));
   }
 

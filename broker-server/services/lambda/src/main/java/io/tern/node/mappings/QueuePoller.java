@@ -1,5 +1,6 @@
 package io.tern.node.mappings;
 
+import io.tern.node.api.ConnectorAccess;
 import io.tern.node.api.Failures;
 import io.tern.node.config.WallClock;
 import io.tern.node.memory.DeliveryHealth;
@@ -14,6 +15,7 @@ import io.tern.proto.lambda.ScalingConfig;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,7 +40,12 @@ final class QueuePoller {
       FunctionCalls functions,
       MemoryShare memory,
       AtomicInteger calls,
-      WallClock clock) {}
+      ConnectorAccess access,
+      WallClock clock) {
+    Optional<String> refusal(Mapping mapping) {
+      return access.refusal(mapping::needs);
+    }
+  }
 
   /**
    * What outlasts a change of the mapping or the queue.
@@ -56,6 +63,10 @@ final class QueuePoller {
   private final Ports ports;
   private final Shared shared;
   private final Thread thread = Thread.ofVirtual().name("mapping").unstarted(this::run);
+
+  /** Why it does not poll at all; empty if it may. */
+  private final String refusal;
+
   private volatile boolean isStopped;
   private volatile CompletableFuture<?> poll = CompletableFuture.completedFuture(null);
 
@@ -64,6 +75,7 @@ final class QueuePoller {
     this.queue = queue;
     this.ports = ports;
     this.shared = shared;
+    this.refusal = ports.refusal(mapping).orElse("");
   }
 
   Mapping mapping() {
@@ -78,9 +90,16 @@ final class QueuePoller {
     return shared;
   }
 
+  /** Whether its access has changed, so that it needs a successor. */
+  boolean isOutdated() {
+    return isStopped || !refusal.equals(ports.refusal(mapping).orElse(""));
+  }
+
   void start() {
-    shared.function().set(mapping.isEnabled() ? mapping.function() : "");
-    if (mapping.isEnabled()) {
+    boolean mayRun = mapping.isEnabled() && refusal.isEmpty();
+    shared.function().set(mayRun ? mapping.function() : "");
+    shared.status().refused(mapping.isEnabled() ? refusal : "");
+    if (mayRun) {
       // Receiving for a function that cannot be called would only dead-letter the messages.
       ports
           .client()
@@ -165,6 +184,10 @@ final class QueuePoller {
    */
   private boolean receive(QueueBatch batch, long waitMillis, long windowMillis)
       throws InterruptedException {
+    if (ports.refusal(mapping).isPresent()) {
+      isStopped = true;
+      return false;
+    }
     int most = Math.min(batch.room(), Limits.BATCH_ENTRIES);
     long hiddenMillis = Math.min(Limits.VISIBILITY_MILLIS, windowMillis + batch.hiddenMillis());
     CompletableFuture<ReceivedMessages> answer =

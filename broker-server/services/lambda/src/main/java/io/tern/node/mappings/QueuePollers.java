@@ -49,7 +49,9 @@ final class QueuePollers implements LeaderTask {
       QueuePoller poller = obsolete.remove(mapping.id());
       if (poller == null) {
         poller = start(mapping, queue, shared(mapping));
-      } else if (!poller.mapping().equals(mapping) || !poller.queue().equals(queue)) {
+      } else if (!poller.mapping().equals(mapping)
+          || !poller.queue().equals(queue)
+          || poller.isOutdated()) {
         QueuePoller earlier = poller;
         poller = start(mapping, queue, earlier.shared());
         earlier.stopReceiving();

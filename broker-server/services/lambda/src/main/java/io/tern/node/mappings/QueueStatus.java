@@ -14,6 +14,7 @@ final class QueueStatus {
   private final WallClock clock;
   private final ReaderStats.Builder stats = ReaderStats.newBuilder();
   private long loggedMillis;
+  private String refusal = "";
 
   QueueStatus(String uuid, WallClock clock) {
     this.uuid = uuid;
@@ -21,7 +22,22 @@ final class QueueStatus {
   }
 
   synchronized ReaderStats stats() {
-    return stats.build();
+    return refusal.isEmpty()
+        ? stats.build()
+        : stats
+            .clone()
+            .setFailing(true)
+            .setLastError(refusal)
+            .setLastErrorMillis(clock.wallMillis())
+            .build();
+  }
+
+  /** Why the mapping has no access; empty if it has. */
+  synchronized void refused(String reason) {
+    if (!reason.isEmpty() && !reason.equals(refusal)) {
+      LOG.warn("a mapping waits for access mapping={}: {}", uuid, reason);
+    }
+    refusal = reason;
   }
 
   synchronized void processed(int messages) {

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /**
  * The mapping of a stream, as a reader. It divides each batch by partition key into groups that
@@ -44,7 +45,11 @@ final class StreamMapping implements Reader {
   }
 
   /** What all mappings of streams on a node use. */
-  record Ports(FunctionCalls functions, FailureDestination destination, WallClock clock) {}
+  record Ports(
+      FunctionCalls functions,
+      FailureDestination destination,
+      Function<Mapping, Optional<String>> refusal,
+      WallClock clock) {}
 
   private final Mapping mapping;
   private final Ports ports;
@@ -88,6 +93,11 @@ final class StreamMapping implements Reader {
   @Override
   public boolean isEnabled() {
     return mapping.isEnabled();
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    return ports.refusal().apply(mapping);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -84,7 +85,10 @@ class AggregateMappingTest {
         new Mapping(MappingDefinition.newBuilder().setConfiguration(settings).build());
     FunctionCalls functions =
         new FunctionCalls((_, payload, id, _) -> invoke(payload, id), new MappingCounts());
-    new StreamMapping(mapping, new StreamMapping.Ports(functions, givenUp::add, WallClock.system()))
+    new StreamMapping(
+            mapping,
+            new StreamMapping.Ports(
+                functions, givenUp::add, _ -> Optional.empty(), WallClock.system()))
         .deliver(batch);
   }
 

@@ -2,11 +2,13 @@ package io.tern.node.mappings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.proto.readers.ReaderStart;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,17 @@ class GoldenMappingTest {
               + "YhkKF1JlcG9ydEJhdGNoSXRlbUZhaWx1cmVzagwKCkV2ZW50Q291bnRyAggFegQIAhAGgAEBigESEhAK"
               + "DmFybjphd3M6czM6OjpikAH///////////8BmAEBoAH///////////8BqAEAsgEMQVRfVElNRVNUQU1Q"
               + "uAEEGgYKAWESAWIiAggEKAE=");
+
+  @Test
+  void aGrantKeepsItsBytes() {
+    ConnectorGrant.Builder grant =
+        ConnectorGrant.newBuilder().setAuthorArn("a").setAuthorId("i").addRoles("r");
+
+    assertThat(
+            HexFormat.of()
+                .formatHex(MappingDefinition.newBuilder().setGrant(grant).build().toByteArray()))
+        .isEqualTo("32090a01611201691a0172");
+  }
 
   @Test
   void aDefinitionKeepsItsBytes() {

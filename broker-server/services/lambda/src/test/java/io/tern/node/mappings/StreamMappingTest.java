@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -293,7 +294,9 @@ class StreamMappingTest {
         new FunctionCalls((_, payload, _, _) -> invoke(payload), new MappingCounts());
     try {
       batch.clockMillis = nowMillis;
-      new StreamMapping(mapping, new StreamMapping.Ports(functions, destination, clock))
+      new StreamMapping(
+              mapping,
+              new StreamMapping.Ports(functions, destination, _ -> Optional.empty(), clock))
           .deliver(batch);
       return true;
     } catch (DeliveryFailure failure) {

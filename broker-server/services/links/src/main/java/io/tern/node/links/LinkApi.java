@@ -1,11 +1,12 @@
 package io.tern.node.links;
 
 import io.tern.node.api.Caller;
+import io.tern.node.api.ConnectorNeeds;
 import io.tern.node.api.Replies;
-import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.CreateLinkRequest;
 import io.tern.proto.links.CreateLinkResult;
 import io.tern.proto.links.DeleteLinkRequest;
@@ -18,12 +19,11 @@ import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.proto.links.UpdateLinkResult;
-import io.tern.proto.sqs.SqsGrpc;
-import io.tern.protocols.Needs;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.limits.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 /** The operations on links. They block, on a virtual thread of their own. */
 record LinkApi(
     NodeContext node,
-    RequestAuthorizer authorizer,
     LinkDirectory directory,
     RemoteClients remotes,
     LinkRunner runner,
@@ -47,12 +46,11 @@ record LinkApi(
         node.directory()
             .fresh(caller, new QueueName(node.directory().ownAccount(), link.getQueue()))
             .join();
-    if (link.getKind() == Link.Kind.PULL) {
-      authorizer.checkQueue(Needs.of(SqsGrpc.getSendMessageMethod()), caller, queue);
-    } else {
-      authorizer.checkQueue(Needs.of(SqsGrpc.getReceiveMessageMethod()), caller, queue);
-      authorizer.checkQueue(Needs.of(SqsGrpc.getDeleteMessageMethod()), caller, queue);
-    }
+    ConnectorNeeds connector =
+        LinkDefinition.create(link, queue.name().account(), "", ConnectorGrant.getDefaultInstance())
+            .needs(caller.region());
+    ConnectorGrant grant =
+        node.connectors().grant(caller, request, connector, ErrorCode.INVALID_PARAMETER_VALUE);
     if (directory.link(link.getName()).isEmpty()) {
       directory.checkNew(link);
       try {
@@ -61,7 +59,7 @@ record LinkApi(
         throw Replies.invalid("The remote queue cannot be used: " + failure.reason());
       }
     }
-    directory.create(caller, link);
+    directory.create(caller, link, grant);
     LinkDefinition created = find(link.getName());
     settle(created);
     return CreateLinkResult.newBuilder().setLink(created.link()).build();
@@ -69,6 +67,12 @@ record LinkApi(
 
   UpdateLinkResult update(Caller caller, UpdateLinkRequest request) {
     String epoch = request.getPaused() ? "" : directory.epoch(caller);
+    if (!request.getPaused()) {
+      // Whoever resumes a link needs no Allow on its queue, and so does not become its author.
+      ConnectorNeeds connector = find(request.getName()).needs(caller.region()).implied();
+      var _ =
+          node.connectors().grant(caller, request, connector, ErrorCode.INVALID_PARAMETER_VALUE);
+    }
     directory.edit(caller, () -> Optional.of(find(request.getName()).in(epoch).put()));
     settle(find(request.getName()));
     return UpdateLinkResult.getDefaultInstance();

@@ -1,14 +1,18 @@
 package io.tern.node.links;
 
+import io.tern.node.api.ConnectorNeeds;
+import io.tern.node.api.Permission;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.RandomIds;
 import io.tern.node.metrics.Connector;
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,16 +25,20 @@ import java.util.TreeMap;
  * @param id tells links of the same name apart
  * @param revision 0 until it is stored
  */
-record LinkDefinition(Link link, String account, String epoch, long id, long revision) {
+record LinkDefinition(
+    Link link, String account, String epoch, long id, long revision, ConnectorGrant grant) {
   private static final String KIND = "kind";
   private static final String REMOTE = "remote";
   private static final String REMOTE_QUEUE = "remoteQueue";
   private static final String EPOCH = "epoch";
   private static final String ID = "id";
+  private static final String AUTHOR = "author";
+  private static final String AUTHOR_ID = "authorId";
 
   /** A link that is not stored yet. */
-  static LinkDefinition create(Link link, String account, String epoch) {
-    return new LinkDefinition(link, account, epoch, RandomIds.next().getLeastSignificantBits(), 0);
+  static LinkDefinition create(Link link, String account, String epoch, ConnectorGrant grant) {
+    return new LinkDefinition(
+        link, account, epoch, RandomIds.next().getLeastSignificantBits(), 0, grant);
   }
 
   /**
@@ -50,7 +58,12 @@ record LinkDefinition(Link link, String account, String epoch, long id, long rev
             .setPaused(epoch.isEmpty() || !epoch.equals(currentEpoch))
             .build();
     long id = Long.parseLong(stored.getOrDefault(ID, ""));
-    return new LinkDefinition(link, queue.account(), epoch, id, resource.revision());
+    ConnectorGrant grant =
+        ConnectorGrant.newBuilder()
+            .setAuthorArn(stored.getOrDefault(AUTHOR, ""))
+            .setAuthorId(stored.getOrDefault(AUTHOR_ID, ""))
+            .build();
+    return new LinkDefinition(link, queue.account(), epoch, id, resource.revision(), grant);
   }
 
   /** The command that stores it, unless the stored link has changed since it was read. */
@@ -63,6 +76,10 @@ record LinkDefinition(Link link, String account, String epoch, long id, long rev
     attributes.put(REMOTE, link.getRemote());
     attributes.put(REMOTE_QUEUE, link.getRemoteQueue());
     attributes.put(EPOCH, epoch);
+    if (!grant.getAuthorArn().isEmpty()) {
+      attributes.put(AUTHOR, grant.getAuthorArn());
+      attributes.put(AUTHOR_ID, grant.getAuthorId());
+    }
     return new PutResource(
         LinkKeys.link(name()), revision, ServiceDefinitions.identified(attributes, id));
   }
@@ -73,7 +90,7 @@ record LinkDefinition(Link link, String account, String epoch, long id, long rev
   }
 
   LinkDefinition in(String newEpoch) {
-    return new LinkDefinition(link, account, newEpoch, id, revision);
+    return new LinkDefinition(link, account, newEpoch, id, revision, grant);
   }
 
   String name() {
@@ -86,6 +103,21 @@ record LinkDefinition(Link link, String account, String epoch, long id, long rev
 
   Connector connector() {
     return new Connector("link", "", account, name());
+  }
+
+  /** What it does with its local queue. The buffer queue of a topic's link is the link's own. */
+  ConnectorNeeds needs(String region) {
+    List<String> actions =
+        switch (link.getKind()) {
+          case PULL -> List.of("sqs:SendMessage");
+          case TOPIC -> List.of();
+          default -> List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
+        };
+    return new ConnectorNeeds(
+        Arn.of("tern", region, account, "link/" + name()),
+        grant,
+        List.of(),
+        actions.stream().map(action -> Permission.of(action, Arn.of(region, queue()))).toList());
   }
 
   boolean isPull() {

@@ -8,6 +8,7 @@ import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.RandomIds;
 import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.service.NodeContext;
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.state.Command;
@@ -70,7 +71,7 @@ final class LinkDirectory {
   }
 
   /** Stores a link unless the same one exists, and blocks. */
-  void create(Caller caller, Link link) {
+  void create(Caller caller, Link link, ConnectorGrant grant) {
     String epoch = epoch(caller);
     edit(
         caller,
@@ -79,7 +80,7 @@ final class LinkDirectory {
           if (existing.isEmpty()) {
             checkNew(link);
             return Optional.of(
-                LinkDefinition.create(link, node.directory().ownAccount(), epoch).put());
+                LinkDefinition.create(link, node.directory().ownAccount(), epoch, grant).put());
           }
           LinkChecks.require(
               existing.get().link().toBuilder().clearPaused().build().equals(link),

@@ -20,9 +20,11 @@ import io.tern.state.QueueName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -155,10 +157,12 @@ final class LinkRunner implements Tenant {
         try {
           RemoteClient remote = remotes.of(link.link().getRemote());
           LocalEnd end = new LocalEnd(local, node.mirror(), link.queue());
+          Supplier<Optional<String>> refusal =
+              () -> node.connectors().refusal(() -> link.needs(node.directory().region()));
           running.put(
               link.name(),
               RunningLink.start(
-                  link, end, remote, node.memory().connectors(), node.clock().real()));
+                  link, end, remote, node.memory().connectors(), refusal, node.clock().real()));
         } catch (LinkFailure failure) {
           LOG.debug("a link cannot start link={} problem={}", link.name(), failure.reason());
         }

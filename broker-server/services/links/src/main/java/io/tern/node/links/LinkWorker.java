@@ -9,6 +9,7 @@ import io.tern.state.limits.Limits;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ final class LinkWorker {
   private final Semaphore remoteLanes;
   private final MemoryShare share;
   private final DeliveryHealth deliveries = new DeliveryHealth();
+  private final Supplier<Optional<String>> refusal;
   private final WallClock clock;
   private final LinkHealth health;
   private final Semaphore moreLanes = new Semaphore(LinkLimits.LANES_OF_LINK - 1);
@@ -57,12 +60,14 @@ final class LinkWorker {
       QueueEnd target,
       Semaphore remoteLanes,
       MemoryShare share,
+      Supplier<Optional<String>> refusal,
       WallClock clock) {
     this.definition = definition;
     this.source = source;
     this.target = target;
     this.remoteLanes = remoteLanes;
     this.share = share;
+    this.refusal = refusal;
     this.clock = clock;
     this.health = new LinkHealth(clock);
   }
@@ -137,6 +142,10 @@ final class LinkWorker {
 
   private Round move(int most, Reservation memory, Backoff backoff)
       throws LinkFailure, InterruptedException {
+    if (refusal().isPresent()) {
+      health.recovered();
+      return new Round(0, true);
+    }
     long beganNanos = clock.monotonicNanos();
     List<SourceMessage> received = receive(most, memory);
     health.recovered();
@@ -248,6 +257,11 @@ final class LinkWorker {
 
   Backoff backoff() {
     return new Backoff(stopped);
+  }
+
+  /** Why the link may not use its local queue now. */
+  Optional<String> refusal() {
+    return refusal.get();
   }
 
   boolean isStopped() {

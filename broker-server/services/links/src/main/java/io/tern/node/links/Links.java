@@ -3,7 +3,6 @@ package io.tern.node.links;
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
-import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.NodeContext;
@@ -55,12 +54,11 @@ public final class Links implements AutoCloseable {
   /**
    * Starts the links, and returns the handlers of the operations. Called once the cluster exists.
    */
-  public OperationHandlers start(
-      QueueRouter router, RequestAuthorizer authorizer, Bytes clusterKey) {
+  public OperationHandlers start(QueueRouter router, Bytes clusterKey) {
     LinkedQueues queues = new LinkedQueues(router, node.directory(), clusterKey);
     runner.start(queues);
     RemoteApi remoteApi = new RemoteApi(node, directory, topics);
-    LinkApi linkApi = new LinkApi(node, authorizer, directory, remotes, runner, topics, queues);
+    LinkApi linkApi = new LinkApi(node, directory, remotes, runner, topics, queues);
     OperationHandlers table = new OperationHandlers(OperationTable.TERN);
     table.add("PutRemote", PutRemoteRequest.class, blocking(remoteApi::put));
     table.add("DeleteRemote", DeleteRemoteRequest.class, blocking(remoteApi::delete));

@@ -10,10 +10,12 @@ import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.proto.links.LinkStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -36,12 +38,13 @@ final class RunningLink {
       LocalEnd local,
       RemoteClient remote,
       MemoryShare memory,
+      Supplier<Optional<String>> refusal,
       WallClock clock) {
     RemoteEnd far = new RemoteEnd(remote, definition.link().getRemoteQueue());
     LinkWorker worker =
         definition.isPull()
-            ? new LinkWorker(definition, far, local, remote.lanes(), memory, clock)
-            : new LinkWorker(definition, local, far, remote.lanes(), memory, clock);
+            ? new LinkWorker(definition, far, local, remote.lanes(), memory, refusal, clock)
+            : new LinkWorker(definition, local, far, remote.lanes(), memory, refusal, clock);
     if (!definition.link().getPaused()) {
       worker.start();
     }
@@ -73,6 +76,10 @@ final class RunningLink {
     if (definition.link().getPaused()) {
       status.setState(LinkStatus.State.PAUSED);
       status.setProblem(definition.isPausedByRestore() ? "the cluster was restored" : "");
+    } else {
+      worker
+          .refusal()
+          .ifPresent(reason -> status.setState(LinkStatus.State.FAILING).setProblem(reason));
     }
     return status.build();
   }
@@ -90,6 +97,9 @@ final class RunningLink {
 
   /** Logs a change of state, and counts the backlog when that is due. One thread at a time. */
   void check() {
+    if (worker.refusal().isPresent()) {
+      worker.source().endPolls();
+    }
     LinkStatus status = status();
     if (status.getState() != loggedState) {
       loggedState = status.getState();

@@ -7,6 +7,7 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.protocols.signature.Sha256;
@@ -64,7 +65,7 @@ final class TopicLinks {
       directory.edit(caller, () -> Optional.of(LinkedQueues.creation(buffer, attributes(buffer))));
     }
     if (directory.link(queueArn).isEmpty()) {
-      directory.create(caller, link);
+      directory.create(caller, link, ConnectorGrant.getDefaultInstance());
     }
   }
 

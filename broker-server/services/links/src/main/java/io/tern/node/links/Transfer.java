@@ -71,7 +71,7 @@ final class Transfer {
   }
 
   private boolean mayGoOn() {
-    return !link.isStopped() && keepHidden();
+    return !link.isStopped() && link.refusal().isEmpty() && keepHidden();
   }
 
   private void attempt() throws LinkFailure {

@@ -3,6 +3,7 @@ package io.tern.node.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.secrets.Keyring;
+import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.proto.links.RemoteSecret;
@@ -59,7 +60,10 @@ class GoldenLinksTest {
             .setRemoteQueue(ARN)
             .build();
     ResourceDefinition stored =
-        stored(new LinkDefinition(link, "000000000000", "one", 70, 0).put());
+        stored(
+            new LinkDefinition(
+                    link, "000000000000", "one", 70, 0, ConnectorGrant.getDefaultInstance())
+                .put());
 
     assertThat(stored.key().name()).isEqualTo("6/link/" + ARN);
     assertThat(stored.attributes())
@@ -71,6 +75,18 @@ class GoldenLinksTest {
     assertThat(LinkDefinition.of(stored, "one").link()).isEqualTo(link);
     assertThat(LinkDefinition.of(stored, "one").mark()).isEqualTo("1z");
     assertThat(LinkDefinition.of(stored, "").isPausedByRestore()).isTrue();
+  }
+
+  @Test
+  void theAuthorOfALink() {
+    ConnectorGrant grant = ConnectorGrant.newBuilder().setAuthorArn("a").setAuthorId("i").build();
+    Link link = Link.newBuilder().setName("l").setKind(Link.Kind.PUSH).setQueue("q").build();
+
+    ResourceDefinition stored =
+        stored(new LinkDefinition(link, "000000000000", "one", 70, 0, grant).put());
+
+    assertThat(stored.attributes()).containsEntry("author", "a").containsEntry("authorId", "i");
+    assertThat(LinkDefinition.of(stored, "one").grant()).isEqualTo(grant);
   }
 
   @Test

@@ -170,6 +170,10 @@ final class WebhookRoute implements HttpRoute {
 
   private CompletableFuture<List<Json>> sendAll(
       WebhookDefinition webhook, List<Posted> messages, Caller caller) {
+    Optional<String> refusal = node.connectors().ofAccount(caller.account());
+    if (refusal.isPresent()) {
+      throw new TernException(ErrorCode.ACCESS_DENIED, refusal.get());
+    }
     if (messages.isEmpty()) {
       traffic.ignored(webhook);
     }

@@ -1,0 +1,214 @@
+package io.tern.node.access;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.connectors.ConnectorGrant;
+import io.tern.protocols.Memo;
+import io.tern.protocols.policy.Principal;
+import io.tern.protocols.policy.UnknownFact;
+import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
+import io.tern.state.limits.AccessLimits;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates policies for work that no request is behind. Each method returns why it is refused, or
+ * nothing. For {@code ConnectorAccess}; a connector is given by its ARN.
+ */
+public final class ConnectorPolicies {
+  private static final Origin INSIDE = new Origin("", true, "", List.of());
+
+  /** What only the author's request could tell. */
+  private static final Map<String, List<String>> OF_THE_REQUEST =
+      Stream.of(
+              "sourceip",
+              "useragent",
+              "requestedregion",
+              "tokenissuetime",
+              "multifactorauthpresent",
+              "sourceidentity")
+          .collect(
+              Collectors.toUnmodifiableMap(key -> "aws:" + key, _ -> UnknownFact.CHECKED_EARLIER));
+
+  /** The minute is there for conditions on the time. */
+  private record Search(String connector, AccessRequest request, long changes, long minute) {}
+
+  private final AccessDirectory directory;
+  private final Authorizer authorizer;
+  private final WallClock clock;
+  private final Memo<Search, Boolean> searches = new Memo<>(AccessLimits.RECENT_GRANTS);
+
+  public ConnectorPolicies(AccessDirectory directory, Authorizer authorizer, WallClock clock) {
+    this.directory = directory;
+    this.authorizer = authorizer;
+    this.clock = clock;
+  }
+
+  /** What the author needs in order to name the role; empty if there is no such role. */
+  public Optional<AccessRequest> passing(Arn connector, String roleArn) {
+    return role(connector, roleArn)
+        .map(role ->
+            new AccessRequest(
+                "iam:PassRole",
+                role.principal().namedArn(),
+                role.account(),
+                null,
+                role.tags(),
+                Map.of(
+                    "iam:passedtoservice",
+                    List.of(service(connector)),
+                    "iam:associatedresourcearn",
+                    List.of(connector.text()))));
+  }
+
+  /** The role must exist, and trust the connector's service. */
+  public Optional<String> ofTrust(Arn connector, String roleArn) {
+    RoleSession role = existing(connector, roleArn).orElse(null);
+    if (role == null) {
+      return missing(roleArn);
+    }
+    List<String> account = List.of(connector.account());
+    AccessRequest assuming =
+        AccessRequest.of("sts:AssumeRole", role, directory)
+            .with(
+                Map.of(
+                    "sts:externalid",
+                    account,
+                    "aws:sourceaccount",
+                    account,
+                    "aws:sourcearn",
+                    List.of(connector.text())));
+    Principal service = new Principal.Service(service(connector));
+    return authorizer
+            .ask(service, Identity.Proof.NONE, assuming, INSIDE, connector.region())
+            .verdict()
+            .isAllowed()
+        ? Optional.empty()
+        : Optional.of(
+            "The trust policy of the role %s does not allow %s to assume it."
+                .formatted(roleArn, service.arn()));
+  }
+
+  /** Under a role, a connector has exactly that role's permissions. */
+  public Optional<String> ofRole(
+      Arn connector, String roleArn, AccessRequest request, boolean isImplied) {
+    PolicyHolder role = role(connector, roleArn).orElse(null);
+    return role == null
+        ? missing(roleArn)
+        : refusal(
+            connector, inSession(role.principal(), connector.service()), role, request, isImplied);
+  }
+
+  /**
+   * Without a role, a connector acts as its author. Within the account it outlasts the author and
+   * the author's Allow, as a deployment outlasts whoever ran it.
+   */
+  public Optional<String> ofAuthor(Arn connector, ConnectorGrant grant, AccessRequest wanted) {
+    AccessRequest request = wanted.with(OF_THE_REQUEST);
+    if (grant.getAuthorArn().isEmpty()) {
+      return ofAnybody(connector, request);
+    }
+    Principal author = author(grant);
+    PolicyHolder holder = directory.holder(grant.getAuthorArn(), connector.account()).orElse(null);
+    return refusal(connector, author, holder, request, true);
+  }
+
+  /**
+   * An unknown author may be anybody in the account, so it is refused only what all are refused.
+   */
+  private Optional<String> ofAnybody(Arn connector, AccessRequest request) {
+    PolicyHolder root = PolicyHolder.root(connector.account());
+    Optional<String> refusal = refusal(connector, root.principal(), root, request, true);
+    if (refusal.isEmpty()) {
+      return refusal;
+    }
+    Search search =
+        new Search(
+            connector.text(),
+            request,
+            directory.changes(),
+            TimeUnit.MILLISECONDS.toMinutes(clock.wallMillis()));
+    Boolean isAnybodyAllowed = searches.find(search);
+    if (isAnybodyAllowed == null) {
+      isAnybodyAllowed =
+          directory
+              .holders(connector.account())
+              .anyMatch(
+                  each -> refusal(connector, each.principal(), each, request, true).isEmpty());
+      searches.keep(search, isAnybodyAllowed);
+    }
+    return isAnybodyAllowed ? Optional.empty() : refusal;
+  }
+
+  private Optional<String> refusal(
+      Arn connector,
+      Principal principal,
+      @Nullable PolicyHolder holder,
+      AccessRequest request,
+      boolean isImplied) {
+    PolicyHolder policies =
+        holder != null
+            ? holder
+            : new PolicyHolder(
+                principal,
+                principal.account(),
+                List.of(),
+                null,
+                Map.of(),
+                PolicyHolder.Rate.NONE,
+                0);
+    Identity.Proof proof =
+        new Identity.Proof(new KnownKey("", "", policies), null, "", null, Map.of(), -1);
+    Authorizer.Answer answer =
+        authorizer.ask(principal, proof, request, INSIDE, connector.region());
+    Verdict verdict = answer.verdict();
+    boolean isOwn = connector.account().equals(request.owner());
+    return verdict.isAllowed() || (isImplied && isOwn && !verdict.isForbidden())
+        ? Optional.empty()
+        : Optional.of("Access is denied: " + verdict.refusal(answer.question(), request.action()));
+  }
+
+  /** The policies of resources can name an author that has been deleted. */
+  private static Principal author(ConnectorGrant grant) {
+    Arn arn = Arn.split(grant.getAuthorArn()).orElseThrow();
+    String resource = arn.resource();
+    int nameStart = resource.lastIndexOf('/') + 1;
+    if (nameStart == 0) {
+      return new Principal.Root(arn.account());
+    }
+    String path = resource.substring(resource.indexOf('/'), nameStart);
+    String name = resource.substring(nameStart);
+    String[] id = grant.getAuthorId().split(":", 2);
+    return resource.startsWith("role/")
+        ? new Principal.Session(arn.account(), path, name, id[0], id[1])
+        : new Principal.User(arn.account(), path, name, grant.getAuthorId());
+  }
+
+  private static Principal inSession(Principal holder, String name) {
+    Principal.Session role = (Principal.Session) holder;
+    return new Principal.Session(role.account(), role.path(), role.role(), role.roleId(), name);
+  }
+
+  private Optional<PolicyHolder> role(Arn connector, String roleArn) {
+    return existing(connector, roleArn)
+        .flatMap(role -> directory.role(role.account(), role.role()));
+  }
+
+  private Optional<RoleSession> existing(Arn connector, String roleArn) {
+    return RoleSession.of(roleArn, connector.service())
+        .filter(role -> directory.trust(role) != null);
+  }
+
+  private static Optional<String> missing(String roleArn) {
+    return Optional.of("The role " + roleArn + " has been deleted.");
+  }
+
+  private static String service(Arn connector) {
+    return connector.service() + ".amazonaws.com";
+  }
+}

@@ -1,0 +1,75 @@
+package io.tern.access;
+
+import static io.tern.access.ClosedNode.statement;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tern.functions.Lambda;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/** A Deny that Tern cannot evaluate or import does not let requests pass. */
+@ExtendWith(SharedNode.class)
+class LostDenyTest {
+  private final ClosedNode node;
+
+  LostDenyTest(ClosedNode node) {
+    this.node = node;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ForAnyValue:StringEquals, LeadingKeys, k",
+    "ForAnyValue:StringLike, Attributes, k*",
+    "StringEquals, ReturnValues, ALL_OLD"
+  })
+  void aDenyOfSomeItemsDenies(String operator, String key, String value) {
+    Visitor user =
+        node.userWith(
+            "item_writer",
+            statement("Allow", "dynamodb:*", "*"),
+            "{'Effect':'Deny','Action':'dynamodb:*','Resource':'*','Condition':{'%s':{'dynamodb:%s':'%s'}}}"
+                .formatted(operator, key, value));
+    try (DynamoDbClient tables =
+        Lambda.client(DynamoDbClient.builder(), node.address().endpoint(), user.credentials())) {
+      assertThatThrownBy(() ->
+              tables.putItem(r ->
+                  r.tableName("absent")
+                      .item(Map.of("k", AttributeValue.fromS("k")))
+                      .returnValues("ALL_OLD")))
+          .hasMessageContaining("explicit deny");
+      assertThatThrownBy(() -> tables.describeTable(r -> r.tableName("absent")))
+          .hasMessageContaining("not found");
+    }
+  }
+
+  @Test
+  void aTemplateThatWouldLoseADenyIsNotImported(@TempDir Path folder) throws IOException {
+    Path template =
+        Files.writeString(
+            folder.resolve("template.yaml"),
+            """
+            Resources:
+              Worker: {Type: AWS::IAM::Role}
+              Payroll: {Type: AWS::SQS::Queue}
+              Guard:
+                Type: AWS::SQS::QueuePolicy
+                Properties:
+                  Queues: [!Ref Payroll]
+                  PolicyDocument: {Statement: {Effect: Deny, Action: "sqs:*", NotPrincipal: {AWS: !GetAtt Worker.Arn}}}
+            """);
+
+    assertThat(node.tern("import", template.toString()))
+        .contains("nothing was created", "a Deny of Guard is lost");
+    assertThat(node.owner.call("sqs ListQueues").text()).doesNotContain("Payroll");
+  }
+}
