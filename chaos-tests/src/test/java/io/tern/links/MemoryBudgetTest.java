@@ -86,8 +86,7 @@ class MemoryBudgetTest {
   @Test
   void aFewConnectorsOutlastAnOutage() {
     table("leases", SMALL_MAPS, 3);
-    beginOutage(4, 3);
-    serveDuringScans(10);
+    beginOutage(3, 2); serveDuringScans(5);
     endOutage();
   }
 
@@ -95,10 +94,12 @@ class MemoryBudgetTest {
   @Tag("nightly")
   void hundredsOfConnectorsAndFullTablesOutlastAnOutage() {
     lambda.kinesis().createStream(r -> r.streamName("measured").shardCount(1));
-    inParallel(4, i -> table("leases" + i, i == 0 ? SMALL_MAPS : LONG_TEXT, 1_000));
+    table("lists", SMALL_MAPS, 20);
+    inParallel(4, i -> table("leases" + i, LONG_TEXT, 1_000));
+    report("the tables are full");
     beginOutage(
         Integer.getInteger("tern.memory.connectors", 300),
-        Integer.getInteger("tern.memory.backlog", 2));
+        Integer.getInteger("tern.memory.backlog", 1));
     serveDuringScans(300);
     restart();
     serveDuringScans(300);

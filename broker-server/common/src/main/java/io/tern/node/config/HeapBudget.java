@@ -59,6 +59,11 @@ public record HeapBudget(long heapBytes) {
     return heapBytes / 4;
   }
 
+  /** While lease tables are no larger, the contents of their items stay in memory. */
+  public long tableCacheBytes() {
+    return heapBytes / 16;
+  }
+
   /** Bodies of requests under way. */
   public long requestBytes() {
     return Math.clamp(heapBytes / 8, 2L * Limits.REQUEST_BYTES, Limits.REQUEST_BYTES_HELD);

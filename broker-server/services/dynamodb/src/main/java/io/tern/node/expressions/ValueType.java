@@ -1,8 +1,6 @@
 package io.tern.node.expressions;
 
 import io.tern.proto.dynamodb.AttributeValue;
-import java.util.Arrays;
-import java.util.List;
 
 /** The types of attribute values, under DynamoDB's names. */
 public enum ValueType {
@@ -29,13 +27,20 @@ public enum ValueType {
    * @throws TernException unless it has exactly one
    */
   public static ValueType of(AttributeValue value) {
-    List<ValueType> types = Arrays.stream(values()).filter(type -> type.isTypeOf(value)).toList();
-    if (types.size() != 1) {
+    ValueType found = NULL;
+    int types = 0;
+    for (ValueType type : values()) {
+      if (type.isTypeOf(value)) {
+        found = type;
+        types++;
+      }
+    }
+    if (types != 1) {
       throw DynamoError.invalid(
           "Supplied AttributeValue %s, must contain exactly one of the supported datatypes"
-              .formatted(types.isEmpty() ? "is empty" : "has more than one datatypes set"));
+              .formatted(types == 0 ? "is empty" : "has more than one datatypes set"));
     }
-    return types.getFirst();
+    return found;
   }
 
   public boolean isTypeOf(AttributeValue value) {

@@ -16,6 +16,7 @@ import io.tern.proto.tables.SlotWrite;
 import io.tern.state.Bytes;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The bytes of lease tables in the log, and their rows: the revision, then one for each item. */
@@ -82,6 +83,11 @@ public final class ItemCodec implements ServiceCodec<Commit, Commit, CommitReply
   /** The number of commits that a replica has applied. It blocks. */
   public static long readRevision(ServiceRows rows) {
     return rows.get(REVISION).map(row -> parse(Revision.parser(), row).getNumber()).orElse(0L);
+  }
+
+  /** The last write of one item. It blocks. */
+  public static Optional<SlotWrite> readItem(ServiceRows rows, long table, long slot) {
+    return rows.get(key(table, slot)).map(row -> parse(SlotWrite.parser(), row));
   }
 
   /** Passes on the last write of every item. It blocks. */

@@ -214,7 +214,7 @@ final class ItemSearch implements ItemOperation {
           parsedBytes += Values.overheadBytes(selected);
         }
       }
-      readBytes += each.getValue().encoded().size();
+      readBytes += each.getValue().encodedBytes();
       billedBytes += each.getValue().billedBytes();
       page.setScannedCount(page.getScannedCount() + 1);
       long filteredBytes = passes * (readBytes + (long) page.getScannedCount() * requestBytes);

@@ -2,6 +2,7 @@ package io.tern.node.tables;
 
 import com.google.protobuf.ByteString;
 import io.tern.disk.ServiceRows;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.expressions.DynamoError;
 import io.tern.node.items.ItemCodec;
 import io.tern.node.secrets.Keyring;
@@ -20,43 +21,76 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's decrypted copy of all items as of one revision, with the writes that it has made
- * since. These become one commit, or are rolled back. One thread uses it.
+ * since. These become one commit, or are rolled back. Beyond a share of the heap it keeps only
+ * keys, and reads contents from the rows. One thread uses it.
  */
 final class ItemStore {
   /** A write that is not committed yet. */
-  private record Pending(SlotWrite write, boolean addsItem, Runnable undo) {}
+  private record Pending(SlotWrite write, @Nullable Item item, boolean addsItem, Runnable undo) {}
 
   private final Keyring keyring;
-  private final long heapBytes;
+  private final ServiceRows rows;
+  private final HeapBudget heap;
   private final Map<Long, TableItems> tables = new HashMap<>();
   private final List<Pending> pending = new ArrayList<>();
   private long revision;
   private long pendingBytes;
+  private boolean hasMissedRow;
 
   /**
    * Reads a replica's rows; it blocks. Should a commit come between, the copy has an outdated
    * revision, and so nothing that is computed from it is confirmed.
-   *
-   * @param heapBytes what items and built indexes may take if the tables exceed their size limit
    */
-  ItemStore(ServiceRows rows, Keyring keyring, long heapBytes) {
-    this.heapBytes = Math.max(heapBytes, TableLimits.TOTAL_BYTES);
+  ItemStore(ServiceRows rows, Keyring keyring, HeapBudget heap) {
+    this.rows = rows;
+    this.heap = heap;
     this.keyring = keyring;
     this.revision = ItemCodec.readRevision(rows);
+    AtomicLong loadedBytes = new AtomicLong();
     ItemCodec.readItems(
         rows,
         write -> {
-          ByteString plain =
-              write.hasEncrypted()
-                  ? ByteString.copyFrom(
-                      keyring.decrypt(owner(write), write.getEncrypted().toByteArray()))
-                  : write.getPlain();
-          Item item = Item.of(write.getSlot(), ItemCodec.parse(StoredItem.parser(), plain));
+          Item item = new Item(write.getSlot(), ItemCodec.parse(StoredItem.parser(), plain(write)));
           tables.computeIfAbsent(write.getTable(), _ -> new TableItems()).set(item.key(), item);
+          if (loadedBytes.addAndGet(item.heldBytes()) > heap.tableCacheBytes()) {
+            evict(write.getTable(), item);
+          }
         });
+  }
+
+  private ByteString plain(SlotWrite write) {
+    return write.hasEncrypted()
+        ? ByteString.copyFrom(keyring.decrypt(owner(write), write.getEncrypted().toByteArray()))
+        : write.getPlain();
+  }
+
+  /** Reading the item never throws, because a rollback must not fail. */
+  private void evict(long table, Item item) {
+    item.evict(() -> {
+      try {
+        return plain(ItemCodec.readItem(rows, table, item.slot()).orElseThrow());
+      } catch (RuntimeException outdatedOrUnreadable) {
+        hasMissedRow = true;
+        return ByteString.EMPTY;
+      }
+    });
+  }
+
+  /**
+   * If so, nothing that was computed from this copy counts. Loading a new one reports a lasting
+   * failure.
+   */
+  boolean hasMissedRow() {
+    return hasMissedRow;
+  }
+
+  private long heldBytes() {
+    return tables.values().stream().mapToLong(TableItems::heldBytes).sum();
   }
 
   /** An encrypted item can be decrypted only in its own table and slot. */
@@ -86,7 +120,8 @@ final class ItemStore {
   NavigableMap<String, Item> index(Table table, KeySchema schema) {
     TableItems items = items(table);
     long bytes = items.bytesToBuild(schema);
-    if (bytes > 0 && residentBytes() + bytes > heapBytes) {
+    if (bytes > 0
+        && residentBytes() + bytes > Math.max(heap.tableItemBytes(), TableLimits.TOTAL_BYTES)) {
       tables.values().forEach(TableItems::discardBuiltIndexes);
     }
     return items.by(schema);
@@ -135,7 +170,7 @@ final class ItemStore {
     Item item =
         attributes.isEmpty()
             ? null
-            : Item.of(
+            : new Item(
                 write.getSlot(),
                 StoredItem.newBuilder().setKey(key).putAllAttributes(attributes).build());
     if (item == null) {
@@ -148,7 +183,7 @@ final class ItemStore {
     }
     long before = items.heldBytes();
     items.set(key, item);
-    add(new Pending(write.build(), old == null, () -> items.set(key, old)));
+    add(new Pending(write.build(), item, old == null, () -> items.set(key, old)));
     if (items.heldBytes() > before) {
       checkRoom(table, items);
     }
@@ -158,7 +193,7 @@ final class ItemStore {
     if (items.heldBytes() > TableLimits.TABLE_BYTES) {
       throw full("The table " + table.name().name() + " has", TableLimits.TABLE_BYTES);
     }
-    if (tables.values().stream().mapToLong(TableItems::heldBytes).sum() > TableLimits.TOTAL_BYTES) {
+    if (heldBytes() > TableLimits.TOTAL_BYTES) {
       throw full("The tables of the cluster have", TableLimits.TOTAL_BYTES);
     }
   }
@@ -176,6 +211,7 @@ final class ItemStore {
       add(
           new Pending(
               SlotWrite.newBuilder().setTable(table).setDropTable(true).build(),
+              null,
               false,
               () -> tables.put(table, items)));
     }
@@ -220,6 +256,14 @@ final class ItemStore {
   /** That command has been applied. */
   void committed() {
     revision++;
+    if (heldBytes() > heap.tableCacheBytes()) {
+      for (Pending each : pending) {
+        Item item = each.item();
+        if (item != null) {
+          evict(each.write().getTable(), item);
+        }
+      }
+    }
     pending.clear();
     pendingBytes = 0;
   }

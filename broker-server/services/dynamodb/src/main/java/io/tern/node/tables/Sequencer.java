@@ -145,9 +145,8 @@ final class Sequencer implements LeaderTask {
   }
 
   private ItemStore store() {
-    if (copy == null) {
-      copy =
-          new ItemStore(rows(), node.mirror().keyring(), HeapBudget.ofThisNode().tableItemBytes());
+    if (copy == null || copy.hasMissedRow()) {
+      copy = new ItemStore(rows(), node.mirror().keyring(), HeapBudget.ofThisNode());
     }
     return copy;
   }
@@ -234,13 +233,16 @@ final class Sequencer implements LeaderTask {
       // Nothing was written, so the requests may go to whoever leads.
       throw RaftFailure.notLeader(null);
     }
-    return ItemCodec.readRevision(rows()) == store.revision();
+    return !store.hasMissedRow() && ItemCodec.readRevision(rows()) == store.revision();
   }
 
   /**
    * False if the copy was outdated. Should a commit in doubt be applied, the next check shows it.
    */
   private boolean commit(ItemStore store) {
+    if (store.hasMissedRow()) {
+      return false;
+    }
     Reply reply = await(term.submit(ItemMachine.STORAGE.command(store.toCommit())));
     boolean applied = ItemMachine.STORAGE.reply(reply, Replies::unexpected).getApplied();
     if (applied) {

@@ -12,28 +12,61 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The items of one table in the leader's memory, ordered by their key and by each index. */
 final class TableItems {
-  /**
-   * An item. It stays encoded, because parsed items take several times the memory.
-   *
-   * @param encoded a {@link StoredItem}
-   * @param billedBytes its size as DynamoDB counts it
-   */
-  record Item(long slot, String key, ByteString encoded, long billedBytes) {
-    static Item of(long slot, StoredItem stored) {
-      return new Item(
-          slot, stored.getKey(), stored.toByteString(), Values.bytes(stored.getAttributesMap()));
+  /** An item. It stays encoded, because parsed items take several times the memory. */
+  static final class Item {
+    private final long slot;
+    private final String key;
+    private final int encodedBytes;
+    private final long billedBytes;
+    private Supplier<ByteString> content;
+
+    Item(long slot, StoredItem stored) {
+      ByteString encoded = stored.toByteString();
+      this.slot = slot;
+      this.key = stored.getKey();
+      this.encodedBytes = encoded.size();
+      this.billedBytes = Values.bytes(stored.getAttributesMap());
+      this.content = () -> encoded;
+    }
+
+    long slot() {
+      return slot;
+    }
+
+    String key() {
+      return key;
+    }
+
+    /** A {@link StoredItem}. */
+    ByteString encoded() {
+      return content.get();
+    }
+
+    int encodedBytes() {
+      return encodedBytes;
+    }
+
+    /** Its size as DynamoDB counts it. */
+    long billedBytes() {
+      return billedBytes;
+    }
+
+    /** Frees its content, which is read from its row from now on. */
+    void evict(Supplier<ByteString> row) {
+      content = row;
     }
 
     Map<String, AttributeValue> attributes() {
-      return ItemCodec.parse(StoredItem.parser(), encoded).getAttributesMap();
+      return ItemCodec.parse(StoredItem.parser(), encoded()).getAttributesMap();
     }
 
-    private long heldBytes() {
-      return (long) TableLimits.ITEM_OVERHEAD_BYTES + key.length() + encoded.size();
+    long heldBytes() {
+      return (long) TableLimits.ITEM_OVERHEAD_BYTES + key.length() + encodedBytes;
     }
   }
 
@@ -103,7 +136,7 @@ final class TableItems {
     return index.built == null ? index.bytes : 0;
   }
 
-  /** The memory of its items, and of the indexes that are built. */
+  /** The most memory of its items, and of the indexes that are built. */
   long residentBytes() {
     return heldBytes - indexes.keySet().stream().mapToLong(this::bytesToBuild).sum();
   }

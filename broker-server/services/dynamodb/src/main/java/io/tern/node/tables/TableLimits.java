@@ -1,6 +1,8 @@
 package io.tern.node.tables;
 
-/** The limits of lease tables. The leader keeps all items in memory, so tables are small. */
+/**
+ * The limits of lease tables. The leader keeps all keys and indexes in memory, so tables are small.
+ */
 public final class TableLimits {
   /** Tables of an account in a region. */
   public static final int TABLES = 2_500;

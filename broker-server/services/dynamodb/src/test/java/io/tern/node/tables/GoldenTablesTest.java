@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import io.tern.disk.ServiceRows;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.expressions.Values;
 import io.tern.proto.tables.TableDefinition;
 import io.tern.state.Bytes;
@@ -63,7 +64,10 @@ class GoldenTablesTest {
     }
     Table table = ItemStoreTest.table(7);
     for (TableItems.Item item :
-        new ItemStore(replica.rows(), TestReplica.keyring(1), 0).items(table).byKey().values()) {
+        new ItemStore(replica.rows(), TestReplica.keyring(1), new HeapBudget(0))
+            .items(table)
+            .byKey()
+            .values()) {
       assertThat(table.schema().keyOf(item.attributes())).isEqualTo(item.key());
       text.append("item\n");
       new TreeMap<>(item.attributes())

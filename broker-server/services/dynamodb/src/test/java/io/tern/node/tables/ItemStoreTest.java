@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.expressions.Requests;
 import io.tern.node.items.ItemMachine;
 import io.tern.proto.dynamodb.AttributeDefinition;
@@ -69,7 +70,7 @@ class ItemStoreTest {
   }
 
   private ItemStore load(int keys) {
-    return new ItemStore(replica.rows(), TestReplica.keyring(keys), 0);
+    return new ItemStore(replica.rows(), TestReplica.keyring(keys), new HeapBudget(0));
   }
 
   private static List<String> keys(ItemStore store, Table table) {
@@ -107,6 +108,27 @@ class ItemStoreTest {
 
     assertThat(keys(load(2), TABLE)).containsExactly("secret", "secret0", "secret1", "secret2");
     assertThat(replica.rows().scan(Bytes.EMPTY, Bytes.EMPTY, 100, Long.MAX_VALUE)).hasSize(1 + 4);
+  }
+
+  @Test
+  void contentsBeyondTheCacheComeFromRowsAndAMissingRowIsNoticed() {
+    ItemStore small = load(1);
+    put(small, TABLE, "lease", "");
+    replica.commit(small);
+    put(small, TABLE, "lease", ",'until':{'N':'1'}");
+    small.rollBack(0);
+    assertThat(keys(small, TABLE)).containsExactly("lease");
+    assertThat(small.hasMissedRow()).isFalse();
+
+    ItemStore large =
+        new ItemStore(replica.rows(), TestReplica.keyring(1), new HeapBudget(1 << 30));
+    ItemStore next = load(1);
+    next.drop(TABLE.id());
+    replica.commit(next);
+
+    assertThat(keys(large, TABLE)).containsExactly("lease");
+    assertThat(small.items(TABLE).byKey().firstEntry().getValue().attributes()).isEmpty();
+    assertThat(small.hasMissedRow()).isTrue();
   }
 
   @Test
