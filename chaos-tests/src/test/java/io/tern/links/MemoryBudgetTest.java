@@ -86,7 +86,8 @@ class MemoryBudgetTest {
   @Test
   void aFewConnectorsOutlastAnOutage() {
     table("leases", SMALL_MAPS, 3);
-    beginOutage(3, 2); serveDuringScans(5);
+    beginOutage(3, 2);
+    serveDuringScans(5);
     endOutage();
   }
 
