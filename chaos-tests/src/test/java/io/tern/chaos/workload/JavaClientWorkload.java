@@ -1,6 +1,5 @@
 package io.tern.chaos.workload;
 
-import io.tern.client.Consumer;
 import io.tern.client.TernClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ final class JavaClientWorkload implements LoadedWorkload {
   private final Load load;
   private final TernClient client;
   private final List<SendByClient.Target> targets = new ArrayList<>();
-  private final List<Consumer> consumers = new ArrayList<>();
+  private final List<ReceiveByClient> consumers = new ArrayList<>();
 
   JavaClientWorkload(WorkloadContext context) {
     this.load = new Load("java-client", context);
@@ -40,16 +39,19 @@ final class JavaClientWorkload implements LoadedWorkload {
       targets.add(
           new SendByClient.Target(
               queue, client.producer(queue.url()).duplicatesAllowed(false).build()));
-      Consumer consumer =
-          client
-              .consumer(queue.url())
-              .prefetch(ReceiveByClient.WINDOW)
-              .visibilityTimeout(Duration.ofSeconds(queue.fact().visibilitySeconds()))
-              .extendFor(Duration.ZERO)
-              .systemAttributes(GrpcMessages.SYSTEM_ATTRIBUTES)
-              .build();
+      ReceiveByClient consumer =
+          new ReceiveByClient(
+              queue,
+              () ->
+                  client
+                      .consumer(queue.url())
+                      .prefetch(ReceiveByClient.WINDOW)
+                      .visibilityTimeout(Duration.ofSeconds(queue.fact().visibilitySeconds()))
+                      .extendFor(Duration.ZERO)
+                      .systemAttributes(GrpcMessages.SYSTEM_ATTRIBUTES)
+                      .build());
       consumers.add(consumer);
-      load.client("receive-" + consumers.size(), new ReceiveByClient(queue, consumer));
+      load.client("receive-" + consumers.size(), consumer);
     }
     for (int i = 0; i < SENDERS; i++) {
       load.client("send-" + i, new SendByClient(targets));
@@ -62,7 +64,7 @@ final class JavaClientWorkload implements LoadedWorkload {
     try {
       load.stop();
     } finally {
-      consumers.forEach(Consumer::close);
+      consumers.forEach(ReceiveByClient::close);
       targets.forEach(target -> target.producer().close());
       client.close();
     }

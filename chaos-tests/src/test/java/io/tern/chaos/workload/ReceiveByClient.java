@@ -3,12 +3,15 @@ package io.tern.chaos.workload;
 import io.tern.chaos.history.Answer;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.Operation;
+import io.tern.chaos.history.Outcome;
 import io.tern.client.Consumer;
 import io.tern.client.ReceivedMessage;
+import io.tern.client.TernClientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +27,39 @@ final class ReceiveByClient implements Step {
   private static final int MAX_DELAY_SECONDS = 2;
 
   private final LoadQueue queue;
-  private final Consumer consumer;
+  private final Supplier<Consumer> opener;
+  private Consumer consumer;
   private @Nullable Grants grants;
 
-  ReceiveByClient(LoadQueue queue, Consumer consumer) {
+  ReceiveByClient(LoadQueue queue, Supplier<Consumer> opener) {
     this.queue = queue;
-    this.consumer = consumer;
+    this.opener = opener;
+    this.consumer = opener.get();
   }
 
   @Override
   public void run(Client client) {
     Grants room = room(client);
-    List<ReceivedMessage> messages = consumer.poll(WAIT);
+    List<ReceivedMessage> messages;
+    try {
+      messages = consumer.poll(WAIT);
+    } catch (TernClientException ended) {
+      if (!String.valueOf(ended.getMessage()).contains("Signature expired")) {
+        throw ended;
+      }
+      // A consumer ends when a node with a wrong clock rejects it, so the application opens
+      // another.
+      client
+          .begin(JavaClientWorkload.NODE)
+          .notOk(
+              Outcome.FAIL,
+              ended.code(),
+              new Call.Receive(queue.name(), WINDOW, queue.fact().visibilitySeconds(), 0));
+      consumer.close();
+      client.rest();
+      consumer = opener.get();
+      return;
+    }
     if (messages.isEmpty()) {
       return;
     }
@@ -94,5 +118,9 @@ final class ReceiveByClient implements Step {
 
   private static Operation end(Settlement settlement, @Nullable Throwable error) {
     return error == null ? settlement.done() : settlement.inDoubt(error.toString());
+  }
+
+  void close() {
+    consumer.close();
   }
 }

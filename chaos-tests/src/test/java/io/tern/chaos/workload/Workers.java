@@ -44,7 +44,7 @@ final class Workers {
     }
     RuntimeException first = failures.poll();
     if (first != null) {
-      throw new IllegalStateException("a client could not go on", first);
+      throw new IllegalStateException("a client could not go on: " + first, first);
     }
   }
 
