@@ -78,10 +78,12 @@ final class SecurityChecks {
   }
 
   private static boolean metWrongClocks(Operation operation, History history) {
+    // An SDK adopts the time of a node, and keeps it until it is rejected for that.
+    boolean isAhead = String.valueOf(operation.error()).contains("Signature not yet current");
     return history.faults().stream()
         .anyMatch(fault ->
             DaysPass.NAMES.contains(fault.nemesis())
                 && operation.endedNanos() >= fault.injectedNanos()
-                && operation.invokedNanos() <= fault.recoveredNanos());
+                && (isAhead || operation.invokedNanos() <= fault.recoveredNanos()));
   }
 }
