@@ -123,6 +123,12 @@ final class Lane {
     return position.getNext().getNumber();
   }
 
+  void measureGap(ShardState end) throws InterruptedException {
+    if (status.mayHaveGap(position, end)) {
+      status.measureGap(position, end);
+    }
+  }
+
   ReaderStats stats(ShardState end) {
     return status.stats(position, end);
   }

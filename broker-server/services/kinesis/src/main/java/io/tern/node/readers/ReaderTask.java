@@ -162,7 +162,21 @@ final class ReaderTask implements LeaderTask, ShardLeader.Readers {
         unused.isEmpty()
             ? CompletableFuture.completedFuture(null)
             : readers.streams().directory().upToDate(node.timer()).thenCompose(_ -> drop(unused));
-    return CompletableFuture.allOf(dropped, trim());
+    CompletableFuture<?> measured =
+        lanes.isEmpty()
+            ? CompletableFuture.completedFuture(null)
+            : CompletableFuture.runAsync(this::measureGaps, Thread::startVirtualThread);
+    return CompletableFuture.allOf(dropped, trim(), measured);
+  }
+
+  private void measureGaps() {
+    try {
+      for (Map.Entry<PositionKey, Lane> each : lanes.entrySet()) {
+        each.getValue().measureGap(end(each.getKey()));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private CompletableFuture<?> drop(List<PositionKey> keys) {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.tern.proto.console.ReaderStats;
+import io.tern.proto.streams.ShardState;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,20 @@ class LaneCountsTest extends LaneCases {
 
     assertThat(next().texts()).containsExactly("a", "b");
     assertThat(stats(lane).getMillisBehind()).isEqualTo(2_000);
+  }
+
+  @Test
+  void theBacklogHasTheRecordsOnBothSidesOfARestore() throws IOException, InterruptedException {
+    append("a", "b");
+    partition.restore();
+    var _ = partition.sync(1, 0);
+    append("c", "d");
+    Lane lane = start(new Buffering(1, 99, 0));
+    assertThat(next().texts()).containsExactly("a");
+    ShardState shard = partition.image().getLast().getShard();
+
+    lane.measureGap(shard);
+    assertThat(lane.stats(shard).getRecordsBehind()).isEqualTo(4);
   }
 
   private void pass(Duration time) {

@@ -150,7 +150,7 @@ public final class TestPartition implements AutoCloseable {
     return ShardMachine.STORAGE.rows(store.reader());
   }
 
-  List<StreamImagePart> image() {
+  public List<StreamImagePart> image() {
     return ShardMachine.STORAGE.machineIn(machine).image();
   }
 
