@@ -143,6 +143,21 @@ class MappingAccessTest {
   }
 
   @Test
+  void aMappingStopsWhenItsConsumerIsDeregistered() throws IOException {
+    String stream = owner.stream("consumed_stream");
+    String consumer =
+        owner
+            .kinesis()
+            .registerStreamConsumer(r -> r.streamARN(stream).consumerName("gone"))
+            .consumer()
+            .consumerARN();
+    String uuid = owner.map(consumer, function, _ -> {});
+
+    owner.kinesis().deregisterStreamConsumer(r -> r.consumerARN(consumer));
+    node.awaitOutput(node.owner, "mapping describe " + uuid, "has been deregistered");
+  }
+
+  @Test
   void aMappingWaitsWhileItsAuthorIsDenied() throws IOException {
     String queue = owner.queue("withdrawn_queue");
     String stream = owner.stream("withdrawn_stream");

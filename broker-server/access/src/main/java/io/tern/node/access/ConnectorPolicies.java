@@ -41,6 +41,7 @@ public final class ConnectorPolicies {
   private final AccessDirectory directory;
   private final Authorizer authorizer;
   private final WallClock clock;
+  private final Memo<String, List<PolicyHolder>> usersById = new Memo<>(AccessLimits.RECENT_GRANTS);
   private final Memo<Search, Boolean> searches = new Memo<>(AccessLimits.RECENT_GRANTS);
 
   public ConnectorPolicies(AccessDirectory directory, Authorizer authorizer, WallClock clock) {
@@ -115,7 +116,31 @@ public final class ConnectorPolicies {
     }
     Principal author = author(grant);
     PolicyHolder holder = directory.holder(grant.getAuthorArn(), connector.account()).orElse(null);
-    return refusal(connector, author, holder, request, true);
+    if (author instanceof Principal.User
+        && (holder == null || !holder.principal().userId().equals(author.userId()))) {
+      holder = renamed(author).orElse(holder);
+    }
+    return refusal(
+        connector,
+        holder != null && author instanceof Principal.User ? holder.principal() : author,
+        holder,
+        request,
+        true);
+  }
+
+  /** A user keeps the id under a new name. */
+  private Optional<PolicyHolder> renamed(Principal user) {
+    String search = user.account() + " " + user.userId() + " " + directory.changes();
+    List<PolicyHolder> found = usersById.find(search);
+    if (found == null) {
+      found =
+          directory
+              .holders(user.account())
+              .filter(each -> each.principal().userId().equals(user.userId()))
+              .toList();
+      usersById.keep(search, found);
+    }
+    return found.stream().findFirst();
   }
 
   /**

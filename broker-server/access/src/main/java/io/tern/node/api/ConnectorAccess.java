@@ -93,7 +93,7 @@ public final class ConnectorAccess {
       }
       check(caller, request, passing, false);
       Optional<String> distrust = policies.ofTrust(connector.arn(), role);
-      if (distrust.isPresent() && directory.mode() == AccessMode.CLOSED) {
+      if (distrust.isPresent() && isEnforced()) {
         throw new TernException(invalid, distrust.get());
       }
       if (passing.owner().equals(connector.arn().account())) {
@@ -119,7 +119,7 @@ public final class ConnectorAccess {
    * @param described asked only where authentication is required
    */
   public Optional<String> refusal(Supplier<ConnectorNeeds> described) {
-    if (directory.mode() != AccessMode.CLOSED) {
+    if (!isEnforced()) {
       return Optional.empty();
     }
     if (!directory.isCaughtUp()) {
@@ -138,9 +138,14 @@ public final class ConnectorAccess {
     return refusal;
   }
 
+  /** Whether the cluster requires authentication. */
+  public boolean isEnforced() {
+    return directory.mode() == AccessMode.CLOSED;
+  }
+
   /** Why nothing may be done in the name of this account. */
   public Optional<String> ofAccount(String account) {
-    return directory.mode() != AccessMode.CLOSED || queues.isAccount(account)
+    return !isEnforced() || queues.isAccount(account)
         ? Optional.empty()
         : Optional.of("The account " + account + " has been removed.");
   }

@@ -13,12 +13,22 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Connectors whose author is unknown, as that of an older release is, or has been deleted. */
+/**
+ * Connectors whose author is unknown, as that of an older release is, or has been deleted or
+ * renamed.
+ */
 class ConnectorPoliciesTest {
   private static final String USERS = "arn:aws:iam::" + TestAccess.ACCOUNT + ":user/";
 
   @ParameterizedTest
-  @CsvSource({"'', ann, true", "'', nobody, false", "gone, gone, true", "gone, ann, false"})
+  @CsvSource({
+    "'', ann, true",
+    "'', nobody, false",
+    "gone, gone, true",
+    "gone, ann, false",
+    "former, ann, true",
+    "former, former, false"
+  })
   void aQueueThatDeniesAllButOneUser(String author, String spared, boolean runs)
       throws IOException {
     TestAccess access = TestAccess.closed(new CatalogueMirror(_ -> number -> new UUID(0, number)));
@@ -38,8 +48,18 @@ class ConnectorPoliciesTest {
             policy,
             Map.of(),
             Map.of());
+    String idOfAnn =
+        access
+            .directory()
+            .holder(USERS + "ann", TestAccess.ACCOUNT)
+            .orElseThrow()
+            .principal()
+            .userId();
     ConnectorGrant grant =
-        ConnectorGrant.newBuilder().setAuthorArn(author.isEmpty() ? "" : USERS + author).build();
+        ConnectorGrant.newBuilder()
+            .setAuthorArn(author.isEmpty() ? "" : USERS + author)
+            .setAuthorId(author.equals("former") ? idOfAnn : "")
+            .build();
     Arn mapping = Arn.split(Arn.of("lambda", "r", TestAccess.ACCOUNT, "m")).orElseThrow();
 
     Optional<String> refusal =

@@ -1,6 +1,7 @@
 package io.tern.node.mappings;
 
 import com.google.protobuf.Empty;
+import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -60,11 +62,7 @@ public final class Mappings implements Tenant, AutoCloseable {
         new StreamMappings(
             streams,
             directory,
-            new StreamMapping.Ports(
-                functions,
-                destinations,
-                mapping -> node.connectors().refusal(mapping::needs),
-                node.clock()));
+            new StreamMapping.Ports(functions, destinations, this::refusal, node.clock()));
     this.meters =
         node.metrics()
             .resources(List.of("region", "account", "mapping"), MappingLimits.METERED_MAPPINGS);
@@ -79,6 +77,19 @@ public final class Mappings implements Tenant, AutoCloseable {
                     .get()
                     .thenRunAsync(this::follow, node.timer())
                     .thenApply(_ -> nothing));
+  }
+
+  /** A consumer's policy is deleted with it, which must not end a Deny. */
+  private Optional<String> refusal(Mapping mapping) {
+    boolean isDeregistered =
+        node.connectors().isEnforced()
+            && ConsumerName.parse(mapping.sourceArn())
+                .filter(
+                    name -> streams.directory().known(name.stream()).flatMap(name::find).isEmpty())
+                .isPresent();
+    return isDeregistered
+        ? Optional.of("The consumer " + mapping.sourceArn() + " has been deregistered.")
+        : node.connectors().refusal(mapping::needs);
   }
 
   public MappingDirectory directory() {
