@@ -82,12 +82,18 @@ public final class Reservation implements AutoCloseable {
    * @param keepsWaiting is called after a short wait, and then once a second
    */
   public boolean reserve(long bytes, BooleanSupplier keepsWaiting) throws InterruptedException {
+    DeliveryHealth.State asked = health.state();
     CountDownLatch granted = new CountDownLatch(1);
     var _ = request(bytes).thenRun(granted::countDown);
     for (long millis = 100; !granted.await(millis, TimeUnit.MILLISECONDS); millis = 1_000) {
       if (!keepsWaiting.getAsBoolean()) {
         close();
         return false;
+      }
+      if (asked != DeliveryHealth.State.HEALTHY && health.state() == DeliveryHealth.State.HEALTHY) {
+        // Another batch has succeeded, so this one need not wait behind connectors that hang.
+        close();
+        return reserve(bytes, keepsWaiting);
       }
     }
     return true;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,23 @@ class MemoryShareTest {
     assertThat(granted(i -> own("unknown" + i, unknown))).isEqualTo(6);
     assertThat(granted(i -> own("healthy" + i, healthy))).isEqualTo(6);
     assertThat(own("small", failing).tryReserve(MemoryShare.SMALL_BYTES)).isTrue();
+  }
+
+  @Test
+  void aWaitingConnectorLeavesTheHangingOnesBehindAfterASuccess() throws InterruptedException {
+    assertThat(granted(i -> own("unknown" + i, unknown))).isEqualTo(18);
+    DeliveryHealth health = new DeliveryHealth();
+    AtomicInteger rounds = new AtomicInteger();
+
+    assertThat(
+            own("works", health)
+                .reserve(
+                    MIB,
+                    () -> {
+                      health.succeeded();
+                      return rounds.incrementAndGet() == 1;
+                    }))
+        .isTrue();
   }
 
   @Test
