@@ -299,6 +299,8 @@ class ClusterCommandsTest {
             .json()
             .get("clusterId")
             .asText();
+    assertThat(tern.run("cluster", "backup", set + "-typo", "--take-over").err())
+        .contains("nothing to take over");
     assertThat(folder.resolve("set/owner-000002-" + id)).isDirectory();
   }
 }

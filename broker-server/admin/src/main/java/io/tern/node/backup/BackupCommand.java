@@ -140,6 +140,10 @@ public final class BackupCommand implements Callable<Integer> {
   private Answer takeOver(BackupJob job) throws IOException {
     BackupStore set = bucket.store(place);
     ManifestFile.requireAbsent(set);
+    if (new SetOwner(set).current().isEmpty() && new BackupSet(set).complete().isEmpty()) {
+      throw CommandFailure.refused(
+          place + " has no backups and no owner, so there is nothing to take over");
+    }
     String cluster = new SetOwner(set).takeOver(job);
     return Answer.of(
         place + " now belongs to the cluster " + cluster,
