@@ -19,7 +19,7 @@ public final class ShiftedClock {
     this.control = control;
   }
 
-  static ShiftedClock create(Path file) {
+  public static ShiftedClock create(Path file) {
     try (FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
