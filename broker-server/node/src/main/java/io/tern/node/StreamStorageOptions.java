@@ -49,14 +49,15 @@ final class StreamStorageOptions {
       description =
           "A file with credentials for that bucket, as NAME=VALUE lines for the variables"
               + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Changes take effect without a"
-              + " restart (default: these variables, or AWS_ROLE_ARN with"
-              + " AWS_WEB_IDENTITY_TOKEN_FILE).")
+              + " restart (default: these variables). Without a key, the node uses AWS_ROLE_ARN with"
+              + " AWS_WEB_IDENTITY_TOKEN_FILE.")
   private @Nullable Path credentials;
 
   @CommandLine.Option(
       names = "--tier-ca",
       paramLabel = "FILE",
-      description = "Additional CA certificates to trust for that bucket (default: AWS_CA_BUNDLE).")
+      description =
+          "Additional CA certificates to trust for that bucket. The variable AWS_CA_BUNDLE can name them too.")
   private @Nullable Path authorities;
 
   @CommandLine.Option(

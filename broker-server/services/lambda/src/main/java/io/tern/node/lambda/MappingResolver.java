@@ -32,6 +32,13 @@ record MappingResolver(MappingDirectory directory, ConnectorAccess connectors)
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
     String named = right.named(request);
+    if (right.field().equals("function_name")) {
+      // The operation refuses a function that is not recognized.
+      return connectors.function(MappingSettings.function(caller, named), caller.account()).stream()
+          .findFirst()
+          .map(Resources::found)
+          .orElse(Resources.NONE);
+    }
     if (request instanceof SubscribeRequest) {
       // An endpoint that is not the ARN of a function is never called as one.
       return Arn.begins(named)
