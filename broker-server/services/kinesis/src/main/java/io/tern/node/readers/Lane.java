@@ -185,7 +185,7 @@ final class Lane {
     String now = reader.isEnabled() ? reader.refusal().orElse("") : "";
     if (!now.isEmpty() && !now.equals(refusal)) {
       LOG.warn(
-          "a connector has lost its access connector={} source={}: {}",
+          "a connector waits for access connector={} source={}: {}",
           reader.connector().name(),
           source(),
           now);
@@ -217,12 +217,14 @@ final class Lane {
   private void gather() throws InterruptedException {
     Gathering batch = new Gathering(position.getNext());
     while (mayDeliver()) {
+      // Taken before the read, so that the batch has all that arrived within its interval.
+      long ageMillis = batch.isEmpty() ? 0 : status.ageMillis(batch.range());
       boolean isIdle = read(batch);
       // The reader may have changed while the read waited.
       Reader revision = reader;
       status.recovered();
       skipTo(batch);
-      if (batch.isDue(revision.buffering(), status.ageMillis(batch.range()))) {
+      if (batch.isDue(revision.buffering(), ageMillis)) {
         commit(
             position.toBuilder()
                 .setBatch(
@@ -233,7 +235,7 @@ final class Lane {
         finishShard();
         return;
       }
-      if (isIdle) {
+      if (isIdle && !batch.isDue(revision.buffering(), status.ageMillis(batch.range()))) {
         Thread.sleep(ReaderLimits.FILL_MILLIS);
       }
     }
