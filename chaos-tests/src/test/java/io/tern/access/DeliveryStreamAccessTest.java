@@ -137,7 +137,7 @@ class DeliveryStreamAccessTest {
         "lasting/");
 
     node.user(ClosedNode.A, "hose_author", "*", List.of());
-    node.role("hose_later", "{'Service':'lambda.amazonaws.com'}");
+    node.role("hose_later", "{'AWS':'" + ClosedNode.A + "'}");
     owner.put(stream, "tea");
 
     awaitObject("lasting/", "tea");

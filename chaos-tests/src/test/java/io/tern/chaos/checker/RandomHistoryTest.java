@@ -31,8 +31,8 @@ class RandomHistoryTest {
       assertThat(verdicts.verdicts()).as("seed " + seed).allSatisfy(RandomHistoryTest::isClean);
       assertThat(verdicts.verdicts())
           .as("seed " + seed)
-          // These histories have no streams, lease tables or mappings, which have their own tests.
-          .filteredOn(v -> !v.checker().matches("stream-.*|conditional-writes|mappings"))
+          // These histories have no streams, lease tables or connectors, which have other tests.
+          .filteredOn(v -> !v.checker().matches("stream-.*|conditional-writes|mappings|accounting"))
           .allSatisfy(v -> assertThat(v.checked()).as(v.checker()).isPositive());
     }
   }
