@@ -54,6 +54,13 @@ class NoLossCheckerTest {
     script.drained().red(checker, "nobody deleted it");
   }
 
+  /** A paused node can pass a delete on long after its client has given up. */
+  @Test
+  void aDeleteInDoubtMayComeAfterALaterReceiveHasRunOut() {
+    script.send("q", "a", "1").receive("q", delivery("1", "a", 1)).inDoubt().delete("q", "1", 1);
+    script.later(30_000).receive("q", delivery("1", "a", 2)).drained().green(checker);
+  }
+
   @Test
   void aRefusedDeleteDoesNotExcuse() {
     script.send("q", "a", "1").receive("q", delivery("1", "a", 1));

@@ -69,8 +69,9 @@ final class Trail {
   }
 
   private boolean mayFindItFree(Operation delete, Seen delivery) {
-    long end = leaseEnd(delivery, delete.endedNanos(), delete.invokedNanos());
-    return delete.endedNanos() > end - Times.tolerance(end - delivery.invoked());
+    long latest = Times.latestEffect(delete);
+    long end = leaseEnd(delivery, latest, delete.invokedNanos());
+    return latest > end - Times.tolerance(end - delivery.invoked());
   }
 
   /** Whether the server said that it deleted the message by this delivery's receipt. */
