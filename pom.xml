@@ -24,14 +24,12 @@
     <module>storage</module>
     <module>broker-client</module>
     <module>broker-server</module>
-    <module>chaos-tests</module>
     <module>deploy/helm</module>
+    <module>chaos-tests</module>
   </modules>
 
   <!-- The one place for versions. Newest releases that resolve on 2026-11-21. -->
   <properties>
-    <!-- Tags of the tests to run, as JUnit combines them; make nightly asks for the others. -->
-    <groups>!nightly</groups>
     <!-- Tern has no public home, and this name never resolves. Whoever publishes the library gives the real one. -->
     <tern.url>https://tern.invalid/tern</tern.url>
     <maven.compiler.release>25</maven.compiler.release>
@@ -111,11 +109,7 @@
     <protobuf-maven-plugin.version>2.13.1</protobuf-maven-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
-    <!-- Error Prone: every default check is on and any warning fails the build; these differ from its defaults. -->
-    <errorprone.options>-XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:DoNotCallSuggester:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.options>
-
-    <!-- Flags for every JVM that a test runs in: none lives long enough for the second compiler to pay. -->
-    <tern.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tern.test.jvm>
+    <tern.test.jvm>"@${maven.multiModuleProjectDirectory}/.mvn/test-jvm.options"</tern.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -442,6 +436,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -518,7 +517,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
-            <showWarnings>true</showWarnings>
+            <!-- Warnings, Error Prone and NullAway are checked by LintTest, in one JVM for all modules. -->
+            <showWarnings>false</showWarnings>
           </configuration>
         </plugin>
         <!-- A published POM stands alone: users get neither our parent nor the versions of the server. -->
@@ -611,13 +611,10 @@
   </build>
 
   <profiles>
-    <!-- Every module with Java of ours, tests too; proto holds generated code only and is left out by its folder. -->
+    <!-- Writes each module's class path for the test runner and for LintTest. -->
     <profile>
-      <id>gates</id>
+      <id>class-paths</id>
       <activation>
-        <file>
-          <missing>src/main/proto</missing>
-        </file>
         <property>
           <name>!tern.quick</name>
         </property>
@@ -626,29 +623,19 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-classfile,-path</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/class-path</outputFile>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -696,57 +683,10 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <!-- The compiler makes this folder, which stays empty: it is the mark for the profile after-quick. -->
-              <generatedSourcesDirectory>${project.build.directory}/ungated</generatedSourcesDirectory>
-            </configuration>
             <executions>
               <execution>
                 <id>default-testCompile</id>
                 <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- The compiler would take the classes of a quick build as done, and no gate would see their sources. -->
-    <profile>
-      <id>after-quick</id>
-      <activation>
-        <file>
-          <exists>target/ungated</exists>
-        </file>
-        <property>
-          <name>!tern.quick</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>ungated</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/classes</directory>
-                    </fileset>
-                    <fileset>
-                      <directory>${project.build.directory}</directory>
-                      <includes>
-                        <include>ungated/**</include>
-                      </includes>
-                    </fileset>
-                  </filesets>
-                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -35,20 +35,7 @@
     <module>node</module>
   </modules>
   <profiles>
-    <profile>
-      <id>beside</id>
-      <activation>
-        <property>
-          <name>tern.tests</name>
-          <value>beside</value>
-        </property>
-      </activation>
-      <modules>
-        <module>topics-tests</module>
-        <module>node-tests</module>
-      </modules>
-    </profile>
-    <!-- The modules of a node. Each packs its tests, for the modules above it and for node-tests. -->
+    <!-- The modules of a node. Each packs its tests, for the modules above it. -->
     <profile>
       <id>node-module</id>
       <activation>
@@ -60,6 +47,12 @@
         <dependency>
           <groupId>org.awaitility</groupId>
           <artifactId>awaitility</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.tern</groupId>
+          <artifactId>tern-recording-server</artifactId>
+          <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -86,22 +79,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Their tests run in node-tests, so that the next module need not wait for them. -->
-    <profile>
-      <id>node-module-beside</id>
-      <activation>
-        <file>
-          <exists>src/test/java/io/tern/node</exists>
-        </file>
-        <property>
-          <name>tern.tests</name>
-          <value>beside</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -1,13 +1,16 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # Runs one of the programs in io.tern.chaos.run. Called by make chaos, make mutations and make recovery:
 #   chaos.sh ChaosMain -Dchaos.seed=1
 set -eu
-cd "$(dirname "$0")"
+cd "$(dirname "$0")/.."
+# shellcheck source=chaos-tests/prepare.sh
+. chaos-tests/prepare.sh
 program=$1
 shift
-# Compiled by Maven like every test; run without it, for hours, with what it found for the class path.
-../deploy/local/progress.sh ../mvnw -q -f ../pom.xml test-compile dependency:build-classpath -pl chaos-tests -am -Dmdep.outputFile=target/class-path \
-  -Dmdep.includeScope=test -Dspotless.check.skip
-# Testcontainers' own helper would come from a registry, and this machine may itself look like a container.
-export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1 TESTCONTAINERS_CHECKS_DISABLE=true
-exec java -Xmx1g "$@" -cp "target/test-classes:$(cat target/class-path)" "io.tern.chaos.run.$program"
+install_fault_tools
+start_docker
+deploy/local/build.sh --tests
+classes=$(class_path chaos):$PWD/chaos-tests/benchmarks/target/test-classes
+mkdir -p chaos-tests/target
+cd chaos-tests
+java -Xmx1g "$@" -cp "$classes" "io.tern.chaos.run.$program"

@@ -1,13 +1,18 @@
 #!/bin/sh
-# Builds a release from the history of this repository, once, and prints where its jar is. For make upgrade.
+# Builds a release from the history of this repository, once for each machine, and prints where its jar is.
 #   first-release.sh [COMMIT]     90938bb5 unless another is named
 set -eu
 cd "$(dirname "$0")/.."
-folder=$PWD/target/first-release${1:+-$1}
+root=$PWD commit=${1:-90938bb5}
+folder=${XDG_CACHE_HOME:-$HOME/.cache}/tern/releases/$commit
+mkdir -p "$folder"
+# Two test classes may ask for the same release at once.
+exec 9>"$folder.lock"
+flock 9
 if [ ! -e "$folder/built" ]; then
-  mkdir -p "$folder"
-  git archive "${1:-90938bb5}" | tar -x -C "$folder"
-  (cd "$folder" && ../../deploy/local/progress.sh ../../mvnw -q -P'!gates' -Dspotless.check.skip -Dmaven.test.skip package -pl broker-server/node -am >&2)
+  git archive "$commit" | tar -x -C "$folder"
+  cp .mvn/jvm.config "$folder/.mvn"
+  (cd "$folder" && "$root/mvnw" -q -T 1C -P'!gates' -Dspotless.check.skip -Dmaven.test.skip package -pl broker-server/node -am >&2)
   touch "$folder/built"
 fi
 echo "$folder/broker-server/node/target/tern.jar"

@@ -13,19 +13,4 @@
     <module>state-machine</module>
     <module>disk</module>
   </modules>
-  <profiles>
-    <profile>
-      <id>beside</id>
-      <activation>
-        <property>
-          <name>tern.tests</name>
-          <value>beside</value>
-        </property>
-      </activation>
-      <modules>
-        <module>state-machine-tests</module>
-        <module>disk-tests</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -35,7 +35,7 @@ if [ -n "$missing" ]; then
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing
 fi
 
-for folder in javascript judges console ../../../../broker-server/console; do
+for folder in javascript judges console ../../broker-server/console; do
   cd "$here/$folder"
   # The stamp is npm's own record of what it installed.
   if [ ! -f node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then

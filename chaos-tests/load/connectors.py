@@ -86,7 +86,7 @@ class Store(Node):
 
     def __init__(self, folder: Path) -> None:
         require_free([STORE_PORT])
-        installed = subprocess.check_output([ROOT / "chaos-tests/src/test/clients/conda.sh", MINIO], text=True).strip()
+        installed = subprocess.check_output([ROOT / "chaos-tests/clients/conda.sh", MINIO], text=True).strip()
         command = [f"{installed}/bin/minio", "server", f"--address=127.0.0.1:{STORE_PORT}", f"--certs-dir={folder}/certs", f"{folder}/objects"]
         environment = dict(zip(("MINIO_ROOT_USER", "MINIO_ROOT_PASSWORD"), STORE_KEY))
         environment |= {"MINIO_UPDATE": "off", "MINIO_BROWSER": "off", "MINIO_CALLHOME_ENABLE": "off"}

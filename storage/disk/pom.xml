@@ -46,19 +46,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-  <profiles>
-    <!-- Its tests run in the module beside it. -->
-    <profile>
-      <id>beside</id>
-      <activation>
-        <property>
-          <name>tern.tests</name>
-          <value>beside</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-  </profiles>
 </project>

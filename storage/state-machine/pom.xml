@@ -18,7 +18,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- While they run, little else can. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
@@ -42,19 +41,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <!-- Its tests run in the module beside it. -->
-    <profile>
-      <id>beside</id>
-      <activation>
-        <property>
-          <name>tern.tests</name>
-          <value>beside</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-  </profiles>
 </project>

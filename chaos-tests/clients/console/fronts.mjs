@@ -29,7 +29,7 @@ export async function nginx(t, nodes) {
   const free = net.createServer();
   const port = await listen(free);
   await once(free.close(), "close");
-  const manual = readFileSync(new URL("../../../../../docs/console-access.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../../docs/console-access.md", import.meta.url), "utf8");
   const server = /```nginx\n(.*?)```/s
     .exec(manual)[1]
     .replace("443", `127.0.0.1:${port}`)

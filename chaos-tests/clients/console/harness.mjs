@@ -15,7 +15,7 @@ export const { sqs, sns, api } = nodes[0];
 
 const { CONSOLE_SLOW, CONSOLE_TRACE, CONSOLE_PICTURES, CONSOLE_WAIT_MILLIS } = process.env;
 const WAIT_MILLIS = Number(CONSOLE_WAIT_MILLIS ?? 60_000);
-const PICTURES = CONSOLE_PICTURES ?? fileURLToPath(new URL("../../../../target/console", import.meta.url));
+const PICTURES = CONSOLE_PICTURES ?? fileURLToPath(new URL("../../target/console", import.meta.url));
 
 let browser;
 after(() => browser?.close());

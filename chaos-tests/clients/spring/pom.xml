@@ -6,7 +6,7 @@
     <groupId>io.tern</groupId>
     <artifactId>tern</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>tern-spring-boot-client</artifactId>
   <packaging>pom</packaging>

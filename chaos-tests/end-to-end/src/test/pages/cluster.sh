@@ -1,5 +1,5 @@
 # Three nodes from a list, behind the printed firewall: their start, a rolling restart and a backup.
-source "$root/chaos-tests/src/test/pages/machines.bash"
+source "$root/chaos-tests/end-to-end/src/test/pages/machines.bash"
 restart() { wait "${process[$1]}" && like "$1" start-a-cluster-from-a-member-list; }
 
 page docs/firewall.md

@@ -1,6 +1,6 @@
 # Installing, and each way to upgrade, on the Kubernetes of KUBECONFIG. Its machines must have an image of Tern under
 # the names that the pages print.
-source "$root/chaos-tests/src/test/pages/namespace.bash"
+source "$root/chaos-tests/end-to-end/src/test/pages/namespace.bash"
 versions() { [ "$(kubectl get pod -l app.kubernetes.io/component=node -o 'jsonpath={..spec.containers[0].image}')" = "$*" ]; }
 # serves IMAGE...: these nodes run, and have the message that was sent at the beginning.
 serves() {
@@ -34,7 +34,7 @@ page docs/console-access.md
 block on-kubernetes >forward.sh
 bash forward.sh >/dev/null &
 eventually curl --silent http://localhost:9325/health/ready
-CONSOLE_AWS=http://localhost:9324 CONSOLE_ADMIN=http://localhost:9325 node "$root/chaos-tests/src/test/clients/console/forwarded.mjs"
+CONSOLE_AWS=http://localhost:9324 CONSOLE_ADMIN=http://localhost:9325 node "$root/chaos-tests/clients/console/forwarded.mjs"
 
 page docs/upgrades.md
 run all-at-once

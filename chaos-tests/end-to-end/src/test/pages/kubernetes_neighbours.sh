@@ -1,6 +1,6 @@
 # What stands beside Tern on Kubernetes: autoscalers, a gateway, logs, and a StatefulSet made by hand.
 # The cluster needs a GatewayClass whose addresses can be reached from here.
-source "$root/chaos-tests/src/test/pages/namespace.bash"
+source "$root/chaos-tests/end-to-end/src/test/pages/namespace.bash"
 kubectl create namespace tern
 shop=$(openssl rand -hex 20)
 kubectl create secret generic shop --from-literal=secret-key="$shop"

@@ -7,7 +7,7 @@ work=$2
 unset "${!TERN_@}" "${!AWS_@}" http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 export PATH=$root/deploy/local:$JAVA_HOME/bin:$PATH:/usr/sbin:/sbin HOME=$work AWS_EC2_METADATA_DISABLED=true
 cd "$work"
-ln -s "$root/chaos-tests/src/test/clients/javascript/node_modules" "$root/deploy" .
+ln -s "$root/chaos-tests/clients/javascript/node_modules" "$root/deploy" .
 ip link show lo up | grep -q . || ip link set lo up
 mount -t tmpfs none /run
 mount -t tmpfs none /var/log
@@ -76,4 +76,4 @@ stop() {
   for each; do wait "${process[$each]}" || true; done
 }
 
-source "$root/chaos-tests/src/test/pages/$1.sh"
+source "$root/chaos-tests/end-to-end/src/test/pages/$1.sh"

@@ -1,5 +1,5 @@
 # Three nodes with a log archive. Two are lost, the third is rescued, and a purge is undone.
-source "$root/chaos-tests/src/test/pages/machines.bash"
+source "$root/chaos-tests/end-to-end/src/test/pages/machines.bash"
 start_all() {
   for each in n1 n2 n3; do like $each start-a-cluster-from-a-member-list; done
   ready

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The clients that are not Java, each a script of src/test/clients that ends with 1 at its first
- * failed case. src/test/clients/install.sh installs what they need. Against three nodes: ReadmeTest
+ * The clients that are not Java, each a script of chaos-tests/clients that ends with 1 at its first
+ * failed case. chaos-tests/clients/install.sh installs what they need. Against three nodes: ReadmeTest
  * and GuidesTest have them on one, the AWS CLI with each landing.
  */
 @Tag("once")
 @OnEachDeployment(nodes = 3)
 class ClientsTest {
-  private static final Path SCRIPTS = Path.of("src", "test", "clients");
+  private static final Path SCRIPTS = Path.of("clients");
   private static final long MAX_SECONDS = 180;
 
   private final Deployment service;
@@ -155,7 +155,7 @@ class ClientsTest {
   private static void needs(Path installed) {
     if (!Files.exists(installed)) {
       throw new AssertionError(
-          installed + " is missing; run chaos-tests/src/test/clients/install.sh");
+          installed + " is missing; run chaos-tests/clients/install.sh");
     }
   }
 }

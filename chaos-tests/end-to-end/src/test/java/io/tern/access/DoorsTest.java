@@ -119,7 +119,7 @@ class DoorsTest {
   }
 
   static Stream<Door> doors() throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/doors.txt")).stream()
+    return Files.readAllLines(Path.of("end-to-end/src/test/resources/doors.txt")).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(Door::of);
   }

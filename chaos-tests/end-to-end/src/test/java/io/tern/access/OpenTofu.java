@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * It talks to the cluster on loopback only. The output of each command stays in its folder.
  */
 final class OpenTofu {
-  private static final Path STACKS = Path.of("src", "test", "clients", "terraform");
+  private static final Path STACKS = Path.of("clients", "terraform");
   private static final String PROGRAM = "opentofu=1.11.5";
   private static final String PROVIDER = "terraform-provider-aws=6.46.0";
   private static final Duration PATIENCE = Duration.ofMinutes(20);

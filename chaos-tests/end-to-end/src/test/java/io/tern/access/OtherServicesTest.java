@@ -74,7 +74,7 @@ keys { id: 'reporter' user: 'reporter' secret: '%s' }
     String output =
         PrintedCommands.run(
             "other-services",
-            "python3 chaos-tests/src/test/clients/python/other_services.py "
+            "python3 chaos-tests/clients/python/other_services.py "
                 + node.address().endpoint(),
             Map.of(
                 "AWS_ACCESS_KEY_ID", node.owner.key(),

@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
 
 /**
  * Three nodes that require authentication, behind one address that takes TLS and plaintext, and the
- * programs of src/test/clients/kinesis that run against them. Logs stay in the folder.
+ * programs of chaos-tests/clients/kinesis that run against them. Logs stay in the folder.
  */
 final class ApplicationCluster implements AutoCloseable {
   /** Users, and their access keys and secrets. */
@@ -46,7 +46,7 @@ final class ApplicationCluster implements AutoCloseable {
   static final String PRODUCER = "producer";
   static final String BOTH = "both";
 
-  static final Path PROGRAMS = Path.of("src", "test", "clients", "kinesis").toAbsolutePath();
+  static final Path PROGRAMS = Path.of("clients", "kinesis").toAbsolutePath();
 
   private static final String STORE_PASSWORD = "changeit";
   private static final Pattern REQUESTS =

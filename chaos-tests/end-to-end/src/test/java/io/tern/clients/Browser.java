@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * it imports. The page sends its report back to that server.
  */
 final class Browser implements AutoCloseable {
-  private static final Path SCRIPTS = Path.of("src", "test", "clients", "javascript");
+  private static final Path SCRIPTS = Path.of("clients", "javascript");
   private static final long MAX_SECONDS = 40;
 
   private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();
@@ -122,7 +122,7 @@ final class Browser implements AutoCloseable {
   private static void run(Path folder, List<String> command) throws Exception {
     if (start(folder, command).waitFor() != 0) {
       throw new IllegalStateException(
-          "the page was not bundled; chaos-tests/src/test/clients/install.sh installs esbuild\n"
+          "the page was not bundled; chaos-tests/clients/install.sh installs esbuild\n"
               + Files.readString(log(folder)));
     }
   }

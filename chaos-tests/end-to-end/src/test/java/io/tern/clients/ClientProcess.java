@@ -13,11 +13,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A script of src/test/clients that runs as a process and is talked to by lines: it ends by itself
+ * A script of chaos-tests/clients that runs as a process and is talked to by lines: it ends by itself
  * when its input ends. What it says on its error stream is kept in target/clients.
  */
 public final class ClientProcess implements AutoCloseable {
-  private static final Path SCRIPTS = Path.of("src", "test", "clients");
+  private static final Path SCRIPTS = Path.of("clients");
   private static final long STOP_WITHIN_SECONDS = 20;
 
   private final String name;
@@ -46,7 +46,7 @@ public final class ClientProcess implements AutoCloseable {
       Thread.ofPlatform().daemon().name("lines-of-" + name).start(client::read);
       return client;
     } catch (IOException e) {
-      throw new UncheckedIOException("run src/test/clients/install.sh", e);
+      throw new UncheckedIOException("run chaos-tests/clients/install.sh", e);
     }
   }
 

@@ -34,7 +34,7 @@ class KclResetTest {
   KclResetTest() throws Exception {
     PrintedCommands.run(
         "kinesis-applications",
-        "./mvnw -q -f chaos-tests/src/test/clients/kinesis",
+        "./mvnw -q -f chaos-tests/clients/kinesis",
         Map.of("JAVA_HOME", System.getProperty("java.home")),
         BUILD_SECONDS);
     cluster =

@@ -49,7 +49,7 @@ class KinesisApplicationsTest {
   KinesisApplicationsTest() throws Exception {
     PrintedCommands.run(
         "kinesis-applications",
-        "./mvnw -q -f chaos-tests/src/test/clients/kinesis",
+        "./mvnw -q -f chaos-tests/clients/kinesis",
         Map.of("JAVA_HOME", System.getProperty("java.home")),
         BUILD_SECONDS);
     cluster =

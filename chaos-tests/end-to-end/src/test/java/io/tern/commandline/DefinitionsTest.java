@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /** {@code tern serve --definitions} with a CloudFormation template, and authentication required. */
 class DefinitionsTest {
   private static final Path TEMPLATE =
-      Path.of("src/test/resources/definitions/shop.yaml").toAbsolutePath();
+      Path.of("end-to-end/src/test/resources/definitions/shop.yaml").toAbsolutePath();
   private static final String ACCOUNT = "111122223333";
   private static final String ORDERS = "dev-orders";
 

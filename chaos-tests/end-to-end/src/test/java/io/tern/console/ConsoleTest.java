@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the files NAME.test.mjs of src/test/clients/console, one after the other on shared nodes. By
+ * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes. By
  * hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN -Dconsole.slow=true}.
  * Its nginx is that of docs/console-access.md.
  */
 class ConsoleTest {
-  private static final Path CASES = Path.of("src", "test", "clients", "console");
+  private static final Path CASES = Path.of("clients", "console");
   private static final String ENDING = ".test.mjs";
   private static final long MOST_MINUTES = 10;
 
@@ -58,7 +58,7 @@ class ConsoleTest {
   private static Stream<DynamicTest> tests(ToIntFunction<String> nodes, boolean slow)
       throws IOException {
     assertThat(CASES.resolve("node_modules"))
-        .as("what src/test/clients/install.sh installs")
+        .as("what chaos-tests/clients/install.sh installs")
         .exists();
     RemoteControl control = new RemoteControl();
     return files().stream()

@@ -237,7 +237,7 @@ class SubscribeToShardTest {
     Process script =
         new ProcessBuilder(
                 "/usr/bin/python3",
-                "src/test/clients/python/fan_out.py",
+                "clients/python/fan_out.py",
                 cluster.endpoints().get(1).toString(),
                 consumerOfNewStream(client, "boto3"))
             .redirectErrorStream(true)

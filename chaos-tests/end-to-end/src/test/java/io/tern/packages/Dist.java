@@ -68,7 +68,7 @@ final class Dist {
       } else {
         host("cp -R \"$1\" \"$2\"", given, folder.toString());
       }
-      host("src/test/packages/next-version.sh \"$@\"", folder.toString(), VERSION, NEXT);
+      host("end-to-end/src/test/packages/next-version.sh \"$@\"", folder.toString(), VERSION, NEXT);
       return folder;
     }
   }

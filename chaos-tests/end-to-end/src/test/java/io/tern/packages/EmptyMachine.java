@@ -15,7 +15,7 @@ final class EmptyMachine implements AutoCloseable {
       docker run --detach --name "$1" --volume "$JAVA_HOME:/usr/lib/jvm/jdk:ro" \
         --volume "$2:/downloads:ro" --workdir '/home/a user' --env container=docker \
         --env 'PATH=/home/a user/.local/bin:/usr/sbin:/usr/bin' \
-        $3 "$(src/test/packages/empty-machine.sh)" sh -ec "$4"
+        $3 "$(end-to-end/src/test/packages/empty-machine.sh)" sh -ec "$4"
       """;
 
   /** In the place of Docker's, which are read-only, the container's own control groups. */

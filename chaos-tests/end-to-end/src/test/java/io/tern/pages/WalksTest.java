@@ -93,7 +93,7 @@ class WalksTest {
   void spring() throws Exception {
     PrintedCommands.run(
         "spring-libraries",
-        "./mvnw -q -f chaos-tests/src/test/clients/spring dependency:copy-dependencies"
+        "./mvnw -q -f chaos-tests/clients/spring dependency:copy-dependencies"
             + " -DincludeScope=runtime",
         JAVA,
         SETUP_SECONDS);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestingPageTest {
-  private static final Path SOURCES = Path.of("src/test/clients/junit");
+  private static final Path SOURCES = Path.of("clients/junit");
   private static final String JUNIT = "## JUnit";
   private static final String TESTCONTAINERS = "## Testcontainers";
   private static final String WITH_TERN = "PATH=$CHECKOUT/deploy/local:$PATH\n";
@@ -122,7 +122,7 @@ class TestingPageTest {
     Files.writeString(project.resolve("orders.test.mjs"), page.block("## Node", "javascript", 1));
     Files.createSymbolicLink(
         project.resolve("node_modules"),
-        Path.of("src/test/clients/javascript/node_modules").toAbsolutePath());
+        Path.of("clients/javascript/node_modules").toAbsolutePath());
     assertThat(terminal.run(WITH_TERN + "cd node; node --test")).contains("pass 1", "fail 0");
   }
 

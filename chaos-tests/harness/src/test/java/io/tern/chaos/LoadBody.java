@@ -7,7 +7,7 @@ import java.util.zip.CRC32;
 
 /**
  * The body of a message of the fault tests: {@code worker:sequence:random:checksum}. Unique, and
- * shows whether a single character changed. The scripts under src/test/clients make the same.
+ * shows whether a single character changed. The scripts under chaos-tests/clients make the same.
  */
 record LoadBody(String key, String text) {
   private static final int CHECKSUM_CHARS = 8;

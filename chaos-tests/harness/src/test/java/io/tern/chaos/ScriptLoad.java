@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A sender that is a script of src/test/clients; what it prints goes into the ledger. */
+/** A sender that is a script of chaos-tests/clients; what it prints goes into the ledger. */
 final class ScriptLoad implements LoadClient {
   private static final long STOP_WITHIN_SECONDS = 20;
 
@@ -53,13 +53,13 @@ final class ScriptLoad implements LoadClient {
       Path logs = Files.createDirectories(Path.of("target", "clients"));
       ProcessBuilder builder =
           new ProcessBuilder(command)
-              .directory(Path.of("src", "test", "clients").toFile())
+              .directory(Path.of("clients").toFile())
               .redirectError(logs.resolve("load-" + name + ".log").toFile());
       ScriptLoad load = new ScriptLoad(name, builder.start(), ledger);
       load.reader.start();
       return load;
     } catch (IOException e) {
-      throw new UncheckedIOException("run src/test/clients/install.sh", e);
+      throw new UncheckedIOException("run chaos-tests/clients/install.sh", e);
     }
   }
 

@@ -20,7 +20,7 @@ record Walk(String name) {
   /** Walks whose names begin so keep the machine's network, to reach their cluster. */
   private static final String ON_KUBERNETES = "kubernetes";
 
-  static final Path FOLDER = Page.ROOT.resolve("chaos-tests/src/test/pages");
+  static final Path FOLDER = Page.ROOT.resolve("chaos-tests/end-to-end/src/test/pages");
 
   private static final String APART =
       "unshare --map-root-user --net --mount-proc --pid --fork --kill-child";

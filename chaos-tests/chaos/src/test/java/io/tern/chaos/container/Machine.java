@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** What this machine can do, found out once, and the fault tools compiled for it. */
 public final class Machine {
-  private static final Path SOURCES = Path.of("src", "test", "native");
+  private static final Path SOURCES = Path.of("chaos/src/test/native");
 
   private final Path tools;
   private final Map<Capability, String> missing = new EnumMap<>(Capability.class);

@@ -27,7 +27,7 @@ final class TernRelease implements AutoCloseable {
   private static final int HTTP_PORT = 9324;
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(10);
   private static final Path CHART = Path.of("..", "deploy", "helm", "tern");
-  private static final Path VALUES = Path.of("src", "test", "resources", "kubernetes.yaml");
+  private static final Path VALUES = Path.of("end-to-end/src/test/resources", "kubernetes.yaml");
   private static final Path ACCESS = VALUES.resolveSibling("kubernetes-access.yaml");
   private static final String FIRST_RELEASE = "90938bb5";
   private static final String NODES = "--selector=app.kubernetes.io/component=node";

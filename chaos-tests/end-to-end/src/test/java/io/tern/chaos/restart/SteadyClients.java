@@ -26,7 +26,7 @@ final class SteadyClients implements AutoCloseable {
   }
 
   static SteadyClients start(URI endpoint) {
-    Path scripts = Path.of("src", "test", "clients");
+    Path scripts = Path.of("clients");
     try {
       Path folder = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
       Path log = Files.createTempFile(folder, "steady-", ".log");

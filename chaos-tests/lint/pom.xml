@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.tern</groupId>
+    <artifactId>tern-chaos-tests</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>tern-lint</artifactId>
+  <name>Tern tests: warnings, Error Prone and NullAway</name>
+  <dependencies>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-test-runner</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_core</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.uber.nullaway</groupId>
+      <artifactId>nullaway</artifactId>
+      <version>${nullaway.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+  <properties>
+    <tern.test.jvm>"@${project.basedir}/test-jvm.options"</tern.test.jvm>
+    <!-- The two tools bring different versions of Guava, and neither is shipped. -->
+    <enforcer.skip>true</enforcer.skip>
+  </properties>
+</project>

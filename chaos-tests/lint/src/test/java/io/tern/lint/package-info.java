@@ -1,0 +1,5 @@
+/** The gate for compiler warnings, Error Prone and NullAway. */
+@NullMarked
+package io.tern.lint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.tern.runner;
+
+import java.util.List;
+/** The tags that decide when and how a test runs. CONTRIBUTING.md says what each suite covers. */
+public final class Suites {
+  /** Needs a Kubernetes cluster, which the tests cannot start; {@code test-all} leaves it out. */
+  static final String KUBERNETES = "kubernetes";
+
+  /** A test with one of these tags belongs to that suite, and any other to {@code make test}. */
+  public static final List<String> NAMES =
+      List.of("connectors", "recovery", "streams", "cluster", "limits", "security", "clients", "console",
+          "manual", "packages", "faults", "upgrade", "setup", "benchmarks", KUBERNETES);
+
+  /** Moves one method of a class in a suite to {@code make test}. */
+  public static final String SMOKE = "smoke";
+
+  /** The class runs while no other does. */
+  public static final String ALONE = "alone";
+
+  /** A conformance case that is not repeated with the older SDK. */
+  public static final String ONCE = "once";
+
+  private Suites() {}
+}

@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# Installs and starts what tests need, builds what has changed, and runs them. Called by make, under with-jdk.sh.
+#   test.sh [--no-setup] WHAT... [--resume] [--jobs=N] [-Dproperty=value...]
+# WHAT is test, check, conformance, a suite, all (suites), or classes such as KillTest,PackagesTest#jar+archive.
+# --no-setup is for tests that need Java only. --resume keeps the classes that passed in the last run.
+set -eu
+cd "$(dirname "$0")/.."
+# shellcheck source=chaos-tests/prepare.sh
+. chaos-tests/prepare.sh
+
+if [ "${1:-}" = --no-setup ]; then
+  shift
+else
+  chaos-tests/clients/install.sh
+  install_packages cc:gcc /usr/include/stdio.h:libc6-dev prometheus
+  if [ "${1:-}" != test ]; then
+    install_fault_tools
+    install_packages buildah docker-compose systemd-analyze:systemd /usr/include/openssl/ssl.h:libssl-dev
+  fi
+  start_docker
+fi
+deploy/local/build.sh --tests
+mkdir -p chaos-tests/target
+commit=$(git describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null || echo unknown)
+java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dtern.commit=$commit" -cp "$(class_path runner)" io.tern.runner.TestRunner "$@"
