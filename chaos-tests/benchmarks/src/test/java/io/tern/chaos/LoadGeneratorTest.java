@@ -1,15 +1,14 @@
 package io.tern.chaos;
 
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.conformance.PrintedCommands;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +29,8 @@ class LoadGeneratorTest {
 
   @Test
   void a_message_that_came_without_an_acknowledgement_hides_no_lost_one() throws Exception {
-    HttpServer broker =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    broker.createContext("/", this::answer);
-    broker.start();
+    RecordingServer broker = RecordingServer.start();
+    broker.handle("/", this::answer);
     try {
       String report =
           PrintedCommands.run(
@@ -43,11 +40,11 @@ class LoadGeneratorTest {
               chaos-tests/load/target/sqsload cycle --conns 1 --duration 3 --warmup 0 --verify \
                 --url http://127.0.0.1:%d || echo "status $?"
               """
-                  .formatted(broker.getAddress().getPort()),
+                  .formatted(broker.port()),
               Map.of("JAVA_HOME", System.getProperty("java.home")));
       assertThat(report).contains("\"duplicates\":0,\"lost\":1", "status 1");
     } finally {
-      broker.stop(0);
+      broker.close();
     }
   }
 
@@ -68,9 +65,6 @@ class LoadGeneratorTest {
       answer = Map.of("Messages", List.of(Map.of("ReceiptHandle", "h", "Body", bodies.remove())));
     }
     byte[] bytes = JSON.writeValueAsBytes(answer);
-    try (exchange) {
-      exchange.sendResponseHeaders(status, bytes.length);
-      exchange.getResponseBody().write(bytes);
-    }
+    respond(exchange, status, bytes);
   }
 }

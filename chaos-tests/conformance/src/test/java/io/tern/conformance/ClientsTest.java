@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The clients that are not Java, each a script of chaos-tests/clients that ends with 1 at its first
- * failed case. chaos-tests/clients/install.sh installs what they need. Against three nodes: ReadmeTest
- * and GuidesTest have them on one, the AWS CLI with each landing.
+ * failed case. chaos-tests/clients/install.sh installs what they need. Against three nodes:
+ * ReadmeTest and GuidesTest have them on one, the AWS CLI with each landing.
  */
 @Tag("once")
 @OnEachDeployment(nodes = 3)
@@ -154,8 +154,7 @@ class ClientsTest {
 
   private static void needs(Path installed) {
     if (!Files.exists(installed)) {
-      throw new AssertionError(
-          installed + " is missing; run chaos-tests/clients/install.sh");
+      throw new AssertionError(installed + " is missing; run chaos-tests/clients/install.sh");
     }
   }
 }

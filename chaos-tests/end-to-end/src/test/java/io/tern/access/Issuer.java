@@ -1,11 +1,10 @@
 package io.tern.access;
 
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -23,15 +22,13 @@ final class Issuer implements AutoCloseable {
 
   private final KeyPair rsa = pair("RSA", 2_048);
   private final KeyPair curve = pair("EC", 256);
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final RecordingServer server = RecordingServer.start();
 
   Issuer() throws IOException, GeneralSecurityException {
     serve(
         "/.well-known/openid-configuration",
         "{'issuer':'%1$s','jwks_uri':'%1$s/keys'}".formatted(url()));
     serve("/keys", keys());
-    server.start();
   }
 
   /** Its JSON Web Key Set. */
@@ -46,7 +43,7 @@ final class Issuer implements AutoCloseable {
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   /** Those of a good token; apostrophes stand for quotes. */
@@ -79,13 +76,10 @@ final class Issuer implements AutoCloseable {
   }
 
   private void serve(String path, String page) {
-    server.createContext(
+    server.handle(
         path,
         exchange -> {
-          try (exchange) {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(json(page));
-          }
+          respond(exchange, 200, json(page));
         });
   }
 
@@ -105,6 +99,6 @@ final class Issuer implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -74,8 +74,7 @@ keys { id: 'reporter' user: 'reporter' secret: '%s' }
     String output =
         PrintedCommands.run(
             "other-services",
-            "python3 chaos-tests/clients/python/other_services.py "
-                + node.address().endpoint(),
+            "python3 chaos-tests/clients/python/other_services.py " + node.address().endpoint(),
             Map.of(
                 "AWS_ACCESS_KEY_ID", node.owner.key(),
                 "AWS_SECRET_ACCESS_KEY", node.owner.secret()));

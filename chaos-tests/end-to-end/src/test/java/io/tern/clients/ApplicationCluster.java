@@ -2,7 +2,7 @@ package io.tern.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
@@ -15,11 +15,10 @@ import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.Declaration;
 import io.tern.proto.access.Policy;
 import io.tern.proto.access.User;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,9 +60,7 @@ final class ApplicationCluster implements AutoCloseable {
   private final List<Process> processes = new CopyOnWriteArrayList<>();
 
   /** Stands where the programs are told that EC2's metadata service is. Nobody may call it. */
-  private final HttpServer metadata;
-
-  private final List<URI> metadataCalls = new CopyOnWriteArrayList<>();
+  private final RecordingServer metadata;
 
   /**
    * @param leasePolicy what consumers are allowed beyond TernReceive
@@ -94,14 +91,8 @@ final class ApplicationCluster implements AutoCloseable {
           Collections.rotate(ports, connections.incrementAndGet());
           return ports;
         });
-    metadata = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    metadata.createContext(
-        "/",
-        call -> {
-          metadataCalls.add(call.getRequestURI());
-          call.close();
-        });
-    metadata.start();
+    metadata = RecordingServer.start();
+    metadata.handle("/", HttpExchange::close);
   }
 
   private void writeTrustStore() throws IOException, GeneralSecurityException {
@@ -194,8 +185,7 @@ final class ApplicationCluster implements AutoCloseable {
                 "AWS_CONFIG_FILE", "/dev/null",
                 "AWS_SHARED_CREDENTIALS_FILE", "/dev/null",
                 "AWS_EC2_METADATA_DISABLED", "true",
-                "AWS_EC2_METADATA_SERVICE_ENDPOINT",
-                    "http://127.0.0.1:" + metadata.getAddress().getPort()));
+                "AWS_EC2_METADATA_SERVICE_ENDPOINT", metadata.url()));
     Process process = builder.start();
     processes.add(process);
     return process;
@@ -234,12 +224,12 @@ final class ApplicationCluster implements AutoCloseable {
         node.awaitReady();
       }
     }
-    assertThat(metadataCalls).as("calls of the EC2 metadata service").isEmpty();
+    assertThat(metadata.requests()).as("calls of the EC2 metadata service").isEmpty();
   }
 
   @Override
   public void close() {
-    metadata.stop(0);
+    metadata.close();
     front.close();
     cluster.close();
   }

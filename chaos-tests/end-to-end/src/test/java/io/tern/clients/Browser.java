@@ -1,10 +1,11 @@
 package io.tern.clients;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
+
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,9 +28,9 @@ final class Browser implements AutoCloseable {
 
   private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();
   private final Path folder;
-  private final HttpServer site;
+  private final RecordingServer site;
 
-  private Browser(Path folder, HttpServer site) {
+  private Browser(Path folder, RecordingServer site) {
     this.folder = folder;
     this.site = site;
   }
@@ -46,17 +47,15 @@ final class Browser implements AutoCloseable {
             "--format=esm",
             "--log-level=warning",
             "--outfile=" + bundle));
-    HttpServer site =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    RecordingServer site = RecordingServer.start();
     Browser browser = new Browser(folder, site);
-    site.createContext("/", exchange -> browser.answer(exchange, bundle));
-    site.start();
+    site.handle("/", exchange -> browser.answer(exchange, bundle));
     return browser;
   }
 
   /** The origin of the page. */
   String origin() {
-    return "http://127.0.0.1:" + site.getAddress().getPort();
+    return site.url();
   }
 
   /** Opens the page and returns what it reports, as JSON. */
@@ -98,14 +97,14 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    site.stop(0);
+    site.close();
   }
 
   private void answer(HttpExchange exchange, Path bundle) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
       if (path.equals("/report")) {
-        reports.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        reports.add(bodyOf(exchange));
       }
       boolean isScript = path.equals("/page.js");
       byte[] body =
@@ -114,8 +113,7 @@ final class Browser implements AutoCloseable {
               : "<!doctype html><body><script type=module src=/page.js></script>"
                   .getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", isScript ? "text/javascript" : "text/html");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
+      respond(exchange, 200, body);
     }
   }
 

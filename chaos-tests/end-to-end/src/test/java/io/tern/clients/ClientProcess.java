@@ -13,8 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A script of chaos-tests/clients that runs as a process and is talked to by lines: it ends by itself
- * when its input ends. What it says on its error stream is kept in target/clients.
+ * A script of chaos-tests/clients that runs as a process and is talked to by lines: it ends by
+ * itself when its input ends. What it says on its error stream is kept in target/clients.
  */
 public final class ClientProcess implements AutoCloseable {
   private static final Path SCRIPTS = Path.of("clients");

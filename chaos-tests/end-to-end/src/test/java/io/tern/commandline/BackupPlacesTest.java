@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FileTrees;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.TernCluster;
 import io.tern.clients.ClientProcess;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -214,11 +212,9 @@ class BackupPlacesTest {
 
   /** A server without handlers answers 404, as an empty bucket does. */
   private static void theBucketsKeyIsRefusedWithAdvice(String endpoint) throws IOException {
-    HttpServer bucket =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    bucket.start();
+    RecordingServer bucket = RecordingServer.start();
     try {
-      String place = "http://127.0.0.1:" + bucket.getAddress().getPort() + "/bucket/monday";
+      String place = bucket.url() + "/bucket/monday";
       Outcome refused =
           new Tern(Map.of("AWS_ACCESS_KEY_ID", "BUCKET", "AWS_SECRET_ACCESS_KEY", "secret"))
               .run("cluster", "backup", place, "--endpoint", endpoint);
@@ -226,7 +222,7 @@ class BackupPlacesTest {
       assertThat(refused.err())
           .contains("InvalidClientTokenId", "the cluster's key with --credentials");
     } finally {
-      bucket.stop(0);
+      bucket.close();
     }
   }
 

@@ -1,18 +1,17 @@
 package io.tern.commandline;
 
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeAddress;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -226,19 +225,14 @@ class ClusterCommandsTest {
     byte[] machine =
         "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"eu-1a\"}}}"
             .getBytes(StandardCharsets.UTF_8);
-    HttpServer kubernetes =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    var _ =
-        kubernetes.createContext(
-            "/api/v1/nodes/worker-1",
-            exchange -> {
-              exchange.sendResponseHeaders(200, machine.length);
-              exchange.getResponseBody().write(machine);
-              exchange.close();
-            });
-    kubernetes.start();
+    RecordingServer kubernetes = RecordingServer.start();
+    kubernetes.handle(
+        "/api/v1/nodes/worker-1",
+        exchange -> {
+          respond(exchange, 200, machine);
+        });
     try {
-      String api = "--api=http://127.0.0.1:" + kubernetes.getAddress().getPort();
+      String api = "--api=" + kubernetes.url();
       String token = "--service-account=" + account;
       String[] line = {
         "cluster", "zone", "worker-1", "--file=" + file, "--text=zone={zone}", api, token
@@ -248,7 +242,7 @@ class ClusterCommandsTest {
           .failed(1, "Kubernetes answers 404 when asked for the machine \"worker-2\"");
       assertThat(file).hasContent("zone=eu-1a");
     } finally {
-      kubernetes.stop(0);
+      kubernetes.close();
     }
   }
 

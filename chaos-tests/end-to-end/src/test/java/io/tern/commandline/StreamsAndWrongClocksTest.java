@@ -33,7 +33,8 @@ class StreamsAndWrongClocksTest {
     this.folder = folder;
     String library = folder.resolve("clock.so").toString();
     var _ =
-        Shell.attempt("cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
+        Shell.attempt(
+            "cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
     assumeTrue(Files.exists(Path.of(library)), "no C compiler");
     clock = ShiftedClock.create(folder.resolve("shift"));
     environment = Map.of("LD_PRELOAD", library, "TERN_CLOCK", folder.resolve("shift").toString());

@@ -1,17 +1,16 @@
 package io.tern.commandline;
 
+import static io.tern.recording.RecordingServer.bodyOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,19 +30,17 @@ class VaultMoveTest {
   /** Each Vault is a path of one server, and its name is also its token. */
   private final Set<String> validTokens = ConcurrentHashMap.newKeySet();
 
-  private final HttpServer vaults =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final RecordingServer vaults = RecordingServer.start();
   @TempDir private Path folder = Path.of("");
 
   VaultMoveTest() throws IOException {
     validTokens.addAll(Set.of("old", "new"));
-    vaults.createContext("/", this::serve);
-    vaults.start();
+    vaults.handle("/", this::serve);
   }
 
   @AfterEach
   void stop() {
-    vaults.stop(0);
+    vaults.close();
   }
 
   @Test
@@ -121,7 +118,7 @@ class VaultMoveTest {
   }
 
   private String url(String vault) {
-    return "http://localhost:" + vaults.getAddress().getPort() + "/" + vault;
+    return "http://localhost:" + vaults.port() + "/" + vault;
   }
 
   private static String status(TernCluster cluster) {
@@ -133,9 +130,7 @@ class VaultMoveTest {
     try (call) {
       String path = call.getRequestURI().getPath();
       String vault = path.split("/", -1)[1];
-      String given =
-          new String(call.getRequestBody().readAllBytes(), UTF_8)
-              .replaceFirst(".*\":\"(.*)\".*", "$1");
+      String given = bodyOf(call).replaceFirst(".*\":\"(.*)\".*", "$1");
       boolean isAllowed =
           validTokens.contains(vault)
               && vault.equals(call.getRequestHeaders().getFirst("X-Vault-Token"));

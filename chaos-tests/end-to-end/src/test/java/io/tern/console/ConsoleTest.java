@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes. By
- * hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN -Dconsole.slow=true}.
- * Its nginx is that of docs/console-access.md.
+ * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes.
+ * By hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN
+ * -Dconsole.slow=true}. Its nginx is that of docs/console-access.md.
  */
 class ConsoleTest {
   private static final Path CASES = Path.of("clients", "console");

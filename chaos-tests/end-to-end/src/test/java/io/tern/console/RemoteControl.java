@@ -1,9 +1,9 @@
 package io.tern.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeAddress;
 import io.tern.chaos.NodeProcess;
@@ -12,12 +12,11 @@ import io.tern.command.TernCommands;
 import io.tern.command.output.Console;
 import io.tern.commandline.Archiver;
 import io.tern.commandline.Tern;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,28 +30,26 @@ import java.util.stream.Stream;
  */
 final class RemoteControl implements AutoCloseable {
   private final Map<String, TernCluster> clusters = new ConcurrentHashMap<>();
-  private final HttpServer server;
+  private final RecordingServer server;
 
   RemoteControl() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
-    server.start();
+    server = RecordingServer.start();
+    server.handle("/", this::answer);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
     clusters.values().forEach(TernCluster::close);
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      List<String> words =
-          new String(exchange.getRequestBody().readAllBytes(), UTF_8).lines().toList();
+      List<String> words = bodyOf(exchange).lines().toList();
       String answer;
       int status = 200;
       try {
@@ -61,8 +58,7 @@ final class RemoteControl implements AutoCloseable {
         answer = failure.toString();
         status = 500;
       }
-      exchange.sendResponseHeaders(status, 0);
-      exchange.getResponseBody().write(answer.getBytes(UTF_8));
+      respond(exchange, status, answer);
     }
   }
 

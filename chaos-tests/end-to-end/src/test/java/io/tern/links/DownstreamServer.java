@@ -1,15 +1,14 @@
 package io.tern.links;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,15 +25,12 @@ final class DownstreamServer implements AutoCloseable {
   final Set<String> delivered = ConcurrentHashMap.newKeySet();
   final Set<String> refused = ConcurrentHashMap.newKeySet();
 
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_024);
+  private final RecordingServer server = RecordingServer.concurrent();
   private final Set<String> emptied = ConcurrentHashMap.newKeySet();
   private volatile boolean isUp;
 
   DownstreamServer() throws IOException {
-    server.createContext("/", this::serve);
-    server.setExecutor(Thread::startVirtualThread);
-    server.start();
+    server.handle("/", this::serve);
   }
 
   /** A body of 1 MB that the server knows by this name. */
@@ -43,7 +39,7 @@ final class DownstreamServer implements AutoCloseable {
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   void repair() {
@@ -52,7 +48,7 @@ final class DownstreamServer implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      String body = bodyOf(exchange);
       String action = String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Target"));
       List<String> names = NAME.matcher(body).results().map(found -> found.group(1)).toList();
       boolean works =
@@ -65,8 +61,7 @@ final class DownstreamServer implements AutoCloseable {
               ? JSON.writeValueAsBytes(sqs(action, JSON.readTree(body)))
               : new byte[0];
       exchange.getResponseHeaders().add("ETag", "\"1\"");
-      exchange.sendResponseHeaders(works ? 200 : 503, answer.length == 0 ? -1 : answer.length);
-      exchange.getResponseBody().write(answer);
+      respond(exchange, works ? 200 : 503, answer);
     }
   }
 
@@ -97,6 +92,6 @@ final class DownstreamServer implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -1,13 +1,13 @@
 package io.tern.links;
 
+import static io.tern.recording.RecordingServer.respond;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +22,7 @@ final class UnreliableRemote implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final URI real;
-  private final HttpServer server;
+  private final RecordingServer server;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final AtomicInteger sends = new AtomicInteger();
@@ -30,14 +30,12 @@ final class UnreliableRemote implements AutoCloseable {
 
   UnreliableRemote(URI real) throws IOException {
     this.real = real;
-    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(Thread::startVirtualThread);
-    server.createContext("/", this::answer);
-    server.start();
+    this.server = RecordingServer.concurrent();
+    server.handle("/", this::answer);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   /** The requests to send that it has had. */
@@ -65,9 +63,7 @@ final class UnreliableRemote implements AutoCloseable {
       response = forward(target, request);
     }
     byte[] body = JSON.writeValueAsBytes(response);
-    exchange.sendResponseHeaders(response.has("__type") ? 400 : 200, body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    respond(exchange, response.has("__type") ? 400 : 200, body);
   }
 
   private static void fail(ObjectNode response, JsonNode entry, boolean isSenders, String code) {
@@ -93,7 +89,7 @@ final class UnreliableRemote implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
     http.shutdownNow();
   }
 }

@@ -1,16 +1,16 @@
 package io.tern.monitoring;
 
+import static io.tern.recording.RecordingServer.respond;
+
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,16 +47,15 @@ final class TraceCollector implements AutoCloseable {
   }
 
   private final List<Seen> spans = new CopyOnWriteArrayList<>();
-  private final HttpServer server;
+  private final RecordingServer server;
 
   TraceCollector() throws IOException {
-    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/v1/traces", this::take);
-    server.start();
+    this.server = RecordingServer.start();
+    server.handle("/v1/traces", this::take);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   /** Every span of a trace that has come so far. */
@@ -72,12 +71,12 @@ final class TraceCollector implements AutoCloseable {
           scope.getSpansList().forEach(span -> spans.add(Seen.of(span)));
         }
       }
-      exchange.sendResponseHeaders(200, -1);
+      respond(exchange, 200, "");
     }
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

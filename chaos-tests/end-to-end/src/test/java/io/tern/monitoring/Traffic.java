@@ -1,17 +1,17 @@
 package io.tern.monitoring;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
+
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.CheckpointTable;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.commandline.Tern;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +33,7 @@ final class Traffic implements AutoCloseable {
   private final String name;
   private final SqsClient sqs;
   private final SnsClient sns;
-  private final HttpServer web;
+  private final RecordingServer web;
   private final String queue;
   private final String topic;
   private final Thread thread;
@@ -56,9 +56,8 @@ final class Traffic implements AutoCloseable {
       CheckpointTable.ofKcl(tables, name)
           .putLease(CheckpointTable.multiStreamKey(name, 0), "TRIM_HORIZON", "worker", 1);
     }
-    this.web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    web.createContext("/", this::answer);
-    web.start();
+    this.web = RecordingServer.start();
+    web.handle("/", this::answer);
     subscribe();
     this.thread = Thread.ofPlatform().name("traffic").start(this::run);
   }
@@ -67,7 +66,7 @@ final class Traffic implements AutoCloseable {
     sns.subscribe(r ->
         r.topicArn(topic)
             .protocol("http")
-            .endpoint("http://127.0.0.1:" + web.getAddress().getPort() + "/")
+            .endpoint(web.url() + "/")
             .attributes(Map.of("FilterPolicy", "{\"drink\": [\"tea\"]}")));
     String lost = sqs.createQueue(r -> r.queueName(name + "-lost")).queueUrl();
     sns.subscribe(
@@ -77,9 +76,8 @@ final class Traffic implements AutoCloseable {
 
   /** Confirms the subscription, and takes what comes later. */
   private void answer(HttpExchange exchange) throws IOException {
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(200, -1);
-    exchange.close();
+    String body = bodyOf(exchange);
+    respond(exchange, 200, "");
     Matcher token = TOKEN.matcher(body);
     if (token.find()) {
       sns.confirmSubscription(r -> r.topicArn(topic).token(token.group(1)));
@@ -121,7 +119,7 @@ final class Traffic implements AutoCloseable {
   public void close() {
     closed = true;
     thread.interrupt();
-    web.stop(0);
+    web.close();
     sqs.close();
     sns.close();
   }

@@ -1,14 +1,13 @@
 package io.tern.setup;
 
+import static io.tern.recording.RecordingServer.respond;
+
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A web server on this machine with the files of one folder, in the place of the vendors' own. */
 final class Mirror implements AutoCloseable {
@@ -20,23 +19,22 @@ final class Mirror implements AutoCloseable {
   }
 
   private final Path folder;
-  private final HttpServer server;
-  private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final RecordingServer server;
+
   private volatile Answer answer = Answer.WHOLE;
 
   Mirror(Path folder) throws IOException {
     this.folder = Files.createDirectories(folder);
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::serve);
-    server.start();
+    server = RecordingServer.start();
+    server.handle("/", this::serve);
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   List<String> asked() {
-    return List.copyOf(asked);
+    return server.requests().stream().map(request -> request.replace("GET /", "")).toList();
   }
 
   void answer(Answer next) {
@@ -45,11 +43,10 @@ final class Mirror implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     String name = exchange.getRequestURI().getPath().substring(1);
-    asked.add(name);
+
     Path file = folder.resolve(name);
     if (!Files.exists(file)) {
-      exchange.sendResponseHeaders(404, -1);
-      exchange.close();
+      respond(exchange, 404, "");
       return;
     }
     exchange.sendResponseHeaders(200, Files.size(file));
@@ -67,6 +64,6 @@ final class Mirror implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

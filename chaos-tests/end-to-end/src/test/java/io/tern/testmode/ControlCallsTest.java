@@ -1,16 +1,15 @@
 package io.tern.testmode;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.tern.recording.RecordingServer;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,23 +44,20 @@ class ControlCallsTest {
 
   @TempDir private static Path folder;
   private static TestNode node;
-  private static HttpServer webhook;
+  private static RecordingServer webhook;
   private static SqsClient sqs;
   private static SnsClient sns;
   private static String orders;
 
   @BeforeAll
   static void start() throws Exception {
-    webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    webhook.createContext(
+    webhook = RecordingServer.start();
+    webhook.handle(
         "/",
         exchange -> {
-          ATTEMPTS.add(
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-          exchange.sendResponseHeaders(503, -1);
-          exchange.close();
+          ATTEMPTS.add(bodyOf(exchange));
+          respond(exchange, 503, "");
         });
-    webhook.start();
     Path definitions =
         Files.writeString(folder.resolve("tern.yaml"), "format: tern\nqueues: {orders: {}}");
     node =
@@ -75,7 +71,7 @@ class ControlCallsTest {
   @AfterAll
   static void stop() {
     node.close();
-    webhook.stop(0);
+    webhook.close();
   }
 
   @BeforeEach
@@ -150,7 +146,7 @@ class ControlCallsTest {
             "{\"deadLetterTargetArn\":\"" + ORDERS_ARN + "\"}",
             "DeliveryPolicy",
             "{\"healthyRetryPolicy\":{\"minDelayTarget\":600,\"maxDelayTarget\":600,\"numRetries\":5}}");
-    String url = "http://127.0.0.1:" + webhook.getAddress().getPort() + "/";
+    String url = webhook.url() + "/";
     sns.subscribe(to -> to.topicArn(topic).protocol("http").endpoint(url).attributes(attributes));
     node.advance("0s");
     String token = TestNode.json(ATTEMPTS.getFirst()).get("Token").asText();

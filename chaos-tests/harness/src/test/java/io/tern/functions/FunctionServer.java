@@ -1,12 +1,14 @@
 package io.tern.functions;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,8 +17,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /** Serves Lambda's Invoke API for the functions of a test. Each call has a thread of its own. */
@@ -81,8 +81,7 @@ public final class FunctionServer implements AutoCloseable {
     Response handle(Event event) throws InterruptedException;
   }
 
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final RecordingServer server;
   private final Map<String, Handler> functions = new ConcurrentHashMap<>();
 
   /** On loopback. */
@@ -95,20 +94,13 @@ public final class FunctionServer implements AutoCloseable {
   }
 
   public FunctionServer(InetSocketAddress address) {
-    try {
-      server = HttpServer.create(address, 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    server.createContext("/", this::serve);
-    server.setExecutor(threads);
-    server.start();
+    server = RecordingServer.concurrent(address);
+    server.handle("/", this::serve);
   }
 
   /** For --lambda-url. */
   public String baseUrl() {
-    InetSocketAddress address = server.getAddress();
-    return "http://" + address.getAddress().getHostAddress() + ":" + address.getPort();
+    return server.url();
   }
 
   /** Adds or replaces a function, and returns its URL. */
@@ -119,7 +111,7 @@ public final class FunctionServer implements AutoCloseable {
 
   /** Serves something else than functions below that path. */
   public void route(String path, HttpHandler handler) {
-    server.createContext(path, handler);
+    server.handle(path, handler);
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -127,7 +119,7 @@ public final class FunctionServer implements AutoCloseable {
       Event event =
           new Event(
               String.valueOf(exchange.getRequestHeaders().getFirst("X-Tern-Request-Id")),
-              new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+              bodyOf(exchange));
       Response response =
           functions
               .getOrDefault(
@@ -137,9 +129,7 @@ public final class FunctionServer implements AutoCloseable {
       if (!response.functionError().isEmpty()) {
         exchange.getResponseHeaders().add("X-Amz-Function-Error", response.functionError());
       }
-      byte[] body = response.body().getBytes(UTF_8);
-      exchange.sendResponseHeaders(response.status(), body.length == 0 ? -1 : body.length);
-      exchange.getResponseBody().write(body);
+      respond(exchange, response.status(), response.body());
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -155,7 +145,6 @@ public final class FunctionServer implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
-    server.stop(0);
+    server.close();
   }
 }

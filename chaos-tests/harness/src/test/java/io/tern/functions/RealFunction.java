@@ -1,16 +1,16 @@
 package io.tern.functions;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.functions.FunctionServer.Event;
 import io.tern.functions.FunctionServer.Response;
+import io.tern.recording.RecordingServer;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,9 +40,7 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
           "software.amazon.awssdk.utilslite.SdkInternalThreadLocal",
           "org.joda.time.DateTime");
 
-  private final HttpServer runtimeApi =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final RecordingServer runtimeApi = RecordingServer.concurrent();
   private final Semaphore idle = new Semaphore(1);
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
@@ -58,9 +54,7 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
    */
   public RealFunction(Class<?> handler, Path log, Map<String, String> environment)
       throws IOException {
-    runtimeApi.createContext("/2018-06-01/runtime/", this::serve);
-    runtimeApi.setExecutor(threads);
-    runtimeApi.start();
+    runtimeApi.handle("/2018-06-01/runtime/", this::serve);
     ProcessBuilder command =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -78,9 +72,7 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
             .redirectOutput(log.toFile());
     command.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));
     command.environment().putAll(environment);
-    command
-        .environment()
-        .put("AWS_LAMBDA_RUNTIME_API", "127.0.0.1:" + runtimeApi.getAddress().getPort());
+    command.environment().put("AWS_LAMBDA_RUNTIME_API", "127.0.0.1:" + runtimeApi.port());
     process = command.start();
   }
 
@@ -126,8 +118,8 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
       // The client crashes without a content type.
       headers.add("Content-Type", "application/json");
       if (exchange.getRequestMethod().equals("POST")) {
-        responses.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-        exchange.sendResponseHeaders(202, -1);
+        responses.add(bodyOf(exchange));
+        respond(exchange, 202, "");
         return;
       }
       byte[] event = events.take().getBytes(UTF_8);
@@ -137,8 +129,7 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
       headers.add(
           "Lambda-Runtime-Invoked-Function-Arn",
           "arn:aws:lambda:us-east-1:000000000000:function:f");
-      exchange.sendResponseHeaders(200, event.length);
-      exchange.getResponseBody().write(event);
+      respond(exchange, 200, event);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -147,7 +138,6 @@ public final class RealFunction implements FunctionServer.Handler, AutoCloseable
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();
-    threads.shutdownNow();
-    runtimeApi.stop(0);
+    runtimeApi.close();
   }
 }

@@ -1,25 +1,27 @@
 package io.tern.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.PrintWriter;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
+
 import io.tern.runner.TestModule;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Set;
-import org.junit.jupiter.api.DynamicTest;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.UUID;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.ArrayList;
-import java.util.spi.ToolProvider;
 import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /**
  * Checks every Java file with the options in {@code lint/javac.options}. A file that has passed is
  * checked again when it, the options or the versions in the root POM change.
@@ -44,8 +46,10 @@ class LintTest {
     "void raw(java.util.List list) {}, [rawtypes]"
   })
   void aMistakeIsFound(String member, String check) throws IOException {
-    Path file = Files.writeString(scratch.resolve("Wrong.java"),
-        "package wrong; @org.jspecify.annotations.NullMarked class Wrong { " + member + " }");
+    Path file =
+        Files.writeString(
+            scratch.resolve("Wrong.java"),
+            "package wrong; @org.jspecify.annotations.NullMarked class Wrong { " + member + " }");
     assertThat(findings(List.of(file), new TestModule(ROOT, "chaos-tests/runner"))).contains(check);
   }
 
@@ -82,12 +86,14 @@ class LintTest {
     line.add("--processor-path=" + scratch);
     line.add("--class-path=" + String.join(File.pathSeparator, module.classPath()));
     Pattern.compile("<maven.compiler.release>(\\d+)")
-        .matcher(Files.readString(module.folder().resolve("pom.xml"))).results()
+        .matcher(Files.readString(module.folder().resolve("pom.xml")))
+        .results()
         .forEach(release -> line.add("--release=" + release.group(1)));
     files.forEach(file -> line.add(file.toString()));
     StringWriter printed = new StringWriter();
     PrintWriter out = new PrintWriter(printed);
-    int status = ToolProvider.findFirst("javac").orElseThrow().run(out, out, line.toArray(String[]::new));
+    int status =
+        ToolProvider.findFirst("javac").orElseThrow().run(out, out, line.toArray(String[]::new));
     return status == 0 ? "" : "javac ended with " + status + "\n" + printed;
   }
 }

@@ -1,22 +1,24 @@
 package io.tern.recording;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.InetAddress;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
-import java.util.Deque;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
-import java.util.ArrayDeque;
-import java.io.UncheckedIOException;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpExchange;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An HTTP server for tests, on a free loopback port unless another address is given. It records the
  * method and target of each request; the test's handlers answer.
@@ -27,16 +29,19 @@ public final class RecordingServer implements AutoCloseable {
   /** Long runs keep only the latest. */
   private static final int RECORDED_REQUESTS = 10_000;
 
-  private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private final Deque<String> requests = new ArrayDeque<>();
   private final HttpServer server;
   private final ExecutorService threads;
 
-  private RecordingServer(InetSocketAddress address, @Nullable SSLContext tls, ExecutorService threads) {
+  private RecordingServer(
+      InetSocketAddress address, @Nullable SSLContext tls, ExecutorService threads) {
     this.threads = threads;
     try {
-      server = tls == null ? HttpServer.create(address, BACKLOG) : HttpsServer.create(address, BACKLOG);
+      server =
+          tls == null ? HttpServer.create(address, BACKLOG) : HttpsServer.create(address, BACKLOG);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -69,10 +74,12 @@ public final class RecordingServer implements AutoCloseable {
 
   /** Handles the paths that begin with the prefix. A path without a handler gets a 404. */
   public void handle(String prefix, HttpHandler handler) {
-    server.createContext(prefix, exchange -> {
-      record(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-      handler.handle(exchange);
-    });
+    server.createContext(
+        prefix,
+        exchange -> {
+          record(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+          handler.handle(exchange);
+        });
   }
 
   private synchronized void record(String request) {

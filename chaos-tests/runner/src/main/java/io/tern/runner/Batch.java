@@ -1,20 +1,27 @@
 package io.tern.runner;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.File;
-import java.util.SortedMap;
+
 /**
  * Test classes that can share a JVM. Each waits as a file in the batch's folder until a {@link
  * Worker} claims it, and leaves its result and its output there.
  *
  * @param classes the pattern of the chosen methods, by class name
  */
-record Batch(TestModule module, Path folder, List<String> jvmOptions, String tags, SortedMap<String, String> classes, boolean isAlone) {
+record Batch(
+    TestModule module,
+    Path folder,
+    List<String> jvmOptions,
+    String tags,
+    SortedMap<String, String> classes,
+    boolean isAlone) {
   private static final String SDK = "/software/amazon/awssdk/";
 
   /** The batches of a module, without empty ones. */
@@ -47,14 +54,22 @@ record Batch(TestModule module, Path folder, List<String> jvmOptions, String tag
     if (repeated.isEmpty()) {
       return Stream.empty();
     }
-    Stream<String> classPath = Stream.concat(
-        module.classPath().stream().filter(jar -> !jar.contains(SDK)),
-        new TestModule(module.root(), "chaos-tests/query-sdk").classPath().stream());
-    return Stream.of(new Batch(module, folder.resolveSibling("query-sdk"), options(module, classPath, "query"),
-        "(" + tags + ")&!" + Suites.ONCE, repeated, false));
+    Stream<String> classPath =
+        Stream.concat(
+            module.classPath().stream().filter(jar -> !jar.contains(SDK)),
+            new TestModule(module.root(), "chaos-tests/query-sdk").classPath().stream());
+    return Stream.of(
+        new Batch(
+            module,
+            folder.resolveSibling("query-sdk"),
+            options(module, classPath, "query"),
+            "(" + tags + ")&!" + Suites.ONCE,
+            repeated,
+            false));
   }
 
-  private static List<String> options(TestModule module, Stream<String> classPath, String protocol) {
+  private static List<String> options(
+      TestModule module, Stream<String> classPath, String protocol) {
     List<String> options = new ArrayList<>();
     Stream.of(module.root().resolve(".mvn"), module.folder())
         .map(folder -> folder.resolve("test-jvm.options"))
@@ -62,7 +77,9 @@ record Batch(TestModule module, Path folder, List<String> jvmOptions, String tag
         .forEach(file -> options.add("@" + file));
     Stream<String> worker = Stream.of(module.root() + "/chaos-tests/runner/target/classes");
     options.add("-Dtern.sdkProtocol=" + protocol);
-    options.add("--class-path=" + String.join(File.pathSeparator, Stream.concat(classPath, worker).toList()));
+    options.add(
+        "--class-path="
+            + String.join(File.pathSeparator, Stream.concat(classPath, worker).toList()));
     return options;
   }
 

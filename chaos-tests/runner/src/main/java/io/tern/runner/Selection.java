@@ -1,25 +1,32 @@
 package io.tern.runner;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * What one row of the report runs: a suite, the tests of each change, or classes given by name.
  *
  * @param tags a JUnit tag expression
  * @param methods a regular expression for the names of the chosen methods; empty to omit the class
  */
-record Selection(String name, String tags, Predicate<TestModule> modules, Function<TestClass, String> methods) {
+record Selection(
+    String name, String tags, Predicate<TestModule> modules, Function<TestClass, String> methods) {
   private static final String ALL = ".*";
-  private static final String IN_NO_SUITE = "!(" + String.join("|", Suites.NAMES) + ")|" + Suites.SMOKE;
+  private static final String IN_NO_SUITE =
+      "!(" + String.join("|", Suites.NAMES) + ")|" + Suites.SMOKE;
 
   /** Reads one word of the command line. */
   static List<Selection> parse(String word) {
     return switch (word) {
-      case "all" -> Suites.NAMES.stream().filter(name -> !name.equals(Suites.KUBERNETES)).map(Selection::suite).toList();
+      case "all" ->
+          Suites.NAMES.stream()
+              .filter(name -> !name.equals(Suites.KUBERNETES))
+              .map(Selection::suite)
+              .toList();
       case "test" -> withoutSuites(word, _ -> true);
       case "check" -> withoutSuites(word, module -> !module.startsClusters());
       case "conformance" -> withoutSuites(word, module -> module.name().endsWith(word));
@@ -37,17 +44,22 @@ record Selection(String name, String tags, Predicate<TestModule> modules, Functi
   }
 
   private static Selection suite(String name) {
-    return new Selection(name, name + "&!" + Suites.SMOKE, _ -> true, type -> type.tags().contains(name) ? ALL : "");
+    return new Selection(
+        name, name + "&!" + Suites.SMOKE, _ -> true, type -> type.tags().contains(name) ? ALL : "");
   }
 
   /** Surefire's notation, such as {@code KillTest,PackagesTest#jar+archive,WalksTest#kube*}. */
   private static Selection classes(String list) {
     List<String[]> entries = Stream.of(list.split(",")).map(entry -> entry.split("#", 2)).toList();
-    return new Selection("classes", "any()|none()", _ -> true,
-        type -> entries.stream()
-            .filter(entry -> ("." + type.name()).endsWith("." + entry[0]))
-            .map(entry -> entry.length == 1 ? ALL : methodPattern(entry[1]))
-            .collect(Collectors.joining("|")));
+    return new Selection(
+        "classes",
+        "any()|none()",
+        _ -> true,
+        type ->
+            entries.stream()
+                .filter(entry -> ("." + type.name()).endsWith("." + entry[0]))
+                .map(entry -> entry.length == 1 ? ALL : methodPattern(entry[1]))
+                .collect(Collectors.joining("|")));
   }
 
   private static String methodPattern(String names) {

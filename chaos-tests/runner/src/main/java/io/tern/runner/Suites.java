@@ -1,6 +1,7 @@
 package io.tern.runner;
 
 import java.util.List;
+
 /** The tags that decide when and how a test runs. CONTRIBUTING.md says what each suite covers. */
 public final class Suites {
   /** Needs a Kubernetes cluster, which the tests cannot start; {@code test-all} leaves it out. */
@@ -8,8 +9,22 @@ public final class Suites {
 
   /** A test with one of these tags belongs to that suite, and any other to {@code make test}. */
   public static final List<String> NAMES =
-      List.of("connectors", "recovery", "streams", "cluster", "limits", "security", "clients", "console",
-          "manual", "packages", "faults", "upgrade", "setup", "benchmarks", KUBERNETES);
+      List.of(
+          "connectors",
+          "recovery",
+          "streams",
+          "cluster",
+          "limits",
+          "security",
+          "clients",
+          "console",
+          "manual",
+          "packages",
+          "faults",
+          "upgrade",
+          "setup",
+          "benchmarks",
+          KUBERNETES);
 
   /** Moves one method of a class in a suite to {@code make test}. */
   public static final String SMOKE = "smoke";

@@ -1,9 +1,10 @@
 package io.tern.runner;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** A test class, with the tags that its source has on the class or on any method. */
 public record TestClass(String name, Set<String> tags) {
   private static final Pattern TAG = Pattern.compile("(?m)^ *@Tag\\(\"?(.*?)\"?\\)");

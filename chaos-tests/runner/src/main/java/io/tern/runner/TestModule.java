@@ -1,10 +1,11 @@
 package io.tern.runner;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** A Maven module after its build. The runner and the gates find sources and classes through it. */
 public record TestModule(Path root, String name) {
   private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
@@ -16,7 +17,9 @@ public record TestModule(Path root, String name) {
   }
 
   private Stream<TestModule> children() {
-    return MODULE.matcher(TextFiles.read(folder().resolve("pom.xml"))).results()
+    return MODULE
+        .matcher(TextFiles.read(folder().resolve("pom.xml")))
+        .results()
         .map(found -> new TestModule(root, Path.of(name, found.group(1)).toString()))
         .flatMap(child -> Stream.concat(Stream.of(child), child.children()));
   }
@@ -28,7 +31,8 @@ public record TestModule(Path root, String name) {
   /** The Java files of "main" or "test". */
   public List<Path> sources(String kind) {
     return TextFiles.below(folder().resolve("src/" + kind + "/java")).stream()
-        .filter(file -> file.toString().endsWith(".java")).toList();
+        .filter(file -> file.toString().endsWith(".java"))
+        .toList();
   }
 
   /** The class path of its tests. */

@@ -1,9 +1,10 @@
 package io.tern.runner;
 
 import java.io.IOException;
-import java.util.List;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Runs suites or classes in the checkout that is its working directory. {@code test.sh} starts it
  * after the build, and documents its arguments.
@@ -18,7 +19,8 @@ final class TestRunner {
   private boolean resumes;
 
   /** Tests wait for a part of their time, so one JVM more than there are cores keeps them busy. */
-  private int slots = Math.min(Runtime.getRuntime().availableProcessors() + 1, WorkerPool.MAX_SLOTS);
+  private int slots =
+      Math.min(Runtime.getRuntime().availableProcessors() + 1, WorkerPool.MAX_SLOTS);
 
   private TestRunner() {}
 
@@ -30,14 +32,15 @@ final class TestRunner {
         throw new IllegalArgumentException("Name a suite or a test class.");
       }
     } catch (IllegalArgumentException mistake) {
-      System.err.println(mistake.getMessage() + " The suites are: " + String.join(", ", Suites.NAMES));
+      System.err.println(
+          mistake.getMessage() + " The suites are: " + String.join(", ", Suites.NAMES));
       System.exit(USAGE);
     }
     // All at once, so that a resumed run never counts a result from before the interrupted one.
     for (Selection selection : runner.selections) {
       var _ = runner.enqueue(selection);
     }
-Report report = new Report();
+    Report report = new Report();
     for (Selection selection : runner.selections) {
       report.add(selection, runner.run(selection));
     }
@@ -53,7 +56,9 @@ Report report = new Report();
     } else if (argument.matches("-[DX].+")) {
       jvmOptions.add(argument);
     } else if (argument.startsWith("-")) {
-      throw new IllegalArgumentException("%s is not an option. Use --resume, --jobs=1 to %d, or -D and -X options of Java.".formatted(argument, WorkerPool.MAX_SLOTS));
+      throw new IllegalArgumentException(
+          "%s is not an option. Use --resume, --jobs=1 to %d, or -D and -X options of Java."
+              .formatted(argument, WorkerPool.MAX_SLOTS));
     } else {
       for (String name : argument.split(",", -1)) {
         if (Selection.parse(name).stream().allMatch(each -> batches(each).isEmpty())) {
@@ -73,7 +78,8 @@ Report report = new Report();
   }
 
   private List<ClassFiles> enqueue(Selection selection) throws IOException {
-    List<ClassFiles> files = batches(selection).stream().flatMap(batch -> batch.files().stream()).toList();
+    List<ClassFiles> files =
+        batches(selection).stream().flatMap(batch -> batch.files().stream()).toList();
     for (ClassFiles each : files) {
       if (!resumes || !each.result().isGreen(selection)) {
         each.enqueue();
@@ -86,7 +92,8 @@ Report report = new Report();
     System.out.println("Running " + selection.name());
     List<ClassFiles> files = enqueue(selection);
     List<Batch> batches = batches(selection);
-    new WorkerPool(batches.stream().filter(batch -> !batch.isAlone()).toList(), jvmOptions, commit).run(slots);
+    new WorkerPool(batches.stream().filter(batch -> !batch.isAlone()).toList(), jvmOptions, commit)
+        .run(slots);
     new WorkerPool(batches.stream().filter(Batch::isAlone).toList(), jvmOptions, commit).run(1);
     return files;
   }

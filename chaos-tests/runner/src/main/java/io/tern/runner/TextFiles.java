@@ -1,11 +1,12 @@
 package io.tern.runner;
 
-import java.util.List;
-import java.util.stream.Stream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** File operations for the runner, which cannot go on when one of them fails. */
 final class TextFiles {
   private TextFiles() {}

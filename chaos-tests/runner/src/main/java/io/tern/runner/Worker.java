@@ -1,28 +1,30 @@
 package io.tern.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.stream.Collectors;
-import java.io.PrintWriter;
+
 import java.io.IOException;
-import java.io.StringWriter;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
-import java.util.List;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.LauncherSession;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
-import org.junit.platform.launcher.PostDiscoveryFilter;
-import org.junit.platform.launcher.TagFilter;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
 /**
  * A JVM that runs the classes of a {@link Batch} which no other worker has claimed. They share one
  * launcher session, and so the clusters that extensions keep in its store.
@@ -45,19 +47,23 @@ final class Worker implements TestExecutionListener {
   /** Takes the batch's folder, the commit, the tag expression, and then CLASS#METHODS for each. */
   public static void main(String[] arguments) throws IOException {
     PrintStream console = System.out;
-    Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
-      failure.printStackTrace(console);
-      System.exit(1);
-    });
-    ProcessHandle.current().parent().ifPresent(runner -> {
-      var _ = runner.onExit().thenRun(() -> System.exit(1));
-    });
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, failure) -> {
+          failure.printStackTrace(console);
+          System.exit(1);
+        });
+    ProcessHandle.current()
+        .parent()
+        .ifPresent(runner -> {
+          var _ = runner.onExit().thenRun(() -> System.exit(1));
+        });
     try (LauncherSession session = LauncherFactory.openSession()) {
       for (String entry : List.of(arguments).subList(3, arguments.length)) {
         String[] parts = entry.split("#", 2);
         ClassFiles files = new ClassFiles(Path.of(arguments[0]), parts[0]);
         if (Files.deleteIfExists(files.waiting())) {
-          new Worker(console).run(session, request(parts[0], parts[1], arguments[2]), files, arguments[1]);
+          new Worker(console)
+              .run(session, request(parts[0], parts[1], arguments[2]), files, arguments[1]);
         }
       }
     }
@@ -66,8 +72,11 @@ final class Worker implements TestExecutionListener {
   }
 
   private static LauncherDiscoveryRequest request(String className, String methods, String tags) {
-    PostDiscoveryFilter byName = test -> FilterResult.includedIf(
-        !(test.getSource().orElse(null) instanceof MethodSource method) || method.getMethodName().matches(methods));
+    PostDiscoveryFilter byName =
+        test ->
+            FilterResult.includedIf(
+                !(test.getSource().orElse(null) instanceof MethodSource method)
+                    || method.getMethodName().matches(methods));
     return LauncherDiscoveryRequestBuilder.request()
         .selectors(DiscoverySelectors.selectClass(className))
         .filters(TagFilter.includeTags(tags), byName)
@@ -76,7 +85,9 @@ final class Worker implements TestExecutionListener {
         .build();
   }
 
-  private void run(LauncherSession session, LauncherDiscoveryRequest request, ClassFiles files, String commit) throws IOException {
+  private void run(
+      LauncherSession session, LauncherDiscoveryRequest request, ClassFiles files, String commit)
+      throws IOException {
     long startMillis = System.currentTimeMillis();
     try (PrintStream log = new PrintStream(files.output().toFile(), UTF_8)) {
       PrintStream output = Boolean.getBoolean("tern.test.verbose") ? console : log;
@@ -84,10 +95,17 @@ final class Worker implements TestExecutionListener {
       System.setErr(output);
       session.getLauncher().execute(request, this);
     }
-    ClassResult result = new ClassResult(commit, startMillis, System.currentTimeMillis(), passed, failures, skips);
+    ClassResult result =
+        new ClassResult(commit, startMillis, System.currentTimeMillis(), passed, failures, skips);
     files.save(result);
     if (result.tests() > 0) {
-      console.println("%-6s %4d s %4d tests  %s".formatted(failures.isEmpty() ? "ok" : "FAILED", result.seconds(), result.tests(), files.className()));
+      console.println(
+          "%-6s %4d s %4d tests  %s"
+              .formatted(
+                  failures.isEmpty() ? "ok" : "FAILED",
+                  result.seconds(),
+                  result.tests(),
+                  files.className()));
     }
   }
 
@@ -100,7 +118,8 @@ final class Worker implements TestExecutionListener {
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
     switch (result.getStatus()) {
       case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
-      case ABORTED -> executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse(""));
+      case ABORTED ->
+          executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse(""));
       case FAILED -> failed(test, result.getThrowable().orElseGet(AssertionError::new));
     }
   }
@@ -111,7 +130,13 @@ final class Worker implements TestExecutionListener {
     cause.printStackTrace(new PrintWriter(trace));
     System.out.println(trace);
     if (failures.size() <= SHOWN_FAILURES && !System.out.equals(console)) {
-      console.println(trace.toString().lines().filter(FRAME_OF_A_LIBRARY.asMatchPredicate().negate()).limit(SHOWN_LINES).collect(Collectors.joining("\n")));
+      console.println(
+          trace
+              .toString()
+              .lines()
+              .filter(FRAME_OF_A_LIBRARY.asMatchPredicate().negate())
+              .limit(SHOWN_LINES)
+              .collect(Collectors.joining("\n")));
     }
   }
 

@@ -1,15 +1,16 @@
 package io.tern.runner;
 
-import java.util.Map;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.stream.IntStream;
-import java.util.ArrayList;
+
 /** Keeps a fixed number of {@link Worker} processes busy until no class of its batches waits. */
 final class WorkerPool {
   /** Tests have this many ranges of ports, and choose one by the number of their slot. */
@@ -48,7 +49,9 @@ final class WorkerPool {
     return starts.entrySet().stream()
         .filter(batch -> batch.getValue() < Math.min(MAX_STARTS, batch.getKey().classes().size()))
         .filter(batch -> batch.getKey().waitingClasses() > 0)
-        .min(Map.Entry.<Batch, Integer>comparingByValue().thenComparing(batch -> -batch.getKey().waitingClasses()))
+        .min(
+            Map.Entry.<Batch, Integer>comparingByValue()
+                .thenComparing(batch -> -batch.getKey().waitingClasses()))
         .map(Map.Entry::getKey);
   }
 

@@ -1,19 +1,18 @@
 package io.tern.command.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -33,12 +32,10 @@ class SourceOptionsTest {
   private final Map<String, Deque<Reply>> replies = new ConcurrentHashMap<>();
 
   private final StringWriter terminal = new StringWriter();
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final RecordingServer server = RecordingServer.start();
 
   SourceOptionsTest() throws IOException {
-    server.createContext("/", this::answer);
-    server.start();
+    server.handle("/", this::answer);
     on("ListQueues", ok("ListQueues", "<QueueUrl>/1/a</QueueUrl>"));
     on(
         "GetQueueAttributes",
@@ -49,20 +46,18 @@ class SourceOptionsTest {
 
   @AfterEach
   void stop() {
-    server.stop(0);
+    server.close();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      String body = bodyOf(exchange);
       Deque<Reply> next = replies.get(body.replaceFirst("Action=(\\w+).*", "$1"));
       Reply reply =
           next == null
               ? error(400, "InvalidAction")
               : next.size() > 1 ? next.pop() : next.getFirst();
-      byte[] bytes = reply.body().getBytes(UTF_8);
-      exchange.sendResponseHeaders(reply.status(), bytes.length);
-      exchange.getResponseBody().write(bytes);
+      respond(exchange, reply.status(), reply.body());
     }
   }
 
@@ -90,8 +85,7 @@ class SourceOptionsTest {
   private ExportedFile read() throws IOException {
     PrintWriter out = new PrintWriter(terminal);
     Console console = new Console(out, out, InputStream.nullInputStream(), () -> true);
-    return options("--from=http://127.0.0.1:" + server.getAddress().getPort())
-        .read(Map.of(), 120, ProgressBar.on(console));
+    return options("--from=" + server.url()).read(Map.of(), 120, ProgressBar.on(console));
   }
 
   @Test
@@ -167,7 +161,7 @@ class SourceOptionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1:%d", "http://a:b@127.0.0.1:%d", "http://127.0.0.1:%d/?a b"})
   void aMalformedUrlIsRefused(String url) {
-    SourceOptions options = options("--from=" + url.formatted(server.getAddress().getPort()));
+    SourceOptions options = options("--from=" + url.formatted(server.port()));
     assertThatThrownBy(() -> options.read(Map.of(), 1, ProgressBar.none()))
         .hasMessageStartingWith("--from must be a URL");
   }

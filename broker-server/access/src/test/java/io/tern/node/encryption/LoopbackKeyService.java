@@ -1,13 +1,12 @@
 package io.tern.node.encryption;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,26 +40,24 @@ final class LoopbackKeyService implements AutoCloseable {
   volatile Reply renewal = new Reply(400, "lease is not renewable");
 
   private final Map<String, Wrapped> wrapped = new ConcurrentHashMap<>();
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final RecordingServer server = RecordingServer.start();
 
   LoopbackKeyService() throws IOException {
-    server.createContext("/", this::serve);
-    server.start();
+    server.handle("/", this::serve);
   }
 
   String url() {
-    return "http://localhost:" + server.getAddress().getPort();
+    return "http://localhost:" + server.port();
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 
   private void serve(HttpExchange call) throws IOException {
     try (call) {
-      String body = new String(call.getRequestBody().readAllBytes(), UTF_8);
+      String body = bodyOf(call);
       Headers headers = call.getRequestHeaders();
       String path = call.getRequestURI().getPath();
       String token = headers.getFirst("X-Vault-Token");
@@ -80,8 +77,7 @@ final class LoopbackKeyService implements AutoCloseable {
       if (!reply.location().isEmpty()) {
         call.getResponseHeaders().set("Location", reply.location() + path);
       }
-      call.sendResponseHeaders(reply.status(), 0);
-      call.getResponseBody().write(reply.body().getBytes(UTF_8));
+      respond(call, reply.status(), reply.body());
     }
   }
 

@@ -1,19 +1,15 @@
 package io.tern.node.backup;
 
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.node.outbound.TestCertificate;
+import io.tern.recording.RecordingServer;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -37,13 +33,13 @@ class BucketBackupStoreTest {
 
   private final Deque<Answer> answers = new ArrayDeque<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final HttpServer bucket;
+  private final RecordingServer bucket;
 
   private record Answer(int status, String body) {}
 
   BucketBackupStoreTest() throws IOException {
-    bucket = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    bucket.createContext(
+    bucket = RecordingServer.start();
+    bucket.handle(
         "/",
         exchange -> {
           try (exchange) {
@@ -55,17 +51,14 @@ class BucketBackupStoreTest {
                     + exchange.getRequestURI().getPath()
                     + (source == null ? "" : " from " + source));
             Answer next = answers.isEmpty() ? new Answer(200, "") : answers.remove();
-            byte[] body = next.body().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(next.status(), body.length == 0 ? -1 : body.length);
-            exchange.getResponseBody().write(body);
+            respond(exchange, next.status(), next.body());
           }
         });
-    bucket.start();
   }
 
   @AfterEach
   void stop() {
-    bucket.stop(0);
+    bucket.close();
   }
 
   @Test
@@ -133,8 +126,7 @@ class BucketBackupStoreTest {
   }
 
   private BucketBackupStore at(String prefix) throws IOException {
-    return BucketBackupStore.of(
-        "http://127.0.0.1:" + bucket.getAddress().getPort() + "/b/" + prefix, KEYS);
+    return BucketBackupStore.of(bucket.url() + "/b/" + prefix, KEYS);
   }
 
   @ParameterizedTest
@@ -158,12 +150,9 @@ class BucketBackupStoreTest {
   @Test
   void aPrivateAuthorityIsTrustedByOptionOrByVariable(@TempDir Path folder) throws Exception {
     TestCertificate certificate = TestCertificate.make(folder, "localhost");
-    HttpsServer server =
-        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(certificate.serverContext()));
-    server.start();
+    RecordingServer server = RecordingServer.start(certificate.serverContext());
     try {
-      String url = "https://localhost:" + server.getAddress().getPort() + "/b";
+      String url = server.url() + "/b";
       assertThatThrownBy(() -> ManifestFile.isIn(BackupStore.of(url, KEYS)))
           .hasMessageContaining("PKIX");
       BucketOptions options =
@@ -175,7 +164,7 @@ class BucketBackupStoreTest {
       assertThat(ManifestFile.isIn(BackupStore.of(url, new BucketOptions().access(environment))))
           .isFalse();
     } finally {
-      server.stop(0);
+      server.close();
     }
   }
 }

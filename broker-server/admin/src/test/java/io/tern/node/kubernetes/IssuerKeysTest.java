@@ -1,15 +1,12 @@
 package io.tern.node.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import io.tern.node.access.KeyLocation;
 import io.tern.node.outbound.TestCertificate;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.tern.recording.RecordingServer;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IssuerKeysTest {
   private final Map<String, String> pages = new ConcurrentHashMap<>();
-  private HttpsServer server;
+  private RecordingServer server;
   private String issuer;
   private String ca;
   private IssuerKeys keys;
@@ -37,26 +34,23 @@ class IssuerKeysTest {
     ca = Files.readString(certificate.pem());
     Files.writeString(account.resolve("ca.crt"), ca);
     Files.writeString(account.resolve("token"), "of-the-pod");
-    server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(certificate.serverContext()));
-    server.createContext(
+    server = RecordingServer.start(certificate.serverContext());
+    server.handle(
         "/",
         exchange -> {
           try (exchange) {
             String path = exchange.getRequestURI().getPath();
             String echo = path + " " + exchange.getRequestHeaders().getFirst("Authorization");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(pages.getOrDefault(path, echo).getBytes(UTF_8));
+            respond(exchange, 200, pages.getOrDefault(path, echo));
           }
         });
-    server.start();
-    issuer = "https://localhost:" + server.getAddress().getPort();
+    issuer = server.url();
     keys = new IssuerKeys(new ApiServer(URI.create(issuer), account));
   }
 
   @AfterAll
   void stop() {
-    server.stop(0);
+    server.close();
   }
 
   @BeforeEach

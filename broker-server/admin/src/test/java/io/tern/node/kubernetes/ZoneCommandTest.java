@@ -1,20 +1,17 @@
 package io.tern.node.kubernetes;
 
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,19 +28,18 @@ import picocli.CommandLine;
 class ZoneCommandTest {
   @TempDir private Path folder = Path.of("");
   private final StringWriter printed = new StringWriter();
-  private final HttpServer kubernetes = server();
+  private final RecordingServer kubernetes = RecordingServer.start();
 
   @BeforeEach
   void start() throws IOException {
     Files.writeString(folder.resolve("token"), "secret\n");
     answer("in-zone", "{\"metadata\": {\"labels\": {\"topology.kubernetes.io/zone\": \"eu-1a\"}}}");
     answer("plain", "{\"metadata\": {\"labels\": {\"kubernetes.io/os\": \"linux\"}}}");
-    kubernetes.start();
   }
 
   @AfterEach
   void stop() {
-    kubernetes.stop(0);
+    kubernetes.close();
   }
 
   @Test
@@ -87,31 +83,19 @@ class ZoneCommandTest {
             () -> false);
     ZoneCommand command = new ZoneCommand(console);
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.add("--api=http://127.0.0.1:" + kubernetes.getAddress().getPort());
+    all.add("--api=" + kubernetes.url());
     all.add("--service-account=" + folder);
     var _ = new CommandLine(command).parseArgs(all.toArray(String[]::new));
     assertThat(command.call()).isZero();
   }
 
   private void answer(String machine, String json) {
-    var _ =
-        kubernetes.createContext(
-            "/api/v1/nodes/" + machine,
-            exchange -> {
-              boolean known =
-                  "Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"));
-              byte[] body = json.getBytes(StandardCharsets.UTF_8);
-              exchange.sendResponseHeaders(known ? 200 : 401, body.length);
-              exchange.getResponseBody().write(body);
-              exchange.close();
-            });
-  }
-
-  private static HttpServer server() {
-    try {
-      return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    kubernetes.handle(
+        "/api/v1/nodes/" + machine,
+        exchange -> {
+          boolean known =
+              "Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+          respond(exchange, known ? 200 : 401, json);
+        });
   }
 }

@@ -1,18 +1,17 @@
 package io.tern.node.outbound;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
+import io.tern.recording.RecordingServer;
 import io.tern.state.Bytes;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,18 +71,11 @@ class AwsAccessTest {
 
   @Test
   void aSessionIsRenewedEarlyAndUsedToItsEndWhileStsFails() throws IOException {
-    HttpServer sts =
-        HttpServer.create(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::assumeRole);
-    sts.start();
+    RecordingServer sts = RecordingServer.start();
+    sts.handle("/", this::assumeRole);
     try {
       AwsAccess access =
-          new AwsAccess(
-              "--tier",
-              "r",
-              null,
-              null,
-              Map.of("AWS_ENDPOINT_URL_STS", "http://127.0.0.1:" + sts.getAddress().getPort()));
+          new AwsAccess("--tier", "r", null, null, Map.of("AWS_ENDPOINT_URL_STS", sts.url()));
       Path token = Files.writeString(folder.resolve("token"), "first\n");
       AtomicLong minutes = new AtomicLong();
       WebIdentityCredentials session =
@@ -103,25 +95,21 @@ class AwsAccessTest {
       assertThat(session.current().accessKey()).isEqualTo("second");
       assertThat(tokens).containsExactly("first", "denied", "denied", "second");
     } finally {
-      sts.stop(0);
+      sts.close();
     }
   }
 
   /** The key is named after the token, and lasts 40 minutes. */
   private void assumeRole(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String token =
-          new String(exchange.getRequestBody().readAllBytes(), UTF_8).replaceFirst(".*Token=", "");
+      String token = bodyOf(exchange).replaceFirst(".*Token=", "");
       tokens.add(token);
       String key =
           ("<AccessKeyId>%s</AccessKeyId><SecretAccessKey>s</SecretAccessKey>"
                   + "<SessionToken>t</SessionToken><Expiration>%s</Expiration>")
               .formatted(token, Instant.now().plus(Duration.ofMinutes(40)));
       boolean isDenied = token.equals("denied");
-      exchange.sendResponseHeaders(isDenied ? 403 : 200, 0);
-      exchange
-          .getResponseBody()
-          .write((isDenied ? "<Code>AccessDenied</Code>" : key).getBytes(UTF_8));
+      respond(exchange, isDenied ? 403 : 200, isDenied ? "<Code>AccessDenied</Code>" : key);
     }
   }
 

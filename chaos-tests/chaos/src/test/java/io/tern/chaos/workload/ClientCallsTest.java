@@ -1,18 +1,17 @@
 package io.tern.chaos.workload;
 
+import static io.tern.recording.RecordingServer.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.chaos.ClusterClients;
 import io.tern.chaos.history.Answer;
 import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
 import io.tern.chaos.history.QueueFact;
 import io.tern.chaos.history.Recorder;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -42,21 +41,20 @@ class ClientCallsTest {
           new QueueFact("w", "q", false, 5, 0, null, 0, false, false),
           "http://localhost/000000000000/q",
           "arn:aws:sqs:us-east-1:000000000000:q");
-  private final HttpServer server;
+  private final RecordingServer server;
 
   ClientCallsTest() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server = RecordingServer.start();
   }
 
   @BeforeEach
   void start() {
-    server.createContext("/", this::answer);
-    server.start();
+    server.handle("/", this::answer);
   }
 
   @AfterEach
   void stop() {
-    server.stop(0);
+    server.close();
   }
 
   @Test
@@ -137,10 +135,7 @@ class ClientCallsTest {
   }
 
   private NodeClients node() {
-    return NodeClients.of(
-        "n1",
-        URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
-        ClusterClients.PLAIN);
+    return NodeClients.of("n1", URI.create(server.url()), ClusterClients.PLAIN);
   }
 
   private RecordingSqs sqs(NodeClients node) {
@@ -163,8 +158,6 @@ class ClientCallsTest {
     }
     byte[] body =
         "{\"MessageId\":\"id\",\"MD5OfMessageBody\":\"md5\"}".getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(status == null ? 200 : status, body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    respond(exchange, status == null ? 200 : status, body);
   }
 }

@@ -1,12 +1,11 @@
 package io.tern.node.backup;
 
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,23 +21,22 @@ final class MemoryBucket implements AutoCloseable {
   /** The objects that cannot be read, and the prefixes that cannot be listed. */
   volatile Predicate<String> denied = _ -> false;
 
-  private final HttpServer server;
+  private final RecordingServer server;
 
   MemoryBucket() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    server = RecordingServer.start();
+    server.handle(
         "/",
         exchange -> {
           try (exchange) {
             serve(exchange);
           }
         });
-    server.start();
   }
 
   BackupStore store() throws IOException {
     return BackupStore.of(
-        "http://127.0.0.1:" + server.getAddress().getPort() + "/b",
+        server.url() + "/b",
         new BucketOptions()
             .access(Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret")));
   }
@@ -68,12 +66,11 @@ final class MemoryBucket implements AutoCloseable {
       body = objects.getOrDefault(name, body);
     }
     exchange.getResponseHeaders().set("Connection", "close");
-    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
+    respond(exchange, status, body);
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -1,14 +1,13 @@
 package io.tern.conformance.firehose;
 
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -27,8 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Collector implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final RecordingServer server = RecordingServer.start();
   private final Map<String, Request> accepted = Collections.synchronizedMap(new LinkedHashMap<>());
   private final Set<String> refusedIds = ConcurrentHashMap.newKeySet();
 
@@ -38,13 +36,12 @@ final class Collector implements AutoCloseable {
   record Request(String id, String accessKey, List<String> records) {}
 
   Collector() throws IOException {
-    server.createContext("/", this::take);
-    server.createContext("/silent", _ -> unanswered.incrementAndGet());
-    server.start();
+    server.handle("/", this::take);
+    server.handle("/silent", _ -> unanswered.incrementAndGet());
   }
 
   String url(String path) {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+    return server.url() + path;
   }
 
   /** In order, and each request id once. */
@@ -92,13 +89,12 @@ final class Collector implements AutoCloseable {
               .formatted(id, isDown ? ",\"errorMessage\":\"closed for repairs\"" : "")
               .getBytes(UTF_8);
       exchange.getResponseHeaders().add("Content-Type", "application/json");
-      exchange.sendResponseHeaders(isDown ? 503 : 200, answer.length);
-      exchange.getResponseBody().write(answer);
+      respond(exchange, isDown ? 503 : 200, answer);
     }
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -1,22 +1,19 @@
 package io.tern.conformance.sns;
 
+import static io.tern.recording.RecordingServer.bodyOf;
+import static io.tern.recording.RecordingServer.respond;
+
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.protocols.jsoncore.JsonNode;
@@ -26,8 +23,7 @@ public final class WebReceiver implements AutoCloseable {
   private static final int PATIENT_SECONDS = 30;
   private static final int OK = 200;
 
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final RecordingServer server = RecordingServer.concurrent();
   private final Map<String, BlockingQueue<Request>> requests = new ConcurrentHashMap<>();
   private final Map<String, Deque<Integer>> answers = new ConcurrentHashMap<>();
 
@@ -45,7 +41,7 @@ public final class WebReceiver implements AutoCloseable {
 
     /** A text member of the document, or the empty text. */
     public String text(String member) {
-      return Sns.textOf(document(), member);
+      return document().field(member).map(JsonNode::text).orElse("");
     }
 
     /** The address in a member of the document. */
@@ -54,26 +50,16 @@ public final class WebReceiver implements AutoCloseable {
     }
   }
 
-  private WebReceiver(HttpServer server) {
-    this.server = server;
+  private WebReceiver() {
+    server.handle("/", this::take);
   }
 
   public static WebReceiver start() {
-    try {
-      HttpServer server =
-          HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-      WebReceiver receiver = new WebReceiver(server);
-      server.createContext("/", receiver::take);
-      server.setExecutor(receiver.threads);
-      server.start();
-      return receiver;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new WebReceiver();
   }
 
   public String url(String path) {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+    return server.url() + path;
   }
 
   /** Answers requests to the path with these statuses, the last of them for good. */
@@ -112,8 +98,7 @@ public final class WebReceiver implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.close();
+    server.close();
   }
 
   private BlockingQueue<Request> queue(String path) {
@@ -123,7 +108,7 @@ public final class WebReceiver implements AutoCloseable {
   private void take(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
-      String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      String body = bodyOf(exchange);
       queue(path).add(new Request(exchange.getRequestMethod(), exchange.getRequestHeaders(), body));
       int status = statusFor(path);
       if (exchange.getRequestMethod().equals("PUT")) {
@@ -132,7 +117,7 @@ public final class WebReceiver implements AutoCloseable {
       if (status / 100 == 3) {
         exchange.getResponseHeaders().add("Location", url(path + "/elsewhere"));
       }
-      exchange.sendResponseHeaders(status, -1);
+      respond(exchange, status, "");
     }
   }
 

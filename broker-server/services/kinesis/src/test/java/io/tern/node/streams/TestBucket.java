@@ -1,15 +1,13 @@
 package io.tern.node.streams;
 
+import static io.tern.recording.RecordingServer.respond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.outbound.Bucket;
+import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,20 +29,15 @@ final class TestBucket implements AutoCloseable {
   /** The HTTP methods that are answered with an error. */
   volatile Set<String> refused = Set.of();
 
-  private final HttpServer server;
+  private final RecordingServer server;
 
   TestBucket() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    server.createContext("/", this::serve);
-    server.start();
+    server = RecordingServer.start();
+    server.handle("/", this::serve);
     store =
         new TierStore(
             new Bucket(
-                "http://127.0.0.1:" + server.getAddress().getPort() + ROOT,
+                server.url() + ROOT,
                 () -> new Credentials("key", "secret", "us-east-1"),
                 Duration.ofMinutes(2),
                 null));
@@ -62,14 +55,14 @@ final class TestBucket implements AutoCloseable {
       String name = exchange.getRequestURI().getPath().replace(ROOT, "");
       String query = exchange.getRequestURI().getQuery();
       if (refused.contains(method)) {
-        answer(exchange, 503, "<Error><Code>SlowDown</Code></Error>".getBytes(UTF_8));
+        respond(exchange, 503, "<Error><Code>SlowDown</Code></Error>".getBytes(UTF_8));
       } else if (query != null) {
-        answer(exchange, 200, list(query).getBytes(UTF_8));
+        respond(exchange, 200, list(query).getBytes(UTF_8));
       } else if (method.equals("GET")) {
         get(exchange, name);
       } else {
         var _ = method.equals("PUT") ? objects.put(name, body) : objects.remove(name);
-        answer(exchange, 200, new byte[0]);
+        respond(exchange, 200, new byte[0]);
       }
     }
   }
@@ -79,10 +72,10 @@ final class TestBucket implements AutoCloseable {
     String[] range = exchange.getRequestHeaders().getFirst("Range").split("[=-]", -1);
     int from = Integer.parseInt(range[1]);
     if (object == null || from >= object.length) {
-      answer(exchange, object == null ? 404 : 416, new byte[0]);
+      respond(exchange, object == null ? 404 : 416, new byte[0]);
     } else {
       int to = Math.min(object.length, Integer.parseInt(range[2]) + 1);
-      answer(exchange, 206, Arrays.copyOfRange(object, from, to));
+      respond(exchange, 206, Arrays.copyOfRange(object, from, to));
     }
   }
 
@@ -106,15 +99,8 @@ final class TestBucket implements AutoCloseable {
         .collect(Collectors.joining("", "<ListBucketResult>" + more, "</ListBucketResult>"));
   }
 
-  private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
-    // Closing the connection sends the last bytes without delay.
-    exchange.getResponseHeaders().set("Connection", "close");
-    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
-  }
-
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }
