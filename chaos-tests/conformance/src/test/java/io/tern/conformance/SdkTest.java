@@ -2,15 +2,13 @@ package io.tern.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.chaos.AwsClients;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** The conformance cases run twice; in each run the SDK speaks the protocol that is meant. */
@@ -35,11 +33,7 @@ class SdkTest {
           }
         };
     try (SqsClient sqs =
-        SqsClient.builder()
-            .endpointOverride(service.endpoint())
-            .region(Region.US_EAST_1)
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")))
+        AwsClients.at(SqsClient.builder(), service.endpoint())
             .httpClientBuilder(UrlConnectionHttpClient.builder())
             .overrideConfiguration(config -> config.addExecutionInterceptor(reader))
             .build()) {

@@ -5,6 +5,7 @@ import static io.tern.access.ClosedNode.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.chaos.AwsClients;
 import io.tern.functions.Lambda;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
@@ -195,6 +196,7 @@ class DeliveryStreamAccessTest {
   }
 
   private FirehoseClient firehose(Visitor who) {
-    return Lambda.client(FirehoseClient.builder(), node.address().endpoint(), who.credentials());
+    return AwsClients.client(
+        FirehoseClient.builder(), node.address().endpoint(), who.credentials());
   }
 }

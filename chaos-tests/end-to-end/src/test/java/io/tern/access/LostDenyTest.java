@@ -4,7 +4,7 @@ import static io.tern.access.ClosedNode.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.functions.Lambda;
+import io.tern.chaos.AwsClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,8 @@ class LostDenyTest {
             "{'Effect':'Deny','Action':'dynamodb:*','Resource':'*','Condition':{'%s':{'dynamodb:%s':'%s'}}}"
                 .formatted(operator, key, value));
     try (DynamoDbClient tables =
-        Lambda.client(DynamoDbClient.builder(), node.address().endpoint(), user.credentials())) {
+        AwsClients.client(
+            DynamoDbClient.builder(), node.address().endpoint(), user.credentials())) {
       assertThatThrownBy(() ->
               tables.putItem(r ->
                   r.tableName("absent")

@@ -3,15 +3,13 @@ package io.tern.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.PrintedCommands;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
 import software.amazon.awssdk.services.cloudwatch.model.CloudWatchException;
 import software.amazon.awssdk.services.cloudwatch.model.InvalidParameterValueException;
@@ -83,11 +81,7 @@ keys { id: 'reporter' user: 'reporter' secret: '%s' }
   }
 
   private CloudWatchClient cloudWatch(Visitor caller) {
-    return CloudWatchClient.builder()
-        .endpointOverride(node.address().endpoint())
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(caller.credentials()))
-        .httpClientBuilder(UrlConnectionHttpClient.builder())
-        .build();
+    return AwsClients.client(
+        CloudWatchClient.builder(), node.address().endpoint(), caller.credentials());
   }
 }

@@ -4,6 +4,7 @@ import static io.tern.access.ClosedNode.A;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.iam.IamGrpc;
@@ -24,9 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
@@ -123,12 +121,8 @@ class TerraformTest {
 
   private List<String> tables() {
     try (DynamoDbClient client =
-        DynamoDbClient.builder()
-            .endpointOverride(node.address().endpoint())
-            .region(Region.US_EAST_1)
-            .credentialsProvider(StaticCredentialsProvider.create(node.owner.credentials()))
-            .httpClientBuilder(UrlConnectionHttpClient.builder())
-            .build()) {
+        AwsClients.client(
+            DynamoDbClient.builder(), node.address().endpoint(), node.owner.credentials())) {
       return client.listTables().tableNames();
     }
   }

@@ -5,6 +5,7 @@ import static io.tern.access.ClosedNode.WITHIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sqs.SqsGrpc;
 import java.time.Duration;
@@ -13,12 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -107,10 +106,7 @@ class ThrottlingTest {
             refusals.addAndGet(answer.httpResponse().isSuccessful() ? 0 : 1);
           }
         };
-    return builder
-        .endpointOverride(node.address().endpoint())
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(who.credentials()))
+    return AwsClients.at(builder, node.address().endpoint(), who.credentials())
         .overrideConfiguration(all -> all.addExecutionInterceptor(counting))
         .build();
   }

@@ -1,16 +1,14 @@
 package io.tern.clients;
 
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterClients;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
@@ -31,10 +29,7 @@ final class SdkSettings {
   }
 
   static SqsClient sqs(URI endpoint, String secret) {
-    return SqsClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(credentials(secret))
+    return AwsClients.at(SqsClient.builder(), endpoint, AwsBasicCredentials.create("test", secret))
         .httpClient(http())
         .build();
   }
@@ -44,10 +39,7 @@ final class SdkSettings {
   }
 
   static SnsClient sns(URI endpoint, String secret) {
-    return SnsClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(credentials(secret))
+    return AwsClients.at(SnsClient.builder(), endpoint, AwsBasicCredentials.create("test", secret))
         .httpClient(http())
         .build();
   }
@@ -57,10 +49,8 @@ final class SdkSettings {
   }
 
   static SqsAsyncClient sqsAsync(URI endpoint, String secret) {
-    return SqsAsyncClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(credentials(secret))
+    return AwsClients.at(
+            SqsAsyncClient.builder(), endpoint, AwsBasicCredentials.create("test", secret))
         .build();
   }
 
@@ -73,30 +63,19 @@ final class SdkSettings {
 
   /** Also without retries. */
   static KinesisAsyncClient kinesisAsync(URI endpoint) {
-    return KinesisAsyncClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(credentials("test"))
+    return AwsClients.at(KinesisAsyncClient.builder(), endpoint)
         .overrideConfiguration(config -> config.retryStrategy(DefaultRetryStrategy.doNotRetry()))
         .build();
   }
 
   /** As the stand-in wants it: bodies as they are, without the newer checksums. */
   static S3Client s3(URI endpoint) {
-    return S3Client.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create("S3RVER", "S3RVER")))
+    return AwsClients.at(S3Client.builder(), endpoint, AwsClients.key("S3RVER"))
         .httpClient(http())
         .serviceConfiguration(s3 -> s3.pathStyleAccessEnabled(true).chunkedEncodingEnabled(false))
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
         .build();
-  }
-
-  private static AwsCredentialsProvider credentials(String secret) {
-    return StaticCredentialsProvider.create(AwsBasicCredentials.create("test", secret));
   }
 
   private static SdkHttpClient http() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.functions.FunctionServer;
@@ -222,7 +223,7 @@ class ConnectorsRestoreTest {
   }
 
   private static FirehoseClient firehose(TernCluster cluster) {
-    return Lambda.client(
+    return AwsClients.client(
         FirehoseClient.builder(),
         cluster.endpoints().getFirst(),
         AwsBasicCredentials.create("test", "test"));

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FreePorts;
 import io.tern.chaos.NodeProcess;
@@ -26,11 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -146,14 +143,7 @@ class BucketEventsTest {
   }
 
   private void expect(URI node, List<String> expected) {
-    try (SqsClient sqs =
-        SqsClient.builder()
-            .endpointOverride(node)
-            .region(Region.US_EAST_1)
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")))
-            .httpClientBuilder(UrlConnectionHttpClient.builder())
-            .build()) {
+    try (SqsClient sqs = AwsClients.client(SqsClient.builder(), node)) {
       await()
           .atMost(WITHIN)
           .pollInSameThread()

@@ -2,6 +2,7 @@ package io.tern.connectors;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.FreePorts;
 import io.tern.conformance.PrintedCommands;
 import io.tern.setup.CondaPackage;
@@ -16,10 +17,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
@@ -56,13 +55,9 @@ final class ObjectStore implements AutoCloseable {
     builder.environment().put("HOME", folder.toString());
     builder.environment().putAll(variables);
     s3 =
-        S3Client.builder()
-            .endpointOverride(url(port))
-            .region(Region.US_EAST_1)
+        AwsClients.at(S3Client.builder(), url(port), AwsBasicCredentials.create(KEY, SECRET))
             .forcePathStyle(true)
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY, SECRET)))
             .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(WITHIN))
             .build();
     process = builder.start();

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FreePorts;
 import io.tern.chaos.TernCluster;
@@ -108,8 +109,8 @@ class WholeChainTest {
   }
 
   private static void archiveTheTopic(URI node) {
-    try (FirehoseClient firehose = Lambda.client(FirehoseClient.builder(), node, OWNER);
-        SnsClient sns = Lambda.client(SnsClient.builder(), node, OWNER)) {
+    try (FirehoseClient firehose = AwsClients.client(FirehoseClient.builder(), node, OWNER);
+        SnsClient sns = AwsClients.client(SnsClient.builder(), node, OWNER)) {
       String stream =
           firehose
               .createDeliveryStream(request ->

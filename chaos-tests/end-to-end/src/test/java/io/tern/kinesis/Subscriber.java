@@ -2,14 +2,12 @@ package io.tern.kinesis;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
 import software.amazon.awssdk.services.kinesis.KinesisAsyncClientBuilder;
 import software.amazon.awssdk.services.kinesis.model.StartingPosition;
@@ -23,11 +21,7 @@ record Subscriber(List<SubscribeToShardEvent> events, CompletableFuture<Void> en
 
   /** The SDK's asynchronous client as it is by default: HTTP/2, and CBOR for all other calls. */
   static KinesisAsyncClientBuilder client(URI endpoint, String key) {
-    return KinesisAsyncClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create(key, key)));
+    return AwsClients.at(KinesisAsyncClient.builder(), endpoint, AwsClients.key(key));
   }
 
   /** Creates a stream of one shard and a consumer of it; returns the consumer's ARN. */

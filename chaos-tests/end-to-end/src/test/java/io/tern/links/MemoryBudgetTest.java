@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.Concurrently;
 import io.tern.chaos.NodeProcess;
@@ -64,8 +65,9 @@ class MemoryBudgetTest {
   private final NodeProcess node = site.cluster.node(0);
   private final URI endpoint = site.cluster.endpoints().getFirst();
   private final Lambda lambda = Lambda.at(endpoint);
-  private final FirehoseClient firehose = Lambda.client(FirehoseClient.builder(), endpoint, KEY);
-  private final DynamoDbClient dynamo = Lambda.client(DynamoDbClient.builder(), endpoint, KEY);
+  private final FirehoseClient firehose =
+      AwsClients.client(FirehoseClient.builder(), endpoint, KEY);
+  private final DynamoDbClient dynamo = AwsClients.client(DynamoDbClient.builder(), endpoint, KEY);
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final String unrelated = site.queue("unrelated");

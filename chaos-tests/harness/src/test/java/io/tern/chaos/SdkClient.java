@@ -2,10 +2,7 @@ package io.tern.chaos;
 
 import java.net.URI;
 import java.time.Duration;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.retry.RetryPolicy;
-import software.amazon.awssdk.core.retry.conditions.RetryOnStatusCodeCondition;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -29,7 +26,7 @@ public final class SdkClient {
 
   /** A patient client that works in another region. */
   public static SqsClient in(URI endpoint, Region region) {
-    return of(endpoint, Duration.ofSeconds(30), untilElected(), region);
+    return of(endpoint, Duration.ofSeconds(30), AwsClients.untilElected(), region);
   }
 
   /** A client that tries again as the SDK does by itself. */
@@ -47,21 +44,10 @@ public final class SdkClient {
   }
 
   @SuppressWarnings("deprecation")
-  private static RetryPolicy untilElected() {
-    return RetryPolicy.builder()
-        .retryCondition(RetryOnStatusCodeCondition.create(503))
-        .numRetries(5)
-        .build();
-  }
-
-  @SuppressWarnings("deprecation")
   private static SqsClient of(
       URI endpoint, Duration readTimeout, RetryPolicy retries, Region region) {
-    return SqsClient.builder()
-        .endpointOverride(endpoint)
+    return AwsClients.at(SqsClient.builder(), endpoint)
         .region(region)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
                 .connectionTimeout(Duration.ofSeconds(2))

@@ -2,10 +2,7 @@ package io.tern.chaos;
 
 import java.net.URI;
 import java.time.Duration;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.retry.RetryPolicy;
-import software.amazon.awssdk.core.retry.conditions.RetryOnStatusCodeCondition;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -30,22 +27,13 @@ public final class SnsSdkClient {
 
   @SuppressWarnings("deprecation") // As SdkClient says it.
   public static SnsClient of(URI endpoint, Region region) {
-    return of(
-        endpoint,
-        region,
-        RetryPolicy.builder()
-            .retryCondition(RetryOnStatusCodeCondition.create(503))
-            .numRetries(5)
-            .build());
+    return of(endpoint, region, AwsClients.untilElected());
   }
 
   @SuppressWarnings("deprecation")
   private static SnsClient of(URI endpoint, Region region, RetryPolicy retries) {
-    return SnsClient.builder()
-        .endpointOverride(endpoint)
+    return AwsClients.at(SnsClient.builder(), endpoint)
         .region(region)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
                 .connectionTimeout(Duration.ofSeconds(2))

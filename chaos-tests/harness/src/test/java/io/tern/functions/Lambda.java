@@ -2,6 +2,7 @@ package io.tern.functions;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.functions.FunctionServer.Event;
 import java.net.URI;
 import java.time.Duration;
@@ -15,12 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
-import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.kinesis.model.PutRecordsRequestEntry;
 import software.amazon.awssdk.services.lambda.LambdaClient;
@@ -65,19 +61,9 @@ public record Lambda(LambdaClient api, SqsClient sqs, KinesisClient kinesis) {
 
   public static Lambda at(URI endpoint, AwsCredentials key) {
     return new Lambda(
-        client(LambdaClient.builder(), endpoint, key),
-        client(SqsClient.builder(), endpoint, key),
-        client(KinesisClient.builder(), endpoint, key));
-  }
-
-  public static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C client(
-      B builder, URI endpoint, AwsCredentials key) {
-    return builder
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(key))
-        .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(PATIENCE))
-        .build();
+        AwsClients.client(LambdaClient.builder(), endpoint, key),
+        AwsClients.client(SqsClient.builder(), endpoint, key),
+        AwsClients.client(KinesisClient.builder(), endpoint, key));
   }
 
   public static void until(Callable<Boolean> condition) {

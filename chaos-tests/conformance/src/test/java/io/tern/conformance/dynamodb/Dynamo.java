@@ -3,6 +3,7 @@ package io.tern.conformance.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import java.net.URI;
 import java.util.List;
@@ -12,12 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractStringAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.core.retry.RetryPolicy;
-import software.amazon.awssdk.core.retry.conditions.RetryOnStatusCodeCondition;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -48,17 +44,10 @@ final class Dynamo {
    */
   @SuppressWarnings("deprecation") // The same retry policy as that of the other suites.
   static DynamoDbClient client(URI endpoint, String key) {
-    RetryPolicy untilElected =
-        RetryPolicy.builder()
-            .retryCondition(RetryOnStatusCodeCondition.create(503))
-            .numRetries(5)
-            .build();
-    return DynamoDbClient.builder()
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key, key)))
+
+    return AwsClients.at(DynamoDbClient.builder(), endpoint, AwsClients.key(key))
         .httpClientBuilder(UrlConnectionHttpClient.builder())
-        .overrideConfiguration(config -> config.retryPolicy(untilElected))
+        .overrideConfiguration(config -> config.retryPolicy(AwsClients.untilElected()))
         .build();
   }
 

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
@@ -116,7 +117,7 @@ class ExactlyOnceTest {
 
   private static void create(TernCluster cluster) {
     try (KinesisClient kinesis =
-        Firehose.client(KinesisClient.builder(), cluster.endpoints().getFirst(), "test")) {
+        AwsClients.client(KinesisClient.builder(), cluster.endpoints().getFirst())) {
       kinesis.createStream(r -> r.streamName("source").shardCount(3));
     }
     Firehose firehose = new Firehose(cluster.endpoints(), "test");
@@ -191,17 +192,15 @@ class ExactlyOnceTest {
   private void write(NodeProcess node, int acknowledged) {
     URI endpoint = node.address().endpoint();
     try (KinesisClient kinesis =
-            Firehose.client(
+            AwsClients.client(
                 KinesisClient.builder()
                     .overrideConfiguration(c -> c.retryStrategy(AwsRetryStrategy.doNotRetry())),
-                endpoint,
-                "test");
+                endpoint);
         FirehoseClient firehose =
-            Firehose.client(
+            AwsClients.client(
                 FirehoseClient.builder()
                     .overrideConfiguration(c -> c.retryStrategy(AwsRetryStrategy.doNotRetry())),
-                endpoint,
-                "test")) {
+                endpoint)) {
       await()
           .atMost(WITHIN)
           .pollInSameThread()

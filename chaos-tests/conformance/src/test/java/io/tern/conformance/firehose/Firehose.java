@@ -3,6 +3,7 @@ package io.tern.conformance.firehose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import java.net.URI;
 import java.util.List;
@@ -10,13 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractStringAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
-import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.firehose.FirehoseClient;
 import software.amazon.awssdk.services.firehose.model.CreateDeliveryStreamRequest;
 import software.amazon.awssdk.services.firehose.model.DeliveryStreamDescription;
@@ -38,22 +33,13 @@ final class Firehose {
    */
   Firehose(List<URI> endpoints, String key) {
     this.clients =
-        endpoints.stream().map(each -> client(FirehoseClient.builder(), each, key)).toList();
+        endpoints.stream()
+            .map(each -> AwsClients.client(FirehoseClient.builder(), each, AwsClients.key(key)))
+            .toList();
   }
 
   static Firehose of(Deployment deployment) {
     return deployment.once(Firehose.class, each -> new Firehose(each.endpoints(), "test"));
-  }
-
-  /** The client of any service. */
-  static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C client(
-      B builder, URI endpoint, String key) {
-    return builder
-        .endpointOverride(endpoint)
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key, key)))
-        .httpClientBuilder(UrlConnectionHttpClient.builder())
-        .build();
   }
 
   FirehoseClient next() {

@@ -11,6 +11,7 @@ import static io.tern.conformance.firehose.Firehose.toBucket;
 import static io.tern.conformance.firehose.Firehose.toEndpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import java.util.Collections;
@@ -336,7 +337,7 @@ class FirehoseApiTest {
         .isEqualTo("Records size exceeds 4 MB limit");
     refused("ValidationException", () -> firehose.put(name, largest + "x")).contains("1024000");
     try (KinesisClient kinesis =
-        Firehose.client(KinesisClient.builder(), deployment.endpoint(), "test")) {
+        AwsClients.client(KinesisClient.builder(), deployment.endpoint())) {
       assertThat(kinesis.listStreams(r -> r.exclusiveStartStreamName("z")).streamNames())
           .noneMatch(each -> each.contains(name));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.conformance.PrintedCommands;
@@ -74,7 +75,7 @@ class FirehoseDestinationsTest {
                 .deliversToLoopback()
                 .withFlags(lake.options())
                 .withFlags("--firehose-schemas=" + schemas, "--lambda-url=" + functions.baseUrl()));
-    firehose = Firehose.client(FirehoseClient.builder(), cluster.endpoints().getFirst(), "test");
+    firehose = AwsClients.client(FirehoseClient.builder(), cluster.endpoints().getFirst());
   }
 
   @AfterAll

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
@@ -168,9 +169,13 @@ class FirehoseOperationTest {
     var _ = user("bert", "arn:aws:sns:*:*:*");
     try (Collector collector = new Collector();
         SnsClient bert =
-            Firehose.client(SnsClient.builder(), cluster.endpoints().getFirst(), "bert");
+            AwsClients.client(
+                SnsClient.builder(), cluster.endpoints().getFirst(), AwsClients.key("bert"));
         SnsClient root =
-            Firehose.client(SnsClient.builder(), cluster.endpoints().getFirst(), ClosedRun.OWNER)) {
+            AwsClients.client(
+                SnsClient.builder(),
+                cluster.endpoints().getFirst(),
+                AwsClients.key(ClosedRun.OWNER))) {
       String arn = owner.create("created", toEndpoint(collector.url("/"), "k"));
       String topic = bert.createTopic(r -> r.name("news")).topicArn();
       BiConsumer<SnsClient, String> subscribe =
@@ -197,7 +202,8 @@ class FirehoseOperationTest {
   void withoutThoseOptionsAFutureDeliveryStreamNeedsThePermissionToo() {
     try (TernCluster plain = ClosedRun.startClosed(spec("closed-no-gateway"));
         SnsClient bert =
-            Firehose.client(SnsClient.builder(), plain.endpoints().getFirst(), "bert")) {
+            AwsClients.client(
+                SnsClient.builder(), plain.endpoints().getFirst(), AwsClients.key("bert"))) {
       var _ = user(plain, "bert", "arn:aws:sns:*:*:*");
       String topic = bert.createTopic(r -> r.name("news")).topicArn();
 

@@ -8,6 +8,7 @@ import static io.tern.conformance.firehose.Firehose.toEndpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import io.tern.proto.console.ConsoleGrpc;
@@ -48,7 +49,7 @@ class FirehoseSourcesTest {
   @Test
   void aStreamIsReadFromTheCreationOnAndParentsBeforeChildren() {
     try (KinesisClient kinesis =
-        Firehose.client(KinesisClient.builder(), deployment.endpoint(), "test")) {
+        AwsClients.client(KinesisClient.builder(), deployment.endpoint())) {
       Consumer<String> put =
           text ->
               kinesis.putRecord(
@@ -81,7 +82,7 @@ class FirehoseSourcesTest {
   @Test
   void aTopicWritesToTheDeliveryStreamOfItsSubscription() {
     String arn = firehose.create(name, toEndpoint(collector.url("/"), "k"));
-    try (SnsClient sns = Firehose.client(SnsClient.builder(), deployment.endpoint(), "test")) {
+    try (SnsClient sns = AwsClients.client(SnsClient.builder(), deployment.endpoint())) {
       String topic = sns.createTopic(r -> r.name(name)).topicArn();
       sns.subscribe(r ->
           r.topicArn(topic)

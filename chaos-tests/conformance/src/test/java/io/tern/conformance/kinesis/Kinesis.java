@@ -3,6 +3,7 @@ package io.tern.conformance.kinesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import java.math.BigInteger;
 import java.net.URI;
@@ -12,11 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractStringAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.core.retry.RetryPolicy;
-import software.amazon.awssdk.core.retry.conditions.RetryOnStatusCodeCondition;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
@@ -58,17 +55,11 @@ final class Kinesis {
    */
   @SuppressWarnings("deprecation") // The same retry policy as that of the other suites.
   static KinesisClient client(URI endpoint, Region region, String key) {
-    RetryPolicy untilElected =
-        RetryPolicy.builder()
-            .retryCondition(RetryOnStatusCodeCondition.create(503))
-            .numRetries(5)
-            .build();
-    return KinesisClient.builder()
-        .endpointOverride(endpoint)
+
+    return AwsClients.at(KinesisClient.builder(), endpoint, AwsClients.key(key))
         .region(region)
-        .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key, key)))
         .httpClientBuilder(UrlConnectionHttpClient.builder())
-        .overrideConfiguration(config -> config.retryPolicy(untilElected))
+        .overrideConfiguration(config -> config.retryPolicy(AwsClients.untilElected()))
         .build();
   }
 

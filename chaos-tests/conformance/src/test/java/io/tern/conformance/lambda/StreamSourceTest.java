@@ -5,6 +5,7 @@ import static io.tern.functions.Lambda.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.AwsClients;
 import io.tern.conformance.Deployment;
 import io.tern.conformance.OnEachDeployment;
 import io.tern.functions.FunctionServer;
@@ -82,7 +83,7 @@ class StreamSourceTest extends MappingCase {
     String stream = stream();
     String failures = queue();
     try (SnsClient sns =
-        Lambda.client(
+        AwsClients.client(
             SnsClient.builder(),
             deployment.endpoint(),
             AwsBasicCredentials.create("test", "test"))) {
