@@ -70,7 +70,7 @@ deploy/local/progress.sh --log target/build.log ./mvnw package -T 1C "$@"
 if ! jars_are_current; then
   rm -f "$target"/*.aot
   echo "Preparing quick starts of the node and the command." >&2
-  deploy/local/progress.sh deploy/local/class-cache.sh --node || echo 'No AOT cache: the node and the command will start more slowly.' >&2
+  deploy/local/progress.sh deploy/local/class-cache.sh || echo 'No AOT cache: the node and the command will start more slowly.' >&2
   list_jars >"$jars"
 fi
 if [ -n "$with_tests" ]; then touch "$tests_built"; fi

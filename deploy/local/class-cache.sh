@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Makes the AOT cache of the command tern: starts a node on free ports, runs each kind of command
-# once, and keeps what the JVM has loaded. With --node, as build.sh calls it, what the node has loaded
-# is kept too; without, it does nothing when the cache is newer than the jar. Needs bash 3.2 and curl.
+# Makes the AOT caches of the command tern and of a node: starts a node on free ports, runs each kind of
+# command once, and keeps what both JVMs have loaded. Called by build.sh. Needs bash 3.2 and curl.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 target=$(cd "$here/../../broker-server/node/target" && pwd)
@@ -11,7 +10,6 @@ netty=io.grpc.netty.shaded.io.netty
 flags=(-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -XX:+UseTransparentHugePages
   -Djdk.reflect.useNativeAccessorOnly=true --sun-misc-unsafe-memory-access=allow
   "-D$netty.transport.noNative=true" "-D$netty.jfr.enabled=false" -Dpicocli.disable.closures=true)
-if [ "${1:-}" != --node ] && [ "$cache" -nt "$target/tern.jar" ]; then exit 0; fi
 # The settings of the user's own node are not for this one.
 for name in ${!TERN_*}; do unset "$name"; done
 port=$("$here/free-ports.sh")
@@ -22,12 +20,9 @@ stop() {
   rm -rf "$work"
 }
 trap stop EXIT
-server=("$here/serve.sh")
-if [ "${1:-}" = --node ]; then
-  # Profiles of a start alone would make later starts compile what they need only once.
-  server=(java "@$target/../src/main/launch/jvm.options" -Xmx1g -Djava.library.path="$target/native" -XX:-AOTRecordTraining
-    -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$work/node" -Xlog:aot=off -jar "$target/tern.jar" serve)
-fi
+# Profiles of a start alone would make later starts compile what they need only once.
+server=(java "@$target/../src/main/launch/jvm.options" -Xmx1g -Djava.library.path="$target/native" -XX:-AOTRecordTraining
+  -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$work/node" -Xlog:aot=off -jar "$target/tern.jar" serve)
 "${server[@]}" --data "$work/data" --port "$port" --admin-port $((port + 1)) \
   --peer-port $((port + 2)) --raft-port $((port + 3)) --grpc-port $((port + 4)) >"$work/log" 2>&1 &
 node=$!
@@ -47,4 +42,4 @@ command_jvm -XX:AOTMode=create -XX:AOTCache="$work/archive"
 mv "$work/archive" "$cache"
 wait "$node" || true
 node=
-if [ "${1:-}" = --node ]; then mv "$work/node" "$target/tern-start.aot"; fi
+mv "$work/node" "$target/tern-start.aot"

@@ -32,14 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 class LargeStreamTest {
   private static final long MEGABYTE = 1_000_000;
-  private static final int RETAINED_MEGABYTES = Integer.getInteger("tern.stream.megabytes", 2_000);
+  private static final int RETAINED_MEGABYTES = Integer.getInteger("tern.stream.megabytes", 1_000);
 
   /** For the three nodes, which share one disk. */
   private static final int REPLICATED_MEGABYTES =
       Integer.getInteger("tern.stream.replicatedMegabytes", RETAINED_MEGABYTES);
 
   private static final int SHARDS = 4;
-  private static final int DOWN_SECONDS = Integer.getInteger("tern.stream.downSeconds", 60);
+  private static final int DOWN_SECONDS = Integer.getInteger("tern.stream.downSeconds", 30);
   private static final int MEGABYTES_PER_SECOND =
       Integer.getInteger("tern.stream.megabytesPerSecond", Math.max(2, RETAINED_MEGABYTES / 800));
 

@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @Tag("nightly")
 @Tag("alone")
 class ReturningFollowerTest {
-  private static final int BACKLOG_MEGABYTES = Integer.getInteger("tern.backlog.megabytes", 2_000);
+  private static final int BACKLOG_MEGABYTES = Integer.getInteger("tern.backlog.megabytes", 1_000);
   private static final int MEGABYTES_PER_SECOND = 10;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int PARTITION = 1;

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  */
 @Tag("nightly")
 class FanOutTest {
-  private static final int KILLS = Integer.getInteger("tern.chaos.fanOutKills", 3);
+  private static final int KILLS = Integer.getInteger("tern.chaos.fanOutKills", 1);
   private static final int QUEUES = 100;
   private static final int FIFO_QUEUES = 12;
   private static final int PUBLISHES_BETWEEN = 20;

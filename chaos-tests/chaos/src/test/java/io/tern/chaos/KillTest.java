@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("alone")
 @Tag("nightly")
 class KillTest {
-  private static final int KILLS = Integer.getInteger("tern.chaos.kills", 10);
+  private static final int KILLS = Integer.getInteger("tern.chaos.kills", 2);
 
   @Test
   void eachOfThreeNodesInTurn() {

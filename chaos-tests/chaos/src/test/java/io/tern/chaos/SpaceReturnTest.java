@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -33,17 +32,11 @@ class SpaceReturnTest {
     PURGE_AND_RESTART
   }
 
-  @Test
-  @Tag("nightly")
-  void afterASmallPurge() {
-    spaceReturns(Way.PURGE, Integer.getInteger(MEGABYTES, 80));
-  }
-
   @Tag("nightly")
   @ParameterizedTest
   @EnumSource
-  void afterALargeBacklog(Way way) {
-    spaceReturns(way, Integer.getInteger(MEGABYTES, 500));
+  void afterABacklog(Way way) {
+    spaceReturns(way, Integer.getInteger(MEGABYTES, way == Way.DELETION ? 500 : 80));
   }
 
   private static void spaceReturns(Way way, int megabytes) {

@@ -41,7 +41,9 @@ public final class Deployments implements ArgumentsProvider, AnnotationConsumer<
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext context) {
     ExtensionContext.Store wholeRun =
-        context.getRoot().getStore(ExtensionContext.Namespace.create(Deployments.class));
+        context.getStore(
+            ExtensionContext.StoreScope.LAUNCHER_SESSION,
+            ExtensionContext.Namespace.create(Deployments.class));
     if (!GIVEN.isBlank()) {
       return Stream.of(wholeRun.computeIfAbsent(GIVEN, key -> given(), Running.class).arguments());
     }

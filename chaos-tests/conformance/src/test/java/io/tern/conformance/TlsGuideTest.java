@@ -3,6 +3,7 @@ package io.tern.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.chaos.FreePorts;
+import io.tern.chaos.ServerCommand;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ class TlsGuideTest {
                 "FOLDER",
                 folder.toString(),
                 "JAR",
-                System.getProperty("tern.jar"),
+                ServerCommand.fromBuild().jar().toString(),
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "AWS_ACCESS_KEY_ID",

@@ -37,7 +37,8 @@ class ClusterCommandsTest {
 
   private final TernCluster node =
       TernCluster.start(ClusterSpec.ofNodes("command-cluster", 1).relaxed());
-  private final Tern tern = new Tern(node.grpcTargets().getFirst());
+  private final Tern tern = Tern.inProcess(node.grpcTargets().getFirst());
+  private final Tern launcher = new Tern(node.grpcTargets().getFirst());
 
   @TempDir private Path folder = Path.of("");
 
@@ -237,8 +238,9 @@ class ClusterCommandsTest {
       String[] line = {
         "cluster", "zone", "worker-1", "--file=" + file, "--text=zone={zone}", api, token
       };
-      assertThat(tern.run(line).done().out()).isEqualTo("eu-1a\n");
-      tern.run("cluster", "zone", "worker-2", api, token)
+      assertThat(launcher.run(line).done().out()).isEqualTo("eu-1a\n");
+      launcher
+          .run("cluster", "zone", "worker-2", api, token)
           .failed(1, "Kubernetes answers 404 when asked for the machine \"worker-2\"");
       assertThat(file).hasContent("zone=eu-1a");
     } finally {
@@ -248,36 +250,38 @@ class ClusterCommandsTest {
 
   @Test
   void helpVersionAndCompletionNeedNoNode() {
-    assertThat(tern.run("--version").done().out()).isEqualTo("tern 0.1.0\n");
-    assertThat(tern.run("--help").done().out())
+    assertThat(launcher.run("--version").done().out()).isEqualTo("tern 0.1.0\n");
+    assertThat(launcher.run("--help").done().out())
         .contains("serve", "cluster", "queue", "topic", "subscription", "import", "Examples:");
-    assertThat(tern.run("queue", "--help").done().out()).contains("create", "redrive");
-    assertThat(tern.run("queue", "send", "--help").done().out())
+    assertThat(launcher.run("queue", "--help").done().out()).contains("create", "redrive");
+    assertThat(launcher.run("queue", "send", "--help").done().out())
         .contains("Example:", "Exit codes:", "TERN_ENDPOINT");
-    assertThat(tern.run("serve", "--help").done().out()).contains("--grpc-port");
-    assertThat(tern.run("completion").done().out())
+    assertThat(launcher.run("serve", "--help").done().out()).contains("--grpc-port");
+    assertThat(launcher.run("completion").done().out())
         .contains("complete", "redrive", "--deduplication-id");
   }
 
   @Test
   void exitCodesTellWhatWentWrong() {
-    tern.run("queue", "describe", "absent").failed(1, "queue \"absent\" does not exist");
-    tern.run("queue", "list", "--endpoint", NOBODY)
+    launcher.run("queue", "describe", "absent").failed(1, "queue \"absent\" does not exist");
+    launcher
+        .run("queue", "list", "--endpoint", NOBODY)
         .failed(3, "no node answers at " + NOBODY + ": connection refused");
-    Outcome usage = tern.run("queue", "send");
+    Outcome usage = launcher.run("queue", "send");
     assertThat(usage.exit()).isEqualTo(2);
     assertThat(usage.err().lines())
         .containsExactly(
             "tern: Missing required parameter: 'NAME'", "Try 'tern queue send --help'.");
-    assertThat(tern.run("queue").exit()).isEqualTo(2);
-    assertThat(tern.run("quue", "list").exit()).isEqualTo(2);
-    assertThat(tern.run("queue", "list", "--endpoint", "https://a:1").err())
+    assertThat(launcher.run("queue").exit()).isEqualTo(2);
+    assertThat(launcher.run("quue", "list").exit()).isEqualTo(2);
+    assertThat(launcher.run("queue", "list", "--endpoint", "https://a:1").err())
         .contains("is not a valid endpoint");
   }
 
   @Test
   void theFirstEndpointThatAnswersIsAsked() {
-    tern.run("queue", "list", "--endpoint", NOBODY, "--endpoint", node.grpcTargets().getFirst())
+    launcher
+        .run("queue", "list", "--endpoint", NOBODY, "--endpoint", node.grpcTargets().getFirst())
         .done();
   }
 
@@ -285,15 +289,17 @@ class ClusterCommandsTest {
   void theBackupSetOfAnotherClusterIsRefusedUntilItIsTakenOver() throws IOException {
     Files.createDirectories(folder.resolve("set/owner-000001-0f"));
     String set = folder.resolve("set").toString();
-    assertThat(tern.run("cluster", "backup", set, "--follow").err())
+    assertThat(launcher.run("cluster", "backup", set, "--follow").err())
         .contains("belongs to the cluster 0f,");
-    assertThat(tern.run("cluster", "backup", set, "--take-over", "--keep=1").exit()).isEqualTo(2);
+    assertThat(launcher.run("cluster", "backup", set, "--take-over", "--keep=1").exit())
+        .isEqualTo(2);
     String id =
-        tern.run("cluster", "backup", set, "--take-over", "--output=json")
+        launcher
+            .run("cluster", "backup", set, "--take-over", "--output=json")
             .json()
             .get("clusterId")
             .asText();
-    assertThat(tern.run("cluster", "backup", set + "-typo", "--take-over").err())
+    assertThat(launcher.run("cluster", "backup", set + "-typo", "--take-over").err())
         .contains("nothing to take over");
     assertThat(folder.resolve("set/owner-000002-" + id)).isDirectory();
   }

@@ -243,7 +243,7 @@ class EncryptionTest {
   }
 
   private String printed(String heading, Map<String, String> environment) throws Exception {
-    CommandCache.ensure();
+
     String before =
         "export JAVA_HOME='%s' PATH=\"$PWD/deploy/local:$PATH\"; cd '%s'\n"
             .formatted(System.getProperty("java.home"), folder);

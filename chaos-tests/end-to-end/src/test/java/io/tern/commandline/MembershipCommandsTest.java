@@ -22,7 +22,7 @@ class MembershipCommandsTest {
   void aNodeJoinsPartitionsAreAddedAndAnotherNodeIsRemoved() {
     try (TernCluster cluster =
         TernCluster.start(ClusterSpec.ofNodes("command-members", 3).partitions(6).leavesAtOnce())) {
-      Tern tern = new Tern(cluster.grpcTargets().get(1));
+      Tern tern = Tern.inProcess(cluster.grpcTargets().get(1));
       await("gate", () -> status(tern).get("logic").asInt() > 0);
       changesThatAreTakenBack(tern);
 

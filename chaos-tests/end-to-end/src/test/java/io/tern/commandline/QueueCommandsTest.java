@@ -29,8 +29,9 @@ class QueueCommandsTest {
   private final TernCluster node =
       TernCluster.start(ClusterSpec.ofNodes("command-queues", 1).relaxed());
   private final SqsClient sqs = SdkClient.of(node.endpoints().getFirst());
-  private final Tern tern = new Tern(node.grpcTargets().getFirst());
+  private final Tern tern = Tern.inProcess(node.grpcTargets().getFirst());
 
+  private final Tern launcher = new Tern(node.grpcTargets().getFirst());
   @TempDir private Path folder = Path.of("");
 
   @BeforeAll
@@ -146,7 +147,8 @@ class QueueCommandsTest {
       lines.append("line ").append(i).append('\n');
     }
     JsonNode sent =
-        tern.runWith(
+        launcher
+            .runWith(
                 lines.toString(), "queue", "send", "send.fifo", "--group", "g", "--output", "json")
             .json();
     assertThat(sent.get("sent").asInt()).isEqualTo(25);
@@ -196,7 +198,7 @@ class QueueCommandsTest {
     assertThat(tern.run("queue", "receive", "receive-me", "--wait", "1s").done().out())
         .isEqualTo("no messages\n");
 
-    tern.runWith("1\n2\n3\n", "queue", "send", "receive-me").done();
+    launcher.runWith("1\n2\n3\n", "queue", "send", "receive-me").done();
     assertThat(
             tern.run("queue", "receive", "receive-me", "--follow", "--max", "3", "--delete")
                 .done()
@@ -209,7 +211,7 @@ class QueueCommandsTest {
   void peekShowsMessagesAndLeavesThem() {
     String url = sqs.createQueue(r -> r.queueName("peek-me")).queueUrl();
     assertThat(tern.run("queue", "peek", "peek-me").done().out()).isEqualTo("no messages\n");
-    tern.runWith("1\n2\n3\n", "queue", "send", "peek-me").done();
+    launcher.runWith("1\n2\n3\n", "queue", "send", "peek-me").done();
     tern.run("queue", "send", "peek-me", "later", "--delay", "10m").done();
     sqs.receiveMessage(r -> r.queueUrl(url).visibilityTimeout(600));
 
@@ -233,7 +235,7 @@ class QueueCommandsTest {
   @Test
   void whatSearchFindsIsTakenOut() {
     tern.run("queue", "create", "search-me").done();
-    tern.runWith("tea\ncoffee\n", "queue", "send", "search-me").done();
+    launcher.runWith("tea\ncoffee\n", "queue", "send", "search-me").done();
     assertThat(tern.run("queue", "search", "search-me", "COFF").done().out())
         .endsWith("number 2\ncoffee\nlooked at 2 of 2, found 1\n");
     assertThat(tern.run("queue", "take-out", "search-me", "2").exit()).isEqualTo(2);

@@ -9,18 +9,14 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
-import io.tern.command.ClientCommands;
 import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Console;
 import io.tern.command.output.Exit;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
 import io.tern.proto.kinesis.StartingPosition;
 import io.tern.proto.kinesis.SubscribeToShardEvent;
 import io.tern.proto.kinesis.SubscribeToShardRequest;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -336,15 +332,8 @@ class StreamCommandsTest {
 
   /** Runs the command in this process, which is much quicker than a JVM for each call. */
   private Outcome tern(String words, byte[] input, StringWriter out) {
-    StringWriter err = new StringWriter();
-    Console console =
-        new Console(
-            new PrintWriter(out, true),
-            new PrintWriter(err, true),
-            new ByteArrayInputStream(input),
-            () -> false);
+
     String line = words + " --endpoint " + cluster.grpcTargets().getFirst();
-    int exit = ClientCommands.commands(console).execute(line.split(" ", -1));
-    return new Outcome(exit, out.toString(), err.toString());
+    return Tern.execute(input, out, line.split(" ", -1));
   }
 }

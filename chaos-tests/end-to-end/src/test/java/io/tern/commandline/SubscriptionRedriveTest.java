@@ -31,7 +31,7 @@ class SubscriptionRedriveTest {
       TernCluster.start(ClusterSpec.ofNodes("command-redrive", 1).relaxed().deliversToLoopback());
   private final SqsClient sqs = SdkClient.of(node.endpoints().getFirst());
   private final SnsClient sns = SnsSdkClient.of(node.endpoints().getFirst());
-  private final Tern tern = new Tern(node.grpcTargets().getFirst());
+  private final Tern tern = Tern.inProcess(node.grpcTargets().getFirst());
   private final WebReceiver web = WebReceiver.start();
 
   @AfterAll

@@ -27,7 +27,7 @@ class TopicCommandsTest {
       TernCluster.start(ClusterSpec.ofNodes("command-topics", 1).relaxed());
   private final SqsClient sqs = SdkClient.of(node.endpoints().getFirst());
   private final SnsClient sns = SnsSdkClient.of(node.endpoints().getFirst());
-  private final Tern tern = new Tern(node.grpcTargets().getFirst());
+  private final Tern tern = Tern.inProcess(node.grpcTargets().getFirst());
 
   @AfterAll
   void stop() {

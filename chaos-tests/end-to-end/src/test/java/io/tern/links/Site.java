@@ -11,14 +11,10 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
-import io.tern.command.TernCommands;
-import io.tern.command.output.Console;
 import io.tern.commandline.Outcome;
+import io.tern.commandline.Tern;
 import io.tern.proto.messaging.LocateRequest;
 import io.tern.proto.messaging.MessagingGrpc;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,17 +114,7 @@ final class Site implements AutoCloseable {
 
   /** Runs the command {@code tern} in this process; white space separates its words. */
   Outcome tern(String words) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    Console console =
-        new Console(
-            new PrintWriter(out, true),
-            new PrintWriter(err, true),
-            InputStream.nullInputStream(),
-            () -> false);
-    String line = words + " --endpoint " + String.join(",", cluster.grpcTargets());
-    int exit = new TernCommands(console, List.of(), List.of()).execute(line.split(" +", -1));
-    return new Outcome(exit, out.toString(), err.toString());
+    return Tern.inProcess(String.join(",", cluster.grpcTargets())).run(words.split(" +", -1));
   }
 
   /** The link's entry in {@code tern link list}, once it has that state. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.FreePorts;
-import io.tern.commandline.CommandCache;
 import io.tern.conformance.PrintedCommands;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +38,7 @@ class ScriptsTest {
   })
   void eachCommandGetsTheCompilerAndHeapThatItNeeds(
       String words, int compilerLevel, long heapMebibytes, @TempDir Path folder) throws Exception {
-    CommandCache.ensure();
+
     try (Terminal terminal = new Terminal(folder)) {
       String flags =
           terminal.run(

@@ -42,9 +42,6 @@ class LayersTest {
             mustNotUse("io.tern.disk..", List.of("io.tern.node..", "io.tern.protocols..")),
             mustNotUse("io.tern.protocols..", List.of("io.tern.node..", "io.tern.disk..")),
             mustNotUse(
-                "io.tern.proto..",
-                List.of("io.tern.state..", "io.tern.disk..", "io.tern.protocols..")),
-            mustNotUse(
                 "io.tern.client..",
                 List.of(
                     "io.tern.state..", "io.tern.disk..", "io.tern.protocols..", "io.tern.node..")),

@@ -10,14 +10,18 @@ import java.util.regex.Pattern;
 final class OurClasses {
   private static final String FIXTURES = "io.tern.architecture.fixture";
 
-  /** Jars whose packages we share for the one class that replaces one of theirs. */
-  private static final Pattern RATIS = Pattern.compile(".*/ratis-[^/]*\\.jar.*");
+  /**
+   * The jars of Ratis, with which we share a package, the code of tests, and the generated
+   * messages. Those are most of all bytecode, and their module can depend on none of ours.
+   */
+  private static final Pattern NOT_READ =
+      Pattern.compile(".*(/ratis-[^/]*\\.jar|/chaos-tests/[\\w-]+/target/|/io/tern/proto/).*");
 
   private static final JavaClasses SHIPPED =
       read(
           new ClassFileImporter()
               .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-              .withImportOption(location -> !location.matches(RATIS)),
+              .withImportOption(location -> !location.matches(NOT_READ)),
           "io.tern",
           "org.apache.ratis.util");
 

@@ -87,11 +87,13 @@ final class TidyRules {
 
   /** Every constant of that class is named somewhere else; the compiler leaves no other trace. */
   static List<String> constantsAreUsed(SourceFile declared, List<SourceFile> files) {
+    String type = declared.path().replaceAll(".*/|\\.java", "");
     Predicate<SourceFile> elsewhere =
         file -> file.extension().equals("java") && !file.path().equals(declared.path());
     Set<String> named =
         files.stream()
             .filter(elsewhere)
+            .filter(file -> file.text().contains(type))
             .flatMap(file -> CONSTANT.matcher(file.text()).results())
             .map(match -> match.group())
             .collect(Collectors.toSet());

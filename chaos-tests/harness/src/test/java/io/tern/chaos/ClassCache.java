@@ -8,20 +8,21 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * What the JVM keeps of one start of the server, as in the image that is shipped: later starts take
- * a third of the work. Made once for each jar; for {@link ServerCommand}.
+ * The classes that a cluster loads under a short load, kept as in the image that is shipped, so
+ * that no node of a test loads them again. Made once for each build; for {@link ServerCommand}.
  */
 final class ClassCache {
-  private static final long MADE_WITHIN_SECONDS = 120;
+  private static final long MADE_WITHIN_SECONDS = 300;
   private static final int PORTS = 5;
 
   private ClassCache() {}
 
   /** The cache's file. A server that cannot be trained would not start in a test either. */
   static synchronized Path of(ServerCommand command) {
-    Path cache = Path.of("target", "tern.aot").toAbsolutePath();
+    Path cache = command.jar().resolveSibling("tern-tests.aot");
     // Tests of another process may want it at the same time.
     try (Turn _ = Turn.await(cache.resolveSibling("tern.aot.lock"))) {
       if (!Files.exists(cache) || isOlder(cache, command.jar())) {
@@ -37,7 +38,10 @@ final class ClassCache {
   }
 
   private static boolean isOlder(Path cache, Path jar) throws IOException {
-    return Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) < 0;
+    try (Stream<Path> libraries = Files.list(jar.resolveSibling("lib"))) {
+      return Stream.concat(Stream.of(jar), libraries)
+          .anyMatch(each -> each.toFile().lastModified() > cache.toFile().lastModified());
+    }
   }
 
   private static void make(ServerCommand command, Path cache)
@@ -48,8 +52,8 @@ final class ClassCache {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(command.jvmFlags());
-    // Profiles of a start alone make later starts compile what they need only once.
-    line.add("-XX:-AOTRecordTraining");
+    // The nodes of tests have no use for profiles.
+    line.addAll(List.of("-XX:-AOTRecordTraining", "-XX:TieredStopAtLevel=1", "-Xmx1g"));
     line.addAll(List.of("-XX:AOTCacheOutput=" + made, "-jar", command.jar().toString(), "serve"));
     line.addAll(List.of("--data", data.resolve("data").toString(), "--stop-when-ready"));
     line.addAll(
@@ -57,7 +61,7 @@ final class ClassCache {
     line.addAll(
         List.of("--peer-port", ports.get(2).toString(), "--raft-port", ports.get(3).toString()));
     line.addAll(List.of("--grpc-port", ports.get(4).toString()));
-    line.addAll(SigningFiles.options());
+    line.add("--training-seconds=1");
     Process process =
         new ProcessBuilder(line)
             .redirectErrorStream(true)

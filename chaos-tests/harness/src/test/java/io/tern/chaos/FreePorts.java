@@ -16,9 +16,9 @@ public final class FreePorts {
   // Below the range from which the kernel takes ports for outgoing connections: a killed node must
   // find its ports free again, whatever the clients did meanwhile. Each process that tests run in
   // at a time has its own.
-  private static final int PORTS = 10_000;
+  private static final int PORTS = 5_000;
   private static final int LOWEST_PORT =
-      12_000 + PORTS * ((Integer.getInteger("tern.test.fork", 1) - 1) % 2);
+      12_000 + PORTS * ((Integer.getInteger("tern.test.fork", 1) - 1) % 4);
   private static final int MAX_ATTEMPTS = 10_000;
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 

@@ -12,21 +12,27 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
   // After the shipped flags, so that they win: four servers and the tests share one machine, and
   // none of them lives long enough for the second compiler to pay.
   private static final List<String> SMALL =
-      List.of("-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=2");
+      List.of(
+          "-Xmx384m",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=2",
+          "-XX:-BytecodeVerificationRemote");
 
   /** For tests that move gigabytes, where the second compiler does pay. */
   private static final List<String> FULL_SPEED = List.of("-Xmx1g");
+
+  private static final Path NODE = Path.of("../broker-server/node").toAbsolutePath().normalize();
 
   /** Begins a flag that is the JVM's. */
   static final String HEAP = "-Xmx";
 
   public static ServerCommand fromBuild() {
-    Path jar = Path.of(property("tern.jar"));
+    Path jar = Path.of(System.getProperty("tern.jar", NODE + "/target/tern.jar"));
     if (!Files.isRegularFile(jar)) {
       throw new IllegalStateException(
-          "no server at " + jar + "; run `mvn -pl chaos-tests -am verify`, or give -Dtern.jar");
+          "no server at " + jar + "; run make build, or give -Dtern.jar");
     }
-    return new ServerCommand(jar, flagsIn(Path.of(property("tern.jvmOptions"))));
+    return new ServerCommand(jar, flagsIn(NODE.resolve("src/main/launch/jvm.options")));
   }
 
   /** The line up to the word {@code serve}, with those of the flags that are the JVM's. */
@@ -34,6 +40,7 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(jvmFlags);
+    line.add("-Djava.library.path=" + jar.resolveSibling("native"));
     line.addAll(Boolean.getBoolean("tern.fullSpeed") ? FULL_SPEED : SMALL);
     extraFlags.stream().filter(flag -> flag.startsWith(HEAP)).forEach(line::add);
     line.add("-XX:AOTCache=" + ClassCache.of(this));
@@ -71,13 +78,5 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static String property(String name) {
-    String value = System.getProperty(name);
-    if (value == null) {
-      throw new IllegalStateException("run through Maven, which sets " + name);
-    }
-    return value;
   }
 }

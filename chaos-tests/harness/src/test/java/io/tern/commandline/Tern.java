@@ -1,24 +1,29 @@
 package io.tern.commandline;
 
+import io.tern.command.ClientCommands;
+import io.tern.command.output.Console;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs deploy/local/tern as a process, with a node as its endpoint. For the tests of this package.
- */
+/** Runs the command: as a process of deploy/local/tern, or in this JVM. */
 public final class Tern {
   private static final Path SCRIPT = Path.of("..", "deploy", "local", "tern").toAbsolutePath();
   private static final long ENDS_WITHIN_SECONDS = 120;
 
   private final Map<String, String> environment;
   private final long endsWithinSeconds;
+  private final boolean inProcess;
 
   Tern(String endpoint) {
     this(Map.of("TERN_ENDPOINT", endpoint));
@@ -30,8 +35,34 @@ public final class Tern {
 
   /** For commands that may take longer than usual. */
   public Tern(Map<String, String> environment, long endsWithinSeconds) {
+    this(environment, endsWithinSeconds, false);
+  }
+
+  private Tern(Map<String, String> environment, long endsWithinSeconds, boolean inProcess) {
+    this.inProcess = inProcess;
     this.environment = environment;
     this.endsWithinSeconds = endsWithinSeconds;
+  }
+
+  /**
+   * Saves a JVM for each call, where the launcher and the environment are not what is tested. Only
+   * for commands that take {@code --endpoint} and need no part of the server.
+   */
+  public static Tern inProcess(String endpoint) {
+    return new Tern(Map.of("TERN_ENDPOINT", endpoint), ENDS_WITHIN_SECONDS, true);
+  }
+
+  /** Runs a client command in this JVM; {@code out} can be read while it runs. */
+  public static Outcome execute(byte[] input, StringWriter out, String... arguments) {
+    StringWriter err = new StringWriter();
+    Console console =
+        new Console(
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            new ByteArrayInputStream(input),
+            () -> false);
+    int exit = ClientCommands.commands(console).execute(arguments);
+    return new Outcome(exit, out.toString(), err.toString());
   }
 
   /** Runs it to its end. */
@@ -41,7 +72,12 @@ public final class Tern {
 
   /** With that on its standard input. */
   Outcome runWith(String input, String... arguments) {
-    CommandCache.ensure();
+    if (inProcess) {
+      String[] line = Arrays.copyOf(arguments, arguments.length + 1);
+      line[arguments.length] = "--endpoint=" + environment.get("TERN_ENDPOINT");
+      return execute(input.getBytes(StandardCharsets.UTF_8), new StringWriter(), line);
+    }
+
     try {
       Path folder = Files.createTempDirectory("tern-command");
       Path out = folder.resolve("out");
@@ -68,7 +104,7 @@ public final class Tern {
 
   /** Starts a command that runs until it is stopped. All that it prints goes into that file. */
   Process start(Path output, String... arguments) throws IOException {
-    CommandCache.ensure();
+
     return builder(arguments).redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 

@@ -1,6 +1,5 @@
 package io.tern.pages;
 
-import io.tern.commandline.CommandCache;
 import io.tern.conformance.PrintedCommands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,9 +57,7 @@ record Walk(String name) {
       }
     }
     boolean onKubernetes = name.startsWith(ON_KUBERNETES);
-    if (!onKubernetes) {
-      CommandCache.ensure();
-    }
+
     PrintedCommands.run(
         "walk-" + name,
         "exec %s bash '%s/reader.bash' %s '%s'"

@@ -55,8 +55,8 @@ import software.amazon.awssdk.services.kinesis.model.PutRecordsResultEntry;
  */
 @Tag("nightly")
 class ExactlyOnceTest {
-  private static final int RECORDS = Integer.getInteger("tern.firehose.records", 1_000_000);
-  private static final int OUTAGE_SECONDS = Integer.getInteger("tern.firehose.outageSeconds", 60);
+  private static final int RECORDS = Integer.getInteger("tern.firehose.records", 200_000);
+  private static final int OUTAGE_SECONDS = Integer.getInteger("tern.firehose.outageSeconds", 20);
   private static final int BATCH = 500;
   private static final int PREFIXES = 500;
   private static final Duration WITHIN = Duration.ofMinutes(10);

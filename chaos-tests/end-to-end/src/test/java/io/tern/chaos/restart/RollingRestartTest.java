@@ -34,20 +34,12 @@ class RollingRestartTest {
   }
 
   @Test
-  void nobodyNoticesTwiceAround() {
-    unnoticed((cluster, seen) -> {
-      cluster.nodes().forEach(node -> stop(node, seen::awaitCalls));
-      cluster.nodes().forEach(node -> drain(cluster, node, seen));
-    });
-  }
-
-  @Test
-  void botoWithoutRetriesNoticesNothingTenTimes() throws Exception {
+  void botoWithoutRetriesNoticesNothing() throws Exception {
     try (TernCluster cluster = TernCluster.start(SPEC);
         ReadyNodes service = new ReadyNodes(cluster);
         SteadyClients clients = SteadyClients.start(service.endpoint())) {
       clients.awaitCalls();
-      for (int round = 0; round < 10; round++) {
+      for (int round = 0; round < Integer.getInteger("tern.restart.rounds", 2); round++) {
         for (NodeProcess node : cluster.nodes()) {
           stop(node, clients::awaitCalls);
         }

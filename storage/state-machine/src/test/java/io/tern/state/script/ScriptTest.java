@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,9 +34,14 @@ class ScriptTest {
   @TestFactory
   Stream<DynamicTest> scriptsWithRestarts() throws IOException {
     assumeThat(Boolean.getBoolean("scripts.rewrite")).isFalse();
-    return files().stream()
-        .map(file ->
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Path file : files()) {
+      if (!LARGE.matcher(Files.readString(file, UTF_8)).find()) {
+        tests.add(
             DynamicTest.dynamicTest(file.getFileName().toString(), () -> checkWithRestarts(file)));
+      }
+    }
+    return tests.stream();
   }
 
   private static List<Path> files() throws IOException {
@@ -48,7 +54,7 @@ class ScriptTest {
 
   private static void checkWithRestarts(Path file) throws IOException {
     String text = Files.readString(file, UTF_8);
-    assumeThat(LARGE.matcher(text).find()).isFalse();
+
     World world = new World();
     String rendered =
         Script.parse(text)
