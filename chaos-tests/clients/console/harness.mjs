@@ -140,7 +140,7 @@ async function inBrowser(t, settings, body) {
 }
 
 /**
- * A case: test(name, [options], async ({ page, open }) => ...). Options: slow (only at night), nodes (the least it needs),
+ * A case: test(name, [options], async ({ page, open }) => ...). Options: slow (only in the suite), nodes (the least it needs),
  * control (it starts or ends nodes, or reads their logs), context (settings of Playwright's).
  */
 export function test(name, ...rest) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * backup must cost what is new, not what is retained. {@code make large-stream} sets the size; the
  * disk needs four times as much.
  */
-@Tag("nightly")
+@Tag("benchmarks")
 @Tag("alone")
 class LargeStreamTest {
   private static final long MEGABYTE = 1_000_000;

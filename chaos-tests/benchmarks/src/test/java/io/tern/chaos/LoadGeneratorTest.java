@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bench's "lost" can be believed: sqsload meets a broker that does lose a message. */
-@Tag("nightly")
+@Tag("benchmarks")
 class LoadGeneratorTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int REFUSED_BUT_KEPT = 1;

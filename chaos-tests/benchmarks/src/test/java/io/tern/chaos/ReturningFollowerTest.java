@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * sent. It must catch up within a bound on its disk, and end with the same state as the others. The
  * system property {@code tern.backlog.megabytes} sets the size: {@code make follower-return}.
  */
-@Tag("nightly")
+@Tag("benchmarks")
 @Tag("alone")
 class ReturningFollowerTest {
   private static final int BACKLOG_MEGABYTES = Integer.getInteger("tern.backlog.megabytes", 1_000);

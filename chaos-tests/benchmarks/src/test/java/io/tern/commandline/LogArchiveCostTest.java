@@ -16,17 +16,17 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what the log archive costs under fan-out load, in rounds without and with it, and how
- * far behind it gets. It depends on the machine, so it runs only when asked for.
+ * far behind it gets. The suite only checks that it works; {@code make log-archive} measures.
  */
-@EnabledIfSystemProperty(named = "tern.archive.seconds", matches = "\\d+")
+@Tag("benchmarks")
 class LogArchiveCostTest {
-  private static final int SECONDS = Integer.getInteger("tern.archive.seconds", 0);
+  private static final int SECONDS = Integer.getInteger("tern.archive.seconds", 2);
   private static final int NODES = Integer.getInteger("tern.archive.nodes", 3);
   private static final int ROUNDS = 3;
 

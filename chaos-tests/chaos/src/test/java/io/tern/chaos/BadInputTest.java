@@ -136,7 +136,7 @@ class BadInputTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void memoryDoesNotGrow() throws IOException {
     NodeProcess node = cluster.node(0);
     everythingOnce();

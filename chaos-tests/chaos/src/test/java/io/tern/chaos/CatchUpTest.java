@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * theirs. That it did is shown by taking another node away: each further acknowledgement then needs
  * the one that came back, and everything acknowledged must still be there.
  */
-@Tag("nightly")
+@Tag("cluster")
 class CatchUpTest {
   private static final long SNAPSHOT_LOG_BYTES = 1024 * 1024;
   private static final int SMALL_PAD_BYTES = 500;

@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  * old ones, and a purge alone makes it take them again. The disk is never enlarged. Skipped where
  * nothing can be mounted.
  */
-@Tag("nightly")
+@Tag("limits")
 class DiskReserveTest {
   private static final long MEBIBYTE = 1024 * 1024;
   private static final Duration WITHIN = Duration.ofMinutes(2);

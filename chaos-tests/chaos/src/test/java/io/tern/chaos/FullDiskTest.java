@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * others go on, and with more room it comes back and has everything. Skipped where nothing can be
  * mounted.
  */
-@Tag("nightly")
+@Tag("limits")
 class FullDiskTest {
   private static final String QUEUE = "full";
   private static final long MEBIBYTE = 1024 * 1024;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Whoever stops a node while it starts sees no stack trace, and it starts the next time. How far it
  * has come is told by the processor time it took.
  */
-@Tag("nightly")
+@Tag("cluster")
 class InterruptedStartTest {
   @TempDir private Path folder = Path.of("");
 

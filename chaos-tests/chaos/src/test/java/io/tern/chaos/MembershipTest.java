@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes join, come back without their data, and leave, under load: replicas follow them. */
-@Tag("nightly")
+@Tag("cluster")
 class MembershipTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

@@ -32,7 +32,7 @@ class SpaceReturnTest {
     PURGE_AND_RESTART
   }
 
-  @Tag("nightly")
+  @Tag("limits")
   @ParameterizedTest
   @EnumSource
   void afterABacklog(Way way) {

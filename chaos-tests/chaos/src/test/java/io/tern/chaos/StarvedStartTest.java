@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * Three nodes get the processor only now and then, from their first moment on: each is stopped
  * again and again for longer than the default election timeout. They elect leaders and keep them.
  */
-@Tag("nightly")
+@Tag("cluster")
 class StarvedStartTest {
   private static final Duration STOPPED = Duration.ofMillis(1_500);
 

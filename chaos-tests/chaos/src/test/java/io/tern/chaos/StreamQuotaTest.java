@@ -59,7 +59,7 @@ class StreamQuotaTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("streams")
   void oneNodeStopsRecordsUntilADeletionHasFreedAllReplicas() {
     try (TernCluster cluster = withOneSmallQuota(3);
         KinesisClient kinesis = kinesis(cluster.endpoints().getLast())) {

@@ -244,7 +244,7 @@ class AccessTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void aNodeThatWasAwayWhenTheClusterClosedIsNeverOpen() {
     owner.call(
         AccessGrpc.getSetAccessModeMethod(),
@@ -278,7 +278,7 @@ class AccessTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void theGuideIsRunAsItIsPrinted(@TempDir Path folder) throws Exception {
     PrintedCommands page = PrintedCommands.of("docs/security.md");
     try (TernCluster node =

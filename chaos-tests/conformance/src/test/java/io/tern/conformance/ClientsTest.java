@@ -1,8 +1,8 @@
 package io.tern.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tern.setup.CondaPackage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 @OnEachDeployment(nodes = 3)
 class ClientsTest {
   private static final Path SCRIPTS = Path.of("clients");
+  private static final String BOTO3 = "boto3=1.43.107";
+  private static final String CLI = "awscli=2.36.47";
   private static final long MAX_SECONDS = 180;
 
   private final Deployment service;
@@ -42,7 +44,7 @@ class ClientsTest {
     run("boto3-query", "/usr/bin/python3", "python/conformance.py", "query");
   }
 
-  @Tag("nightly")
+  @Tag("clients")
   @Test
   void commandLineOfDebianSpeaksQuery() throws Exception {
     needs(Path.of("/usr/bin/aws"));
@@ -77,51 +79,32 @@ class ClientsTest {
     run("boto3-tables-debian", "/usr/bin/python3", "python/lease_tables.py");
   }
 
-  /** SNS has one protocol, so a newer release is only tried where there is one. */
   @Test
   void boto3OnTopics() throws Exception {
-    assumeTrue(
-        exitCode(
-                List.of("python3", "-c", "import boto3, sys; sys.prefix != '/usr' or exit(1)"),
-                log("boto3-sns-probe"))
-            == 0,
-        "no other boto3 here");
-    run("boto3-sns", "python3", "python/conformance_sns.py");
+    run("boto3-sns", current(BOTO3, "python"), "python/conformance_sns.py");
   }
 
-  @Tag("nightly")
+  @Tag("clients")
   @Test
   void commandLineOfDebianOnTopics() throws Exception {
     needs(Path.of("/usr/bin/aws"));
     run("cli-sns", "sh", "cli/conformance_sns.sh", "/usr/bin/aws");
   }
 
-  /** Current releases speak JSON; they are not packaged, so they are tried where there are some. */
   @Test
   void boto3ThatSpeaksJson() throws Exception {
-    assumeTrue(
-        exitCode(
-                List.of(
-                    "python3",
-                    "-c",
-                    "import boto3; boto3.client('sqs', region_name='x').meta.service_model"
-                        + ".metadata['protocol'] == 'json' or exit(1)"),
-                log("boto3-probe"))
-            == 0,
-        "no boto3 here speaks JSON");
-    run("boto3-json", "python3", "python/conformance.py", "json");
+    run("boto3-json", current(BOTO3, "python"), "python/conformance.py", "json");
   }
 
-  @Tag("nightly")
+  @Tag("clients")
   @Test
   void commandLineThatSpeaksJson() throws Exception {
-    assumeTrue(
-        exitCode(
-                List.of("sh", "-c", "aws --version && test \"$(command -v aws)\" != /usr/bin/aws"),
-                log("cli-probe"))
-            == 0,
-        "no other command line here");
-    run("cli-json", "sh", "cli/conformance.sh", "aws");
+    run("cli-json", "sh", "cli/conformance.sh", current(CLI, "aws"));
+  }
+
+  /** Debian has releases that speak AWS Query, and conda-forge has those that speak JSON. */
+  private static String current(String spec, String program) {
+    return CondaPackage.install(spec).resolve("bin").resolve(program).toString();
   }
 
   private void run(String name, String... script) throws Exception {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class GuidesTest {
   private static final Duration STARTS_WITHIN = Duration.ofMinutes(2);
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void quickStartInDocker() throws Exception {
     assumeTrue(Shell.attempt("docker", "info").isOk(), "no Docker daemon answers");

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.sqs.model.OverLimitException;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** 120,000 messages in flight: then short polls are refused, long polls are empty. On one node. */
-@Tag("nightly")
+@Tag("limits")
 @Tag("once")
 class InFlightLimitTest {
   private static final int IN_FLIGHT_LIMIT = 120_000;

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** Many groups, many polls, many queues on one node, each bounded in time and memory. */
 @Isolated
-@Tag("nightly")
+@Tag("limits")
 @Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ScaleTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/tls.md as they are printed, and a node's calls to its own ports. */
-@Tag("nightly")
+@Tag("security")
 class TlsGuideTest {
   private static final String SCRIPT =
       """

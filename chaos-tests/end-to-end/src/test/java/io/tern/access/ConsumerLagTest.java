@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.dynamodb.model.Tag;
 
 /** {@code tern stream lag} and {@code reset} on a node that requires authentication. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@org.junit.jupiter.api.Tag("nightly")
+@org.junit.jupiter.api.Tag("clients")
 class ConsumerLagTest {
   private static final String SHARD = "shardId-000000000000";
   private static final String ARN = "arn:aws:%s:us-east-1:" + ClosedNode.A + ":%s";

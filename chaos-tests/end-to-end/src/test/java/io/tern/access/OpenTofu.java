@@ -18,14 +18,14 @@ import java.util.stream.Stream;
  * OpenTofu with the AWS provider, both from conda-forge, in a copy of one stack of {@link #STACKS}.
  * It talks to the cluster on loopback only. The output of each command stays in its folder.
  */
-final class OpenTofu {
+public final class OpenTofu {
   private static final Path STACKS = Path.of("clients", "terraform");
   private static final String PROGRAM = "opentofu=1.11.5";
   private static final String PROVIDER = "terraform-provider-aws=6.46.0";
   private static final Duration PATIENCE = Duration.ofMinutes(20);
 
-  private final Path program = CondaPackage.install(PROGRAM).resolve("bin/tofu");
-  private final Path mirror = CondaPackage.install(PROVIDER).resolve("plugins");
+  private final Path program = program();
+  private final Path mirror = plugins();
   private final Path folder;
   private final Map<String, String> environment = new HashMap<>();
   private int commands;
@@ -53,6 +53,15 @@ final class OpenTofu {
     environment.put("AWS_ENDPOINT_URL", endpoints.getFirst());
     environment.put("AWS_ACCESS_KEY_ID", caller.key());
     environment.put("AWS_SECRET_ACCESS_KEY", caller.secret());
+  }
+
+  public static Path program() {
+    return CondaPackage.install(PROGRAM).resolve("bin/tofu");
+  }
+
+  /** The folder with the AWS provider. */
+  public static Path plugins() {
+    return CondaPackage.install(PROVIDER).resolve("plugins");
   }
 
   /** Installs both packages, or skips the test, before it starts a cluster. */

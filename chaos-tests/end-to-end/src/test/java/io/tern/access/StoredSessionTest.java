@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A session depends on the stored versions of its role and its key, so those must not change. */
-@Tag("nightly")
+@Tag("recovery")
 class StoredSessionTest {
 
   @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * OpenTofu creates, changes and destroys delivery streams and the mappings of a queue and a stream,
  * in three nodes that require authentication. After each step, its plan is empty.
  */
-@Tag("nightly")
+@Tag("clients")
 class TerraformConnectorsTest {
   private static final String CHANGED = "-var=changed=true";
 

@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * OpenTofu manages two stacks in three nodes that require authentication. The provider mostly
  * waits, so both stacks run at the same time.
  */
-@Tag("nightly")
+@Tag("clients")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TerraformTest {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * docker kill of one of them under load costs no message.
  */
 @Tag("alone")
-@Tag("nightly")
+@Tag("packages")
 class ComposeTest {
   private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(3);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes that know a DNS name only, as in a StatefulSet: real processes with an address each, and a
  * file of hosts in place of DNS.
  */
-@Tag("nightly")
+@Tag("cluster")
 class DiscoveryTest {
   private static final String ALL = "tern-nodes";
   private static final int OWN_PORTS = 4;

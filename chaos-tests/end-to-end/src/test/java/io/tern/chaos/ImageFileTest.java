@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The image as a file, made without a Docker daemon: another one takes it and starts a node. */
 @Tag("alone")
-@Tag("nightly")
+@Tag("packages")
 class ImageFileTest {
   private static final Duration WITHIN = Duration.ofMinutes(5);
 

@@ -32,14 +32,14 @@ class ListeningTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void nodesOfAClusterListenOnLoopback() {
     start(addresses(3, "127.0.0.1"));
     eachListensOn("127.0.0.1");
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void aNodeAloneListensOnItsHost() {
     start(addresses(1, "127.0.0.2"), "--host", "127.0.0.2");
     eachListensOn("127.0.0.2");

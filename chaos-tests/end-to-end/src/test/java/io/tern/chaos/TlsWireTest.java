@@ -47,7 +47,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * What crosses the network, as relays record it. Each node listens on 127.0.0.1 and has a hosts
  * file by which the others are on 127.0.0.2, where the relays are.
  */
-@Tag("nightly")
+@Tag("security")
 class TlsWireTest {
   private static final String BODY = "b7Qx2LmZ9vKd4TfW";
   private static final String SECRET = "s3Hn8RcY5pJu1GeA";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The training under load that builds of the image run, and that the images of tests leave out. */
-@Tag("nightly")
+@Tag("packages")
 class TrainingTest {
   @Test
   void everyExerciseWorksWithSignaturesAndLeavesNoData(@TempDir Path data) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example of docs/flink.md, as it is printed, and while Tern's leader and Flink are killed. */
-@Tag("nightly")
+@Tag("streams")
 class FlinkTest {
   private static final Path EXAMPLE = Path.of("../docs/examples/flink").toAbsolutePath();
   private static final String RUN = "## Run the example";

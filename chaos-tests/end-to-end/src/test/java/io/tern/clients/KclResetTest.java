@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 
 /** Real KCL workers resume exactly where {@code tern stream reset} has put them. */
-@Tag("nightly")
+@Tag("streams")
 class KclResetTest {
   private static final int BUILD_SECONDS = 900;
 

@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.kinesis.KinesisClient;
  * KCL, KPL and Spring's Kinesis binder, as processes whose only server is Tern, with the settings
  * and the permissions that the manual gives.
  */
-@Tag("nightly")
+@Tag("streams")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class KinesisApplicationsTest {

@@ -25,7 +25,7 @@ class PageTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void aPageChangesNothingOnAnyPortUnlessItsOriginIsListed() throws Exception {
     try (Browser browser = Browser.in(folder);
         TernCluster closed = TernCluster.start(ClusterSpec.ofNodes("page", 1).relaxed());

@@ -27,12 +27,12 @@ class SignInTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void behindNginx() throws Exception {
     signIn(1, (_, proxy) -> List.of(proxy));
   }
 
-  @Tag("nightly")
+  @Tag("security")
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void directlyAndBehindNginx(int nodes) throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The Kinesis jobs of {@link RealClientsTest} on a single node, and on three nodes with the shards
  * in several partitions. The leader is killed and started again.
  */
-@Tag("nightly")
+@Tag("streams")
 class StreamClientsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.sqs.model.ReceiptHandleIsInvalidException
 
 /** Where backups may be kept, and that one which is not whole is refused in one line. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
+@Tag("recovery")
 class BackupPlacesTest {
   private static final String MANIFEST = "tern-backup.txt";
 

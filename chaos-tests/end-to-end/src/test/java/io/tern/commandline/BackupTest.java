@@ -25,7 +25,7 @@ class BackupTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @Tag("nightly")
+  @Tag("recovery")
   void threeNodesBecomeOneAndOneBecomesThree() {
     Path first = folder.resolve("first");
     Path second = folder.resolve("second");
@@ -42,7 +42,7 @@ class BackupTest {
     }
   }
 
-  @Tag("nightly")
+  @Tag("recovery")
   @Test
   void aNodeDiesInTheMiddle() {
     Path place = folder.resolve("place");

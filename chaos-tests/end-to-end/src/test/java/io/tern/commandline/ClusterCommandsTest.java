@@ -100,7 +100,7 @@ class ClusterCommandsTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void aNodeIsDrainedAndEnds() {
     try (TernCluster three =
         TernCluster.start(ClusterSpec.ofNodes("command-drain", 3).leavesAtOnce())) {
@@ -120,7 +120,7 @@ class ClusterCommandsTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void aFileOfElasticMqIsImportedOnce() throws IOException {
     Path file =
         Files.writeString(

@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.firehose.model.HttpEndpointDestinationCon
  * Delivery streams, event source mappings, webhooks and links continue where they were after every
  * kind of restore. Each reader has delivered "done", and is retrying "pending", at that moment.
  */
-@Tag("nightly")
+@Tag("recovery")
 class ConnectorsRestoreTest {
   private static final String KEY =
       "--master-key=" + Base64.getEncoder().encodeToString(new byte[32]);

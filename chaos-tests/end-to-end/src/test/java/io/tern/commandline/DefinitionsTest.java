@@ -55,7 +55,7 @@ class DefinitionsTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void allNodesOfAClusterApplyTheFileAtEveryStart() {
     try (TernCluster cluster = TernCluster.start(spec("definitions-3", 3, TEMPLATE))) {
       assertIsTheTemplate(cluster);
@@ -74,7 +74,7 @@ class DefinitionsTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void aRefusalOfTheClusterEndsTheStartWithTheLine() throws IOException {
     Path file =
         Files.writeString(

@@ -119,7 +119,7 @@ class EncryptionTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void theFirstKeyOfANewClusterNeverLiesOpen() throws Exception {
     String option = "--master-key=" + newKey();
     try (TernCluster cluster =
@@ -136,7 +136,7 @@ class EncryptionTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void withoutAMasterKeyTheSearchFindsEverythingAndOneGivenLaterOpensIt() throws Exception {
     MarkedData data = new MarkedData("plain", web);
     try (TernCluster cluster = TernCluster.start(MarkedData.cluster("unsealed", 1, web))) {
@@ -154,7 +154,7 @@ class EncryptionTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void aRunningClusterGetsAMasterKeyAndAnotherNodeByNodeAndNoCallFails() throws Exception {
     MarkedData early = new MarkedData("early", web);
     MarkedData late = new MarkedData("later", web);

@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Imports moto's queues and topics into a node, and that node's export into a second one. */
-@Tag("nightly")
+@Tag("clients")
 class ImportFromTest {
   /** More than moto lists. */
   private static final int PLAIN_QUEUES = 1_100;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What FollowLog refuses, and what the archive does when the log no longer has its entries. */
-@Tag("nightly")
+@Tag("recovery")
 class LogFeedTest {
   private static final long FAR = 1L << 40;
 

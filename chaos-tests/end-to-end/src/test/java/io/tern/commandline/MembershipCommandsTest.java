@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** An operator grows a cluster, changes its settings and takes a node out, by commands only. */
-@Tag("nightly")
+@Tag("cluster")
 class MembershipCommandsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** The log archive and {@code restore --until}, on real nodes. */
-@Tag("nightly")
+@Tag("recovery")
 class PointInTimeTest {
   private static final int NODES = Integer.getInteger("tern.archive.nodes", 3);
   private static final int SOME = Integer.getInteger("tern.archive.messages", 400);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The folder of one node becomes a working cluster. */
-@Tag("nightly")
+@Tag("recovery")
 class RescueTest {
   private static final int SOME = 400;
   private static final String LOG_OF_PARTITION_1 = "raft/7465726e-0000-0001-0000-000000000001";

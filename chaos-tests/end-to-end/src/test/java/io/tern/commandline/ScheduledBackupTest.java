@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Retention leaves whole backups of a stream, and the cluster knows the age of the newest. */
-@Tag("nightly")
+@Tag("recovery")
 class ScheduledBackupTest {
   private static final String AGE = "tern_backup_age_seconds";
   private static final String MAX_AGE = "tern_backup_max_age_seconds";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A restored copy with the original's settings cannot write to its backup set until it takes it
  * over.
  */
-@Tag("nightly")
+@Tag("recovery")
 class SetOwnerTest {
   @TempDir private Path folder = Path.of("");
 

@@ -70,7 +70,7 @@ class StreamBackupTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("recovery")
   void aPlainStreamInABucketAndOnThreeNodes() throws Exception {
     try (ClientProcess s3 =
         ClientProcess.start("stream-backup-s3", List.of("node", "javascript/s3.cjs"))) {

@@ -64,7 +64,7 @@ class StreamsAndWrongClocksTest {
     }
   }
 
-  @Tag("nightly")
+  @Tag("streams")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void recordsWaitForTheirReadersOverAWeekend(boolean isRestored) {

@@ -73,7 +73,7 @@ class SubscriptionRedriveTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("connectors")
   void aKilledNodeLosesNoRedrivenMessage() {
     int messages = 250;
     String dead = queue("killed");

@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * clients.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
+@Tag("security")
 class TlsTest {
   private static final Duration WITHIN = Duration.ofSeconds(60);
   private static final int SETTINGS = 4;

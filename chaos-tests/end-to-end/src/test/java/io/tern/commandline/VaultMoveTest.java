@@ -58,7 +58,7 @@ class VaultMoveTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void threeNodesMoveOneByOneAndThenStartWithoutTheOldVault() throws IOException {
     try (TernCluster cluster = moved(3)) {
       cluster.nodes().forEach(NodeProcess::kill);

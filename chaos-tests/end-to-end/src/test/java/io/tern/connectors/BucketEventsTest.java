@@ -37,7 +37,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
  * The events of real MinIO and SeaweedFS servers, set up as in docs/webhooks.md, arrive in a queue
  * as S3's notifications.
  */
-@Tag("nightly")
+@Tag("connectors")
 class BucketEventsTest {
   private static final String KEY = "summer 2026/c+é~*.jpg";
 

@@ -37,7 +37,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
  * topic. It fans out to a queue that triggers a function in AWS's Java runtime, and to Firehose,
  * which writes them back into a bucket. Halfway, a node is killed.
  */
-@Tag("nightly")
+@Tag("connectors")
 class WholeChainTest {
   private static final int OBJECTS = Integer.getInteger("chain.objects", 20);
   private static final String ARN = "arn:aws:%s:us-east-1:000000000000:%s";

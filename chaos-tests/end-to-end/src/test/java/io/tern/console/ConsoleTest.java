@@ -31,8 +31,8 @@ class ConsoleTest {
   /** With each landing these have three nodes, and the others one. */
   private static final Set<String> ON_THREE = Set.of("cluster");
 
-  /** The slowest; they run at night, or when they are named. */
-  private static final Set<String> NIGHTLY = Set.of("door", "messages", "topics", "tour");
+  /** These run in the console suite, or when they are named. */
+  private static final Set<String> SLOWEST = Set.of("door", "messages", "topics", "tour");
 
   @TestFactory
   Stream<DynamicTest> eachOnOneDeployment() throws IOException {
@@ -40,16 +40,16 @@ class ConsoleTest {
     return tests(
             file -> Integer.getInteger("console.nodes", ON_THREE.contains(file) ? 3 : 1),
             Boolean.getBoolean("console.slow"))
-        .filter(test -> isNamed || !NIGHTLY.contains(test.getDisplayName()));
+        .filter(test -> isNamed || !SLOWEST.contains(test.getDisplayName()));
   }
 
-  @Tag("nightly")
+  @Tag("console")
   @TestFactory
   Stream<DynamicTest> allOnOneNode() throws IOException {
     return tests(_ -> 1, true);
   }
 
-  @Tag("nightly")
+  @Tag("console")
   @TestFactory
   Stream<DynamicTest> allOnThreeNodes() throws IOException {
     return tests(_ -> 3, true);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service that no production file knows works on three nodes like those that are built in. */
-@Tag("nightly")
+@Tag("cluster")
 class CounterServiceTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final ClusterSpec SPEC =

@@ -8,20 +8,21 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.setup.Release;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * Nodes that were upgraded to a version with a new service can be rolled back while an older node
- * is left. {@code make upgrade} builds the older version.
+ * is left.
  */
-@EnabledIfSystemProperty(named = "tern.previousJar", matches = ".+")
+@Tag("upgrade")
 class ServiceRollbackTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final ClusterSpec SPEC =
@@ -37,7 +38,8 @@ class ServiceRollbackTest {
     try (TernCluster cluster =
             TernCluster.startAfter(
                 SPEC,
-                all -> all.nodes().forEach(node -> choose(node, ServiceRollbackTest::previous)));
+                all ->
+                    all.nodes().forEach(node -> choose(node, Release.SECOND::insteadOfTheBuild)));
         SqsClient sqs = SdkClient.patient(cluster.endpoints().getLast())) {
       List<NodeProcess> two = cluster.nodes().subList(0, 2);
       String url = sqs.createQueue(r -> r.queueName("kept")).queueUrl();
@@ -48,7 +50,7 @@ class ServiceRollbackTest {
       sqs.sendMessage(r -> r.queueUrl(url).messageBody("upgraded"));
       NewCheckpoints.force(cluster, two);
 
-      restart(two, ServiceRollbackTest::previous);
+      restart(two, Release.SECOND::insteadOfTheBuild);
       cluster.node(2).kill();
       try (SqsClient rolledBack = SdkClient.patient(cluster.endpoints().getFirst())) {
         await()
@@ -83,12 +85,5 @@ class ServiceRollbackTest {
 
   private void choose(NodeProcess node, UnaryOperator<List<String>> version) {
     node.reconfigure(line -> version.apply(usualLines.computeIfAbsent(node, _ -> line)));
-  }
-
-  private static List<String> previous(List<String> line) {
-    return line.stream()
-        .filter(word -> !word.startsWith("-XX:AOTCache="))
-        .map(word -> word.endsWith("tern.jar") ? System.getProperty("tern.previousJar", "") : word)
-        .toList();
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bucket in MinIO as the failure destination of a stream's mapping. */
-@Tag("nightly")
+@Tag("connectors")
 class FailureBucketTest {
   private static final Credentials KEY =
       new Credentials(

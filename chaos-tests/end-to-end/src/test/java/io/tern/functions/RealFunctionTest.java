@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One node with --lambda-url: functions in AWS's runtime, the manual's examples, a restart and a
  * restore.
  */
-@Tag("nightly")
+@Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // Set before all tests.
 class RealFunctionTest {

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.kinesis.model.SubscribeToShardEventStream
 import software.amazon.awssdk.services.kinesis.model.SubscribeToShardResponseHandler;
 
 /** What bounds subscriptions on a node with little memory: time, unread events and their number. */
-@Tag("nightly")
+@Tag("streams")
 class FanOutLimitsTest {
   private static final int SHARDS = 500;
 

@@ -39,7 +39,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** A node with a small heap goes on serving queues, whatever the clients of its streams do. */
-@Tag("nightly")
+@Tag("streams")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StreamPressureTest {
   private static final int MEGABYTES = Integer.getInteger("tern.streams.megabytes", 1_000);

@@ -137,7 +137,7 @@ class SubscribeToShardTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("streams")
   void aSecondSubscriptionTakesOverAfterFiveSeconds() {
     String consumer = consumerOfNewStream(client, "takeover");
     put(client, "takeover", "a");
@@ -201,7 +201,7 @@ class SubscribeToShardTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("streams")
   void grpcHasSubscriptionsConstraintsAndALimitForEachService() {
     String consumer = consumerOfNewStream(client, "grpc");
     var kinesis = KinesisGrpc.newBlockingStub(channel);
@@ -249,7 +249,7 @@ class SubscribeToShardTest {
   /** The last, because it leaves only one node. */
   @Test
   @Order(Order.DEFAULT + 1)
-  @Tag("nightly")
+  @Tag("streams")
   void aSubscriptionOutlivesItsLeaderAndEndsNormallyWithItsNode() {
     String consumer = consumerOfNewStream(client, "failover");
     NodeProcess leader =

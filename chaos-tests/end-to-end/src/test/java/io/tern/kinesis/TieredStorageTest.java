@@ -37,7 +37,7 @@ import software.amazon.awssdk.services.kinesis.model.StartingPosition;
  * Tiered storage with MinIO. The properties tern.tiering.megabytes and tern.tiering.nodes set the
  * size; the disk quota is a fifth of what is written.
  */
-@Tag("nightly")
+@Tag("streams")
 class TieredStorageTest {
   private static final int MEGABYTES = Integer.getInteger("tern.tiering.megabytes", 200);
   private static final int NODES = Integer.getInteger("tern.tiering.nodes", 3);

@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
 /** Pull, push and a topic's delivery with ElasticMQ as the remote. */
-@Tag("nightly")
+@Tag("connectors")
 class ElasticMqLinksTest {
   private static final Path JARS = Path.of("target", "links-elasticmq").toAbsolutePath();
   private static final int SETUP_SECONDS = 600;

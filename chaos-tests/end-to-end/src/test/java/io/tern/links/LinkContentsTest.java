@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Messages that a link cannot simply pass on: those with reserved attributes, and large ones. */
-@Tag("nightly")
+@Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinkContentsTest {
   private static final String LOCAL = "arn:aws:sqs:us-east-1:000000000000:";

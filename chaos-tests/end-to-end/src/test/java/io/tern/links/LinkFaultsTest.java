@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * leaders on both sides are killed and the connection is cut. {@code -Dtern.links.messages} is the
  * number for each of the six links, and {@code -Dtern.links.faults} the number of faults.
  */
-@Tag("nightly")
+@Tag("connectors")
 class LinkFaultsTest {
   private static final int MESSAGES = Integer.getInteger("tern.links.messages", 2_000);
   private static final int FAULTS = Integer.getInteger("tern.links.faults", 3);

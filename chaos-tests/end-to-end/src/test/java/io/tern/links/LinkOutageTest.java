@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * A remote that answers nothing for {@code -Dtern.links.outageSeconds}, while local clients go on.
  * In ten minutes, the backlog grows to several times what the heap may grow by.
  */
-@Tag("nightly")
+@Tag("connectors")
 class LinkOutageTest {
   private static final Duration OUTAGE =
       Duration.ofSeconds(Integer.getInteger("tern.links.outageSeconds", 45));

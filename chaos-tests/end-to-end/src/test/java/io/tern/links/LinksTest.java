@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
 
 /** What docs/links.md promises, between two nodes. */
-@Tag("nightly")
+@Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinksTest {
   private static final String LOCAL = "arn:aws:sqs:us-east-1:000000000000:";

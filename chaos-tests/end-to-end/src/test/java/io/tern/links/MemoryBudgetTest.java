@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.firehose.FirehoseClient;
 /**
  * A node with 256 MB of heap serves its queues while connectors have backlogs for destinations that
  * are down, and while tables are scanned. {@code -Dtern.memory.connectors} and {@code
- * -Dtern.memory.backlog} size the nightly case.
+ * -Dtern.memory.backlog} size the largest case.
  */
 @SuppressWarnings("unchecked") // The builders of the SDK take lambdas as generic varargs.
 class MemoryBudgetTest {
@@ -94,7 +94,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void hundredsOfConnectorsAndFullTablesOutlastAnOutage() {
     lambda.kinesis().createStream(r -> r.streamName("measured").shardCount(1));
     table("lists", SMALL_MAPS, 20);
@@ -102,7 +102,7 @@ class MemoryBudgetTest {
     report("the tables are full");
     beginOutage(
         Integer.getInteger("tern.memory.connectors", 300),
-        Integer.getInteger("tern.memory.backlog", 1));
+        Integer.getInteger("tern.memory.backlog", 2));
     serveDuringScans(300);
     restart();
     serveDuringScans(300);
@@ -110,7 +110,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void mappingsThatReceiveTogetherShareTheHeap() {
     inParallel(20, i -> mapping("mapping" + i, 10));
     restart();
@@ -118,14 +118,14 @@ class MemoryBudgetTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void aBurstOfScansIsServedOrThrottled() {
     table("leases", SMALL_MAPS, 20);
     serveDuringScans(300);
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void lagIsMeasuredFromAFullTableOfLargeItems() {
     table("leases", SMALL_MAPS, 1_000);
     lambda.kinesis().createStream(r -> r.streamName("measured").shardCount(1));
@@ -133,7 +133,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void aFullTableGetsNoTimeToLiveAndNoIndex() {
     table("leases", LONG_TEXT, 1_000);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What gathers logs meets lines of one form, whoever wrote them. */
-@Tag("nightly")
+@Tag("console")
 class LogLinesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -59,7 +59,7 @@ class MonitoringTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("console")
   void dashboardsShowAClusterAndAlertsTellOfItsTroubles() throws IOException {
     Set<String> fired = new TreeSet<>(BY_FIGURES);
     Files.writeString(folder.resolve("rules.yaml"), MonitoringFiles.impatientRules());

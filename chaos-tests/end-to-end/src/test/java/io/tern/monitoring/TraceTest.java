@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
  * that each span is one which a caller asked for.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
+@Tag("console")
 class TraceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String CALLER = "00f067aa0ba902b7";

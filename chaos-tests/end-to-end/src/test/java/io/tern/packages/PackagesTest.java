@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.container.Shell;
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Release;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,11 +26,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each package from its installation to its removal, by the commands of docs/install.md. With
- * {@code -Dtern.firstJar} it also takes over the data of the first release.
+ * Each package from its installation to its removal, by the commands of docs/install.md. Each also
+ * takes over the data of the first release.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
+@Tag("packages")
 class PackagesTest {
   private final List<Row> table = new ArrayList<>();
 
@@ -118,13 +119,13 @@ class PackagesTest {
       });
       assertThat(server.run("systemctl status --full tern")).contains("-Xmx1g", "\"level\"");
       backUpByTheTimer(server, next(install), caller);
-      if (System.getProperty("tern.firstJar") != null) {
-        server.run("systemctl stop tern");
-        writeByFirstRelease(server, "/var/lib/tern");
-        server.run("chown -R tern:tern /var/lib/tern\n" + next(install));
-        caller.awaitReady();
-        caller.receive("old");
-      }
+
+      server.run("systemctl stop tern");
+      writeByFirstRelease(server, "/var/lib/tern");
+      server.run("chown -R tern:tern /var/lib/tern\n" + next(install));
+      caller.awaitReady();
+      caller.receive("old");
+
       List<String> removal = printed("Removing the package").lines().toList();
       row.time(() -> server.run(removal.getFirst()));
       server.run("grep ^log-format /etc/tern/tern.properties; ! systemctl is-active tern");
@@ -238,16 +239,15 @@ class PackagesTest {
   }
 
   private static void takeOverFirstRelease(EmptyMachine laptop, String start) {
-    if (System.getProperty("tern.firstJar") != null) {
-      writeByFirstRelease(laptop, "data");
-      laptop.serve(start);
-      laptop.caller().receive("old");
-      laptop.stop("TERM");
-    }
+
+    writeByFirstRelease(laptop, "data");
+    laptop.serve(start);
+    laptop.caller().receive("old");
+    laptop.stop("TERM");
   }
 
   private static void writeByFirstRelease(EmptyMachine machine, String data) {
-    Path jar = Path.of(System.getProperty("tern.firstJar"));
+    Path jar = Release.FIRST.jar();
     machine.copy(jar, "/opt");
     machine.copy(jar.resolveSibling("lib"), "/opt");
     machine.run("rm -r " + data);

@@ -3,7 +3,9 @@ package io.tern.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tern.access.OpenTofu;
 import io.tern.conformance.PrintedCommands;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -21,74 +23,75 @@ class WalksTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @Tag("nightly")
+  @Tag("manual")
   void programs() throws Exception {
     walk("programs");
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("manual")
   void commands() throws Exception {
     walk("commands");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void cluster() throws Exception {
     walk("cluster");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void links() throws Exception {
     walk("links");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void recovery() throws Exception {
     walk("recovery");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void extras() throws Exception {
     walk("extras");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void testMode() throws Exception {
     walk("testmode");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void discovery() throws Exception {
     walk("discovery");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void moving() throws Exception {
     walk("moving");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void terraform() throws Exception {
-    assumeTrue(System.getenv("TERRAFORM_PLUGINS") != null, "TERRAFORM_PLUGINS is not set");
+    Files.createSymbolicLink(folder.resolve("tofu"), OpenTofu.program());
+    Files.createSymbolicLink(folder.resolve("plugins"), OpenTofu.plugins());
     walk("terraform");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void backlog() throws Exception {
     PrintedCommands.run("sqsload", "chaos-tests/load/bench.sh --help", JAVA, SETUP_SECONDS);
     walk("backlog");
   }
 
-  @Tag("nightly")
+  @Tag("manual")
   @Test
   void spring() throws Exception {
     PrintedCommands.run(
@@ -101,12 +104,14 @@ class WalksTest {
   }
 
   @Test
+  @Tag("kubernetes")
   void kubernetes() throws Exception {
     assumeKubernetes();
     walk("kubernetes");
   }
 
   @Test
+  @Tag("kubernetes")
   void kubernetesNeighbours() throws Exception {
     assumeKubernetes();
     walk("kubernetes_neighbours");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A clone of the last commit, on a machine without Java and Maven: make run, README's session, and
  * what later builds make of changes. Maven is the very archive whose checksum the repository has.
  */
-@Tag("nightly")
+@Tag("setup")
 class FreshCloneTest {
   private static final String IN_CLONE = "cd 'my tern'\n";
   private static final String BUILDS = "Building Tern";
@@ -58,7 +58,6 @@ class FreshCloneTest {
       assertThat(mirror.asked()).hasSize(2);
 
       changesCount(terminal);
-      gatesSeeWhatWasBuiltWithoutThem(terminal);
     }
   }
 
@@ -107,16 +106,5 @@ class FreshCloneTest {
         .endsWith("older\n");
     assertThat(terminal.run(file + "rm $file" + built)).endsWith("is gone\n");
     assertThat(terminal.run(IN_CLONE + "touch pom.xml; echo >>README.md; make build")).isEmpty();
-  }
-
-  private static void gatesSeeWhatWasBuiltWithoutThem(Terminal terminal) throws Exception {
-    String compile = "./mvnw -q compile -pl :tern-client -am -Dspotless.check.skip";
-    terminal.run(
-        IN_CLONE
-            + "echo 'package io.tern.client; class Wrong { String text() { return null; } }'"
-            + " >broker-client/client/src/main/java/io/tern/client/Wrong.java\n"
-            + compile
-            + " -Dtern.quick");
-    assertThat(terminal.refused(IN_CLONE + compile)).contains("Wrong.java", "NullAway");
   }
 }

@@ -104,7 +104,7 @@ class LibraryTest {
 
   /** Without javadoc, which takes longer than all the rest: the other test has it. */
   @Test
-  @Tag("nightly")
+  @Tag("setup")
   void aProjectRunsOnTheFolder() throws Exception {
     terminal.run(
         "cd tern; export ARGS='-Dmaven.javadoc.skip -Dtern.url=https://ours.invalid/t'\n"
@@ -133,7 +133,7 @@ class LibraryTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("setup")
   void aProjectRunsOnWhatIsInstalled() throws Exception {
     terminal.run("cd tern\n" + page.block("Or install it"));
     Path installed = folder.resolve("publisher");

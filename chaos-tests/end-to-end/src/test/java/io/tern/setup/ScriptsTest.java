@@ -22,7 +22,8 @@ class ScriptsTest {
   void scriptsKeepToTheShellThatTheyName(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
       assumeTrue(terminal.start("command -v shellcheck").status() == 0, "no shellcheck");
-      terminal.run("cd \"$CHECKOUT\"; shellcheck -S warning mvnw deploy/local/* chaos-tests/*.sh");
+      terminal.run(
+          "cd \"$CHECKOUT\"; shellcheck -x -S warning mvnw .ci/run deploy/local/* chaos-tests/*.sh");
     }
   }
 
@@ -51,7 +52,7 @@ class ScriptsTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("setup")
   void theLinesThatANodeEndsWithWorkAsPrinted(@TempDir Path folder) throws Exception {
     List<Integer> ports = FreePorts.find(5);
     try (Terminal terminal = new Terminal(folder)) {

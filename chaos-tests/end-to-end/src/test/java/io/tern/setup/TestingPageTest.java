@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The examples of docs/testing.md as they are printed, in new projects outside the checkout. */
-@Tag("nightly")
+@Tag("setup")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestingPageTest {
   private static final Path SOURCES = Path.of("clients/junit");

@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** The control calls in detail, for queues and topics, over HTTP and with {@code tern test}. */
-@Tag("nightly")
+@Tag("clients")
 class ControlCallsTest {
   private static final String ORDERS_ARN = "arn:aws:sqs:us-east-1:000000000000:orders";
   private static final String PEEK = "/_aws/sqs/messages";

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.kinesis.model.KinesisException;
 import software.amazon.awssdk.services.kinesis.model.ShardIteratorType;
 
 /** Reset and clock for streams, delivery streams, lease tables and IAM. */
-@Tag("nightly")
+@Tag("clients")
 class ResetAndClockOfServicesTest {
   @TempDir private static Path folder;
   private static TestNode node;

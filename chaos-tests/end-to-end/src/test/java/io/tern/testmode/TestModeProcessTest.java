@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** How a node in test mode starts and ends, and which nodes cannot be in test mode. */
-@Tag("nightly")
+@Tag("clients")
 class TestModeProcessTest {
   @TempDir private Path folder;
 

@@ -85,7 +85,7 @@ class BlocksTest {
     for (String line :
         found("(?m)^([^#\n].*)", Files.readString(Walk.FOLDER.resolve("elsewhere.txt")))) {
       if (!line.startsWith(" ")) {
-        assertThat(line).matches("(run|nightly|kubernetes|checked) \\w+: .+|shown: .+");
+        assertThat(line).matches("(run|suite|kubernetes|checked) \\w+: .+|shown: .+");
         how = line;
         continue;
       }

@@ -49,7 +49,7 @@ class ConnectionTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("clients")
   void aHandshakeThatTimesOutIsRepeatedUntilTheTimeout() throws IOException {
     try (ServerSocket silent = listen()) {
       CompletableFuture<Connection> opening =

@@ -178,7 +178,7 @@ class ControllerTest {
     randomHistories(group);
   }
 
-  @Tag("nightly")
+  @Tag("cluster")
   @ParameterizedTest
   @ValueSource(longs = {4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19})
   void andMoreOfThat(long group) {

@@ -84,7 +84,7 @@ class GroupChangesTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_replica_that_was_added_comes_back_after_a_restart() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
       cluster.write(TestNode::installQueue);
@@ -138,7 +138,7 @@ class GroupChangesTest {
 
   /** Its replica knows nothing of that, and asks for votes. */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_node_that_was_removed_while_it_was_away_serves_on() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
       cluster.write(TestNode::installQueue);
@@ -207,7 +207,7 @@ class GroupChangesTest {
 
   /** Ratis cannot list the members of such a moment. */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void entries_are_taken_while_listeners_get_votes() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 1).startAll();
         ExecutorService writer = Executors.newSingleThreadExecutor()) {
@@ -240,7 +240,7 @@ class GroupChangesTest {
 
   /** Ratis would close it at the next election. */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_voter_that_becomes_a_listener_outlives_the_leader() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 4).startAll()) {
       cluster.write(TestNode::installQueue);

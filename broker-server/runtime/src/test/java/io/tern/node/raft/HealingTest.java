@@ -68,7 +68,7 @@ class HealingTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void an_interrupted_healing_goes_on_at_the_next_start() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
       fill(cluster, 30);
@@ -95,7 +95,7 @@ class HealingTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_replica_may_be_deleted_while_it_is_healed() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
       fill(cluster, 5);
@@ -156,7 +156,7 @@ class HealingTest {
    * and to entries, and not for seconds until another leads.
    */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_healed_replica_is_soon_understood_by_the_leader_it_had() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
       fill(cluster, 30);

@@ -202,7 +202,8 @@ class RatisBehaviourTest {
   }
 
   /**
-   * Hence a power cut takes nothing that was acknowledged; each night one is tried on containers.
+   * Hence a power cut takes nothing that was acknowledged; the faults suite tries one on
+   * containers.
    */
   @Test
   void each_entry_is_forced_to_the_disk_before_it_is_answered() throws Exception {

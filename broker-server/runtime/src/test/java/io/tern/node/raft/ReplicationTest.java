@@ -85,7 +85,7 @@ class ReplicationTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_grown_log_is_kept_short_by_checkpoints() throws Exception {
     try (TestCluster cluster = cluster(1, 2 << 20)) {
       TestNode node = cluster.startAll().leader();
@@ -206,7 +206,7 @@ class ReplicationTest {
 
   /** Ratis would ask it again and again to get a checkpoint that it has. */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void a_follower_whose_checkpoint_ends_where_the_leaders_log_begins_gets_entries()
       throws Exception {
     try (TestCluster cluster = cluster(3, 2 << 20)) {

@@ -116,7 +116,7 @@ class SegmentReplicasTest {
 
   /** Ratis gives a new member up after three election timeouts without a sign of life. */
   @Test
-  @Tag("nightly")
+  @Tag("cluster")
   void aNewMemberIsWaitedForHoweverLongItsSegmentsTake() throws Exception {
     try (TestCluster cluster = SegmentService.start(folder, 3)) {
       append(cluster, "open", 1);

@@ -33,7 +33,7 @@ class MemoryTest {
 
   @ParameterizedTest
   @MethodSource("nodes")
-  @Tag("nightly")
+  @Tag("limits")
   void nothingThatClientsSendEndsANode(int nodes) throws InterruptedException {
     try (TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("memory", nodes).heap(HEAP))) {
       Filling filling = new Filling(cluster.endpoints());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.Security;
-import io.tern.chaos.container.Capability;
 import io.tern.chaos.container.ClusterOptions;
 import io.tern.chaos.container.Machine;
 import io.tern.chaos.nemesis.Nemeses;
@@ -12,7 +11,6 @@ import io.tern.chaos.nemesis.Nemesis;
 import io.tern.chaos.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The short suites: every workload, and every fault once, one after the other. The first cluster
- * has authentication, TLS and encryption. Says in one line what the machine cannot do.
+ * has authentication, TLS and encryption.
  */
 @Tag("alone")
-@Tag("nightly")
+@Tag("faults")
 class ShortChaosTest {
   private static final int CLUSTERS = 2;
   private static final int HOLD_MILLIS = 2_000;
@@ -31,19 +29,8 @@ class ShortChaosTest {
   private static final Machine MACHINE = Machine.probe();
 
   @BeforeAll
-  static void sayWhatIsSkipped() {
-    if (!MACHINE.missing().isEmpty()) {
-      String skipped =
-          Nemeses.all().stream()
-              .filter(nemesis -> !Nemeses.possible(MACHINE).contains(nemesis))
-              .map(Nemesis::name)
-              .collect(Collectors.joining(", "));
-      System.out.println(
-          "chaos: skipped "
-              + (MACHINE.has(Capability.DOCKER) ? skipped : "all of it")
-              + ", because "
-              + String.join("; ", MACHINE.missing().values().stream().distinct().toList()));
-    }
+  static void everyFaultIsPossible() {
+    assumeTrue(MACHINE.missing().isEmpty(), String.join("; ", MACHINE.missing().values()));
   }
 
   @ParameterizedTest
@@ -58,7 +45,7 @@ class ShortChaosTest {
   }
 
   private static void staysGreen(String name, long seed, List<Nemesis> nemeses, Security security) {
-    assumeTrue(MACHINE.has(Capability.DOCKER), "no Docker daemon answers");
+
     RunPlan plan =
         RunPlan.each(
             name, seed, nemeses, Workloads.names(), RunPlan.OPERATIONS_PER_SECOND, HOLD_MILLIS);

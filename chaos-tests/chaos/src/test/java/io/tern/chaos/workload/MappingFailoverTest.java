@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The workload of mappings without containers, while one node after the other is killed. */
-@Tag("nightly")
+@Tag("connectors")
 class MappingFailoverTest {
   private static final int NODES = Integer.getInteger("tern.mappings.nodes", 3);
   private static final int KILLS = Integer.getInteger("tern.mappings.kills", 3);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A survivor of a simulated cluster has each log up to another moment, and may lack a partition.
  * {@code -Dtern.rescue.seeds=N} runs more histories.
  */
-@Tag("nightly")
+@Tag("recovery")
 class CrossingRepairTest {
   private static final int SEEDS = Integer.getInteger("tern.rescue.seeds", 12);
   private static final int SURVIVORS = 3;

@@ -39,7 +39,7 @@ class SetHistoryTest {
     }
   }
 
-  @Tag("nightly")
+  @Tag("recovery")
   @ParameterizedTest
   @MethodSource("moreSeeds")
   void inManyMoreHistories(long seed, @TempDir Path folder) throws IOException {

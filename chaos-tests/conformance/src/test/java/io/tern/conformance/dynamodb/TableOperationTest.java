@@ -42,7 +42,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Lease tables on a node that requires authentication and has a master key. */
-@Tag("nightly")
+@Tag("streams")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @SuppressWarnings("unchecked") // The builders of the SDK take lambdas as generic varargs.

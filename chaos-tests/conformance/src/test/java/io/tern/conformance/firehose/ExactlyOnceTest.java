@@ -53,7 +53,7 @@ import software.amazon.awssdk.services.kinesis.model.PutRecordsResultEntry;
  * Records pass through three delivery streams into MinIO while nodes are killed and the store is
  * down. The properties tern.firehose.records and tern.firehose.outageSeconds set the size.
  */
-@Tag("nightly")
+@Tag("connectors")
 class ExactlyOnceTest {
   private static final int RECORDS = Integer.getInteger("tern.firehose.records", 200_000);
   private static final int OUTAGE_SECONDS = Integer.getInteger("tern.firehose.outageSeconds", 20);

@@ -52,7 +52,7 @@ import software.amazon.awssdk.services.firehose.model.Record;
  * in AWS's runtime client, and writes Parquet for DuckDB. The property tern.destinations.megabytes
  * sets the size of the batch with 500 prefixes.
  */
-@Tag("nightly")
+@Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FirehoseDestinationsTest {
   private static final int MEGABYTES = Integer.getInteger("tern.destinations.megabytes", 120);

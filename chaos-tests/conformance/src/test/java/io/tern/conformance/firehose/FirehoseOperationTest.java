@@ -49,7 +49,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /**
  * Permissions, secrets, backups, metrics and the command, on a node that requires authentication.
  */
-@Tag("nightly")
+@Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class FirehoseOperationTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class FiguresFailoverTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  @Tag("nightly")
+  @Tag("cluster")
   @Test
   void whatAFormerLeaderCountedStaysInTheLastMinute() throws Exception {
     try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("figures-failover", 3));

@@ -30,7 +30,7 @@ class ProduceTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("limits")
   void pipelinedBatchesAreAllAnsweredAndStored() throws Exception {
     String url = service.newQueue("produce");
     ProduceClient producer = new ProduceClient(service.grpc(), url);

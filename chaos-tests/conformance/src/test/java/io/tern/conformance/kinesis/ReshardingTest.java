@@ -167,7 +167,7 @@ class ReshardingTest {
     assertThat(kinesis.summary(name).openShardCount()).isEqualTo(3);
   }
 
-  @Tag("nightly")
+  @Tag("streams")
   @Test
   void anOnDemandStreamSplitsItsHotShard() {
     String name = kinesis.newStream(_ -> {});

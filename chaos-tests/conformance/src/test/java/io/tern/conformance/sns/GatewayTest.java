@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
  * real mail server and at gateways: whichever node leads the topic delivers.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
+@Tag("connectors")
 class GatewayTest {
   private static final String FUNCTION = "arn:aws:lambda:us-east-1:000000000000:function:";
   private static final String STREAM = "arn:aws:firehose:us-east-1:000000000000:deliverystream/";

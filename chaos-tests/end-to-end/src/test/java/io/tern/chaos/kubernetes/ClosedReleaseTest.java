@@ -16,6 +16,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** A new release is closed, encrypted and private; one from before goes on, and can become so. */
 @Tag("alone")
+@Tag("kubernetes")
 class ClosedReleaseTest {
   @TempDir private Path folder = Path.of("");
 

@@ -22,6 +22,7 @@ import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 /** What docs/kubernetes.md promises. Every case begins and ends with three ready nodes. */
 @Tag("alone")
+@Tag("kubernetes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubernetesTest {
   private static final Duration BUDGET_KNOWN_WITHIN = Duration.ofMinutes(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which ports of a node another pod reaches. Skipped where the network enforces no policy. */
 @Tag("alone")
+@Tag("kubernetes")
 class NetworkPolicyTest {
   private static final int HTTP = 9324;
   private static final int ADMIN = 9325;

@@ -25,6 +25,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * begins and ends with three ready nodes.
  */
 @Tag("alone")
+@Tag("kubernetes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpgradePoliciesTest {
   private static final String VERSION =

@@ -7,25 +7,26 @@ import static org.awaitility.Awaitility.await;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
+import io.tern.chaos.ServerCommand;
 import io.tern.chaos.TernCluster;
 import io.tern.chaos.container.Shell;
 import io.tern.conformance.ClosedRun;
+import io.tern.setup.Release;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * Nodes of the first release become this version, go back while one of them is left, go on again,
- * and end closed and sealed; no call of an SDK fails. {@code make upgrade} builds that release.
+ * and end closed and sealed; no call of an SDK fails.
  */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "tern.firstJar", matches = ".+")
+@Tag("upgrade")
 class FirstReleaseTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final ClusterSpec SPEC =
@@ -89,17 +90,16 @@ class FirstReleaseTest {
   }
 
   private static List<String> first(List<String> line) {
-    return withJar(line, "tern.firstJar").filter(word -> !ClosedRun.FLAGS.contains(word)).toList();
+    return Release.FIRST.insteadOfTheBuild(line).stream()
+        .filter(word -> !ClosedRun.FLAGS.contains(word))
+        .toList();
   }
 
   private static List<String> current(List<String> line) {
-    return Stream.concat(withJar(line, "tern.jar"), ClosedRun.FLAGS.stream()).toList();
-  }
-
-  private static Stream<String> withJar(List<String> line, String property) {
-    return line.stream()
-        .filter(word -> !word.startsWith("-XX:AOTCache="))
-        .map(word -> word.endsWith("tern.jar") ? System.getProperty(property, "") : word);
+    List<String> current = new ArrayList<>(ServerCommand.fromBuild().serve(List.of()));
+    current.addAll(line.subList(line.indexOf("serve") + 1, line.size()));
+    current.addAll(ClosedRun.FLAGS);
+    return current;
   }
 
   private static void restart(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * SDK tries each once, no message comes twice, none is lost, groups keep their order.
  */
 @Tag("alone")
-@Tag("nightly")
+@Tag("upgrade")
 class RollingRestartTest {
   private static final ClusterSpec SPEC =
       ClusterSpec.ofNodes("rolling-restart", 3).withFlags("--stop-notice-seconds", "2");

@@ -24,7 +24,7 @@ class TlsMoveTest {
       ClusterSpec.ofNodes("tls-move", 3).withFlags("--stop-notice-seconds", "2");
   private static final Duration WITHIN = Duration.ofSeconds(60);
 
-  @Tag("nightly")
+  @Tag("security")
   @Test
   void oneStepWithRenewedCertificates(@TempDir Path folder) {
     TlsFiles files = TlsFiles.make(folder, 2);
@@ -45,7 +45,7 @@ class TlsMoveTest {
   }
 
   @Test
-  @Tag("nightly")
+  @Tag("security")
   void allTheWayAndBackWithAnotherAuthority(@TempDir Path folder) {
     TlsFiles files = TlsFiles.make(folder.resolve("used"), 2);
     TlsFiles next = TlsFiles.make(folder.resolve("next"), 40);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program in the package's documentation, compiled and run as a reader would. */
-@Tag("nightly")
+@Tag("clients")
 class ExampleTest {
   private static final Path DOCUMENT =
       Path.of("../broker-client/client/src/main/java/io/tern/client/package-info.java");
