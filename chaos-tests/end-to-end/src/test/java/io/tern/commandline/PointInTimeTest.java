@@ -42,6 +42,34 @@ class PointInTimeTest {
   private Tern tern = new Tern(Map.of());
 
   @Test
+  @Tag("smoke")
+  void aScheduledBackupAndTheLogRestoreWhatWasDeleted() throws IOException {
+    String set = folder.resolve("set").toString();
+    ClusterSpec spec = ClusterSpec.ofNodes("archive-short", 1);
+    long untilMillis;
+    try (TernCluster cluster = TernCluster.start(spec);
+        SqsClient sqs = SdkClient.patient(cluster.endpoints().getFirst());
+        Archiver archiver = new Archiver(tern, cluster, set)) {
+      String url = sqs.createQueue(r -> r.queueName("orders")).queueUrl();
+      archiver.awaitMark(0);
+      assertThat(command(cluster, "backup", set, "--keep=1", "--output=json").json().get("deleted"))
+          .hasSize(1);
+      sqs.sendMessage(r -> r.queueUrl(url).messageBody("only in the log"));
+      untilMillis = archiver.awaitNow();
+      sqs.deleteQueue(r -> r.queueUrl(url));
+      archiver.awaitMark(System.currentTimeMillis());
+    }
+    try (TernCluster restored = restored(spec, set, untilMillis)) {
+      assertThat(
+              Tern.inProcess(restored.grpcTargets().getFirst())
+                  .run("queue", "receive", "orders")
+                  .done()
+                  .out())
+          .contains("only in the log");
+    }
+  }
+
+  @Test
   void aPurgeUnderFanOutLoadIsUndone() throws IOException {
     try (Minio minio = new Minio(folder)) {
       minio.create();

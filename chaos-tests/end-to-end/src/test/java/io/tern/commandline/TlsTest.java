@@ -100,6 +100,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("smoke")
   void policiesUrlsAndTheAuditLogKnowTheConnection() {
     NodeAddress both = cluster.node(0).address();
     String policy =

@@ -64,6 +64,7 @@ class BucketEventsTest {
   }
 
   @Test
+  @Tag("smoke")
   void minioAlsoSendsWhatHappenedWhileTheNodeWasDown() throws Exception {
     try (TernCluster cluster = node(ObjectStore.MINIO);
         ObjectStore store =

@@ -50,6 +50,7 @@ class LinksTest {
   }
 
   @Test
+  @Tag("smoke")
   void aPullKeepsTheMessageAsItWasSent() {
     String source = far.queue("kept");
     String target = near.queue("kept");

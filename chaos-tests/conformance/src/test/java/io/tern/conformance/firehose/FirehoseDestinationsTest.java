@@ -87,6 +87,7 @@ class FirehoseDestinationsTest {
   }
 
   @Test
+  @Tag("smoke")
   void anObjectIsCompressed() throws IOException {
     create("gzip", s3 -> s3.prefix("gzip/").compressionFormat("GZIP"));
 
@@ -230,6 +231,7 @@ class FirehoseDestinationsTest {
   }
 
   @Test
+  @Tag("smoke")
   void openSearchIndexesEachRecordAndWhatItRefusesIsKept(@TempDir Path home) throws IOException {
     try (OpenSearch search = new OpenSearch(home)) {
       firehose.createDeliveryStream(stream ->

@@ -76,6 +76,7 @@ class GatewayTest {
   }
 
   @Test
+  @Tag("smoke")
   void mailIsAskedForThenSent() throws Exception {
     String topic = topic("mail", Map.of("DisplayName", "Tea house"));
     subscribe(topic, "email", "reader@example.com", Map.of());

@@ -25,6 +25,7 @@ class RollingRestartTest {
       ClusterSpec.ofNodes("rolling-restart", 3).withFlags("--stop-notice-seconds", "2");
 
   @Test
+  @Tag("smoke")
   void nobodyNotices() {
     unnoticed((cluster, seen) -> {
       stop(cluster.node(0), seen::awaitCalls);
