@@ -9,6 +9,7 @@ import io.tern.chaos.NodeProcess;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sqs.SqsGrpc;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,12 +42,16 @@ class WithdrawalClusterTest {
   @CsvSource({"KEY_DISABLED, InvalidClientTokenId", "PERMISSION_REMOVED, AccessDenied"})
   void pollsThatWaitAtAnotherNodeEnd(Way way, String refusal) {
     Visitor user = node.user(A, way.name(), "*", List.of("*"));
-    List<String> queues =
-        IntStream.range(0, 100)
+    // In a new cluster, one node may lead everything until the controller has spread the leaders.
+    List<String> all =
+        IntStream.range(0, 12)
             .mapToObj(i -> new Things(node.owner, way.name() + i).get("queue"))
-            .filter(this::isLedElsewhere)
-            .limit(2)
             .toList();
+    List<String> queues =
+        await()
+            .atMost(Duration.ofMinutes(3))
+            .until(
+                () -> all.stream().filter(this::isLedElsewhere).toList(), led -> led.size() >= 2);
     try (UnderWay calls = new UnderWay(node, queues.get(0), queues.get(1))) {
       calls.beginOnQueues(user, refusal);
       calls.endAfter(() -> way.withdraw(node, way.name()));

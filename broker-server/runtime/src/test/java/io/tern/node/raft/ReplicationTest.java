@@ -227,6 +227,8 @@ class ReplicationTest {
         cluster.checkpointAll();
       }
       for (TestNode node : cluster.nodes()) {
+        // A node keeps the last entry of an absent member while it has room, so the test purges it.
+        var _ = node.raft().division(TestNode.PARTITION).orElseThrow().getRaftLog().purge(kept);
         TestCluster.until(() -> node.firstLogged() == kept + 1);
       }
 
