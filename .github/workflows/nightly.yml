@@ -40,7 +40,7 @@ jobs:
           sudo apt-get install -y --no-install-recommends maven make gcc libc6-dev libfuse3-dev fuse3 libnetfilter-queue-dev pkg-config iptables e2fsprogs buildah prometheus libssl-dev
       - uses: actions/checkout@v4
         with:
-          # make upgrade builds an earlier release from its commit.
+          # Some suites build earlier releases from their commits.
           fetch-depth: 0
       - uses: actions/setup-java@v4
         with:
@@ -49,8 +49,8 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
       # Some steps need root, and all write to the same target folders, so all run as root.
-      - name: The tests that a change does without
-        run: sudo -E env "PATH=$PATH" make nightly
+      - name: All suites
+        run: sudo -E env "PATH=$PATH" make test-all
       - name: All conformance cases on one node and on three
         run: sudo -E env "PATH=$PATH" make conformance
       - name: The same, of a closed cluster
@@ -59,8 +59,6 @@ jobs:
         run: sudo -E env "PATH=$PATH" make policies CASES=100000 SEED=${{ github.run_number }}
       - name: A million signed requests with one byte changed
         run: sudo -E env "PATH=$PATH" make signatures SEED=${{ github.run_number }}
-      - name: From earlier releases to this version, and back
-        run: sudo -E env "PATH=$PATH" make upgrade
       - name: Nodes that clients fill
         run: sudo -E env "PATH=$PATH" make fill
   chaos:

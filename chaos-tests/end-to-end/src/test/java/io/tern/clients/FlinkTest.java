@@ -1,7 +1,6 @@
 package io.tern.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
@@ -38,7 +37,7 @@ class FlinkTest {
 
   @BeforeAll
   static void build() throws Exception {
-    assumeTrue(Java17.home().isPresent(), "Flink needs a JDK 17");
+
     String command =
         PrintedCommands.of("docs/flink.md").block("The folder").lines().toList().getFirst();
     PrintedCommands.run(
@@ -127,7 +126,7 @@ class FlinkTest {
   private FlinkJob start(String name) throws IOException {
     String command = page.block("The folder").lines().toList().getLast();
     return FlinkJob.start(
-        name, command.replace("target", EXAMPLE + "/target"), Java17.home().orElseThrow(), folder);
+        name, command.replace("target", EXAMPLE + "/target"), Java17.home(), folder);
   }
 
   private static String tern(TernCluster node, String commands) throws Exception {

@@ -105,7 +105,7 @@ class DefinitionsTest {
   /** The command builds the same ARNs as the node, and finds nothing to create or change. */
   private static void assertIsTheTemplate(TernCluster cluster) {
     Tern tern =
-        Tern.inProcess(
+        new Tern(
             Map.of(
                 "TERN_ENDPOINT", cluster.grpcTargets().getLast(),
                 "AWS_ACCESS_KEY_ID", "test",

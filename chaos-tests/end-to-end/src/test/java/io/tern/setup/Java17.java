@@ -10,8 +10,13 @@ import java.util.stream.Stream;
 public final class Java17 {
   private Java17() {}
 
-  /** Its home, as GitHub's runners name it or as Debian installs it. */
-  public static Optional<Path> home() throws IOException {
+  /** The machine's own, or else one from conda-forge. */
+  public static Path home() throws IOException {
+    return installed().orElseGet(() -> CondaPackage.install("openjdk=17").resolve("lib/jvm"));
+  }
+
+  /** As GitHub's runners name it, or as Debian installs it. */
+  private static Optional<Path> installed() throws IOException {
     String named = System.getenv("JAVA_HOME_17_X64");
     if (named != null) {
       return Optional.of(Path.of(named));

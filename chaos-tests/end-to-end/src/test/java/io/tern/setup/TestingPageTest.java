@@ -180,9 +180,9 @@ class TestingPageTest {
     Files.writeString(sources.resolve(name + ".java"), source);
   }
 
-  /** The tests run on Java 17 if the machine has it. */
+  /** The tests run on Java 17. */
   private static String mavenTest(Path project) throws IOException {
-    Path java = Java17.home().orElse(Path.of(System.getProperty("java.home")));
+    Path java = Java17.home();
     return """
     cd '%s'
     MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" "$CHECKOUT/mvnw" --batch-mode test \\

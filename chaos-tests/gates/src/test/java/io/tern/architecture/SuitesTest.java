@@ -23,7 +23,7 @@ class SuitesTest {
           "(?m)^  @(Test|TestFactory|TestTemplate|ParameterizedTest|RepeatedTest|Property|Nested)\\b");
   private static final Pattern SWITCH =
       Pattern.compile("(?m)^ *@([\\w.]+\\.)?(Disabled|EnabledIf)");
-  private static final Pattern HIDDEN_TAG = Pattern.compile("(?m)^ *(@.*[@.]Tag\\(|@Tags\\b)");
+  private static final Pattern HIDDEN_TAG = Pattern.compile("(?m)^ *(@.* @[\\w.]*Tag\\(|@Tags\\b)");
   private static final Set<String> OTHER_TAGS = Set.of(Suites.SMOKE, Suites.ALONE, Suites.ONCE);
   private static final String SOURCES = "/src/test/java/";
 
