@@ -35,8 +35,12 @@ class LintTest {
   @TestFactory
   Stream<DynamicTest> noModuleHasAWarning() {
     return TestModule.all(ROOT).stream()
-        .filter(module -> !sources(module).isEmpty())
-        .map(module -> DynamicTest.dynamicTest(module.name(), () -> check(module)));
+        .flatMap(module ->
+            Stream.of("main", "test")
+                .filter(kind -> !module.sources(kind).isEmpty())
+                .map(kind ->
+                    DynamicTest.dynamicTest(
+                        module.name() + " " + kind, () -> check(module, kind))));
   }
 
   @ParameterizedTest
@@ -53,17 +57,13 @@ class LintTest {
     assertThat(findings(List.of(file), new TestModule(ROOT, "chaos-tests/runner"))).contains(check);
   }
 
-  private static List<Path> sources(TestModule module) {
-    return Stream.concat(module.sources("main").stream(), module.sources("test").stream()).toList();
-  }
-
-  private void check(TestModule module) throws IOException {
-    Path record = module.folder().resolve("target/linted");
+  private void check(TestModule module, String kind) throws IOException {
+    Path record = module.folder().resolve("target/linted-" + kind);
     Set<String> passed = Files.exists(record) ? Set.copyOf(Files.readAllLines(record)) : Set.of();
     String rules = digest(OPTIONS) + digest(ROOT.resolve("pom.xml"));
     List<String> digests = new ArrayList<>();
     List<Path> changed = new ArrayList<>();
-    for (Path file : sources(module)) {
+    for (Path file : module.sources(kind)) {
       digests.add(digest(file) + rules);
       if (!passed.contains(digests.getLast())) {
         changed.add(file);

@@ -44,14 +44,18 @@ final class WorkerPool {
     }
   }
 
-  /** Every batch gets one JVM, the largest first, before any gets a second. */
+  /**
+   * Every batch gets one JVM before any gets a second. The largest go first, after the lint, which
+   * is one long class that other JVMs could not help with at the end.
+   */
   private Optional<Batch> next() {
     return starts.entrySet().stream()
         .filter(batch -> batch.getValue() < Math.min(MAX_STARTS, batch.getKey().classes().size()))
         .filter(batch -> batch.getKey().waitingClasses() > 0)
         .min(
             Map.Entry.<Batch, Integer>comparingByValue()
-                .thenComparing(batch -> -batch.getKey().waitingClasses()))
+                .thenComparing(batch -> !batch.getKey().module().name().endsWith("/lint"))
+                .thenComparingLong(batch -> -batch.getKey().waitingClasses()))
         .map(Map.Entry::getKey);
   }
 

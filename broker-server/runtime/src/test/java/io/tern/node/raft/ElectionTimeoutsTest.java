@@ -51,6 +51,9 @@ class ElectionTimeoutsTest {
     reader.start();
     Logger log = (Logger) LoggerFactory.getLogger(TermEndLog.class);
     log.addAppender(reader);
+    TermEndLog termEnds = new TermEndLog();
+    termEnds.start();
+    log.getLoggerContext().addTurboFilter(termEnds);
     try (TestCluster cluster = TestCluster.of(folder, 2).startAll()) {
       cluster.followers(cluster.leader()).forEach(cluster::stop);
 
@@ -61,6 +64,7 @@ class ElectionTimeoutsTest {
               line.matches("term ended partition=\\d+ term=\\d+ reason=no majority answered .*"));
     } finally {
       log.detachAppender(reader);
+      log.getLoggerContext().getTurboFilterList().remove(termEnds);
     }
   }
 
