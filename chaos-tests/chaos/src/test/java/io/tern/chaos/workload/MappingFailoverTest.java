@@ -3,7 +3,6 @@ package io.tern.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tern.chaos.ClusterClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
@@ -12,10 +11,7 @@ import io.tern.chaos.checker.MappingChecker;
 import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.Recorder;
-import java.net.URI;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +28,9 @@ class MappingFailoverTest {
   void nothingIsLostAndOrderIsKept() {
     try (TernCluster cluster =
         TernCluster.start(ClusterSpec.ofNodes("mapping-failover", NODES).deliversToLoopback())) {
-      Map<String, URI> endpoints = new LinkedHashMap<>();
-      cluster
-          .nodes()
-          .forEach(node -> endpoints.put(node.address().nodeId(), node.address().endpoint()));
+
       Workload workload =
-          Workloads.create(
-              "mappings",
-              new WorkloadContext(endpoints, Map.of(), ClusterClients.PLAIN, recorder, 37, 20));
+          Workloads.create("mappings", WorkloadContext.of(cluster, recorder, 37, 20));
       workload.prepare();
       workload.start();
       try {

@@ -1,8 +1,11 @@
 package io.tern.chaos.workload;
 
 import io.tern.chaos.ClusterClients;
+import io.tern.chaos.NodeProcess;
+import io.tern.chaos.TernCluster;
 import io.tern.chaos.history.Recorder;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +25,18 @@ public record WorkloadContext(
     Recorder recorder,
     long seed,
     int operationsPerSecond) {
+  /** For open nodes on this machine. */
+  static WorkloadContext of(TernCluster cluster, Recorder recorder, long seed, int perSecond) {
+    Map<String, URI> endpoints = new LinkedHashMap<>();
+    Map<String, String> grpcTargets = new LinkedHashMap<>();
+    for (NodeProcess node : cluster.nodes()) {
+      endpoints.put(node.address().nodeId(), node.address().endpoint());
+      grpcTargets.put(node.address().nodeId(), node.address().grpc());
+    }
+    return new WorkloadContext(
+        endpoints, grpcTargets, ClusterClients.PLAIN, recorder, seed, perSecond);
+  }
+
   WorkloadContext withRate(int perSecond) {
     return new WorkloadContext(endpoints, grpcTargets, clients, recorder, seed, perSecond);
   }

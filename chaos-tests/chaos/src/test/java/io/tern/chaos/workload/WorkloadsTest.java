@@ -3,7 +3,6 @@ package io.tern.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tern.chaos.ClusterClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.chaos.checker.Judgement;
@@ -12,9 +11,7 @@ import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
 import io.tern.chaos.history.Recorder;
 import io.tern.chaos.report.SummaryLine;
-import java.net.URI;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,13 +99,7 @@ class WorkloadsTest {
                 .relaxed()
                 .deliversToLoopback()
                 .withFlags(FirehoseWorkload.nodeFlags("127.0.0.1").toArray(String[]::new)))) {
-      Map<String, URI> endpoints = new LinkedHashMap<>();
-      cluster.nodes().forEach(n -> endpoints.put(n.address().nodeId(), n.address().endpoint()));
-      Map<String, String> grpcTargets = new LinkedHashMap<>();
-      cluster.nodes().forEach(n -> grpcTargets.put(n.address().nodeId(), n.address().grpc()));
-      WorkloadContext context =
-          new WorkloadContext(
-              endpoints, grpcTargets, ClusterClients.PLAIN, recorder, SEED, OPERATIONS_PER_SECOND);
+      WorkloadContext context = WorkloadContext.of(cluster, recorder, SEED, OPERATIONS_PER_SECOND);
       List<Workload> workloads =
           Workloads.names().stream().map(name -> Workloads.create(name, context)).toList();
       workloads.forEach(Workload::prepare);
