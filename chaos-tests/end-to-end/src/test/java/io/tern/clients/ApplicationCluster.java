@@ -9,6 +9,7 @@ import io.tern.chaos.TernCluster;
 import io.tern.chaos.TlsFiles;
 import io.tern.client.TernClient;
 import io.tern.conformance.ClosedRun;
+import io.tern.conformance.PrintedCommands;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.ApplyAccessRequest;
@@ -45,6 +46,7 @@ final class ApplicationCluster implements AutoCloseable {
   static final String PRODUCER = "producer";
   static final String BOTH = "both";
 
+  private static final int BUILD_SECONDS = 900;
   static final Path PROGRAMS = Path.of("clients", "kinesis").toAbsolutePath();
 
   private static final String STORE_PASSWORD = "changeit";
@@ -93,6 +95,15 @@ final class ApplicationCluster implements AutoCloseable {
         });
     metadata = RecordingServer.start();
     metadata.handle("/", HttpExchange::close);
+  }
+
+  /** Under a lock, because two classes may need the programs at the same time. */
+  static void buildPrograms() throws IOException, InterruptedException {
+    PrintedCommands.run(
+        "kinesis-applications",
+        "flock chaos-tests/target/kinesis.lock ./mvnw -q -f chaos-tests/clients/kinesis",
+        Map.of("JAVA_HOME", System.getProperty("java.home")),
+        BUILD_SECONDS);
   }
 
   private void writeTrustStore() throws IOException, GeneralSecurityException {

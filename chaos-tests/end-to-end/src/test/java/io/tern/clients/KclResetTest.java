@@ -19,7 +19,6 @@ import software.amazon.awssdk.services.kinesis.KinesisClient;
 /** Real KCL workers resume exactly where {@code tern stream reset} has put them. */
 @Tag("streams")
 class KclResetTest {
-  private static final int BUILD_SECONDS = 900;
 
   /** By the version of KCL that runs them. */
   private static final Map<String, String> NAMES =
@@ -32,11 +31,7 @@ class KclResetTest {
   private final KinesisClient kinesis;
 
   KclResetTest() throws Exception {
-    PrintedCommands.run(
-        "kinesis-applications",
-        "./mvnw -q -f chaos-tests/clients/kinesis",
-        Map.of("JAVA_HOME", System.getProperty("java.home")),
-        BUILD_SECONDS);
+    ApplicationCluster.buildPrograms();
     cluster =
         new ApplicationCluster(
             page.block("## Permissions", "json", 1), page.block("## Permissions", "json", 2));

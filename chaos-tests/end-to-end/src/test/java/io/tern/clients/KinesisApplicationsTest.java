@@ -39,7 +39,6 @@ import software.amazon.awssdk.services.kinesis.KinesisClient;
 class KinesisApplicationsTest {
   static final Duration WITHIN = Duration.ofMinutes(6);
 
-  private static final int BUILD_SECONDS = 900;
   private static final List<String> KCL = List.of("kcl2", "kcl3");
 
   private final PrintedCommands page = PrintedCommands.of("docs/kinesis-applications.md");
@@ -47,11 +46,7 @@ class KinesisApplicationsTest {
   private final KinesisClient kinesis;
 
   KinesisApplicationsTest() throws Exception {
-    PrintedCommands.run(
-        "kinesis-applications",
-        "./mvnw -q -f chaos-tests/clients/kinesis",
-        Map.of("JAVA_HOME", System.getProperty("java.home")),
-        BUILD_SECONDS);
+    ApplicationCluster.buildPrograms();
     cluster =
         new ApplicationCluster(
             page.block("## Permissions", "json", 1), page.block("## Permissions", "json", 2));

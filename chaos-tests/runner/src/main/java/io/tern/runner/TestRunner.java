@@ -3,7 +3,9 @@ package io.tern.runner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs suites or classes in the checkout that is its working directory. {@code test.sh} starts it
@@ -36,14 +38,7 @@ final class TestRunner {
           mistake.getMessage() + " The suites are: " + String.join(", ", Suites.NAMES));
       System.exit(USAGE);
     }
-    // All at once, so that a resumed run never counts a result from before the interrupted one.
-    for (Selection selection : runner.selections) {
-      var _ = runner.enqueue(selection);
-    }
-    Report report = new Report();
-    for (Selection selection : runner.selections) {
-      report.add(selection, runner.run(selection));
-    }
+    Report report = runner.run();
     System.out.println(report.text());
     System.exit(report.isGreen() ? 0 : 1);
   }
@@ -77,24 +72,31 @@ final class TestRunner {
     return modules.stream().flatMap(module -> Batch.of(module, selection, results)).toList();
   }
 
-  private List<ClassFiles> enqueue(Selection selection) throws IOException {
-    List<ClassFiles> files =
-        batches(selection).stream().flatMap(batch -> batch.files().stream()).toList();
-    for (ClassFiles each : files) {
-      if (!resumes || !each.result().isGreen(selection)) {
-        each.enqueue();
+  private Report run() throws IOException, InterruptedException {
+    Map<Selection, List<Batch>> plan = new LinkedHashMap<>();
+    for (Selection selection : selections) {
+      List<Batch> batches = batches(selection);
+      plan.put(selection, batches);
+      for (ClassFiles each : files(batches)) {
+        if (!resumes || !each.result().isGreen(selection)) {
+          each.enqueue();
+        }
       }
     }
-    return files;
+    System.out.println("Running tests; each class is listed when it ends.");
+    for (boolean alone : List.of(false, true)) {
+      List<List<Batch>> suites =
+          plan.values().stream()
+              .map(all -> all.stream().filter(batch -> batch.isAlone() == alone).toList())
+              .toList();
+      new WorkerPool(suites, jvmOptions, commit).run(alone ? 1 : slots);
+    }
+    Report report = new Report();
+    plan.forEach((selection, batches) -> report.add(selection, files(batches)));
+    return report;
   }
 
-  private List<ClassFiles> run(Selection selection) throws IOException, InterruptedException {
-    System.out.println("Running " + selection.name());
-    List<ClassFiles> files = enqueue(selection);
-    List<Batch> batches = batches(selection);
-    new WorkerPool(batches.stream().filter(batch -> !batch.isAlone()).toList(), jvmOptions, commit)
-        .run(slots);
-    new WorkerPool(batches.stream().filter(Batch::isAlone).toList(), jvmOptions, commit).run(1);
-    return files;
+  private static List<ClassFiles> files(List<Batch> batches) {
+    return batches.stream().flatMap(batch -> batch.files().stream()).toList();
   }
 }

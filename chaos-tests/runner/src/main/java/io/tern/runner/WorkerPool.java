@@ -3,7 +3,8 @@ package io.tern.runner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +20,14 @@ final class WorkerPool {
   /** Ends the attempts for a batch whose JVM keeps failing. */
   private static final int MAX_STARTS = 2 * MAX_SLOTS;
 
-  private final Map<Batch, Integer> starts = new LinkedHashMap<>();
+  private final Map<Batch, Integer> starts = new HashMap<>();
+  private final List<List<Batch>> suites;
   private final List<String> jvmOptions;
   private final String commit;
 
-  WorkerPool(List<Batch> batches, List<String> jvmOptions, String commit) {
-    batches.forEach(batch -> starts.put(batch, 0));
+  /** A slot goes to the next suite as soon as no class of the earlier ones waits. */
+  WorkerPool(List<List<Batch>> suites, List<String> jvmOptions, String commit) {
+    this.suites = suites;
     this.jvmOptions = jvmOptions;
     this.commit = commit;
   }
@@ -35,7 +38,7 @@ final class WorkerPool {
     int retired = 0;
     while (retired < slots) {
       int slot = free.take();
-      Optional<Batch> next = next();
+      Optional<Batch> next = suites.stream().map(this::next).flatMap(Optional::stream).findFirst();
       if (next.isPresent()) {
         var _ = start(next.get(), slot).onExit().thenRun(() -> free.add(slot));
       } else {
@@ -48,15 +51,18 @@ final class WorkerPool {
    * Every batch gets one JVM before any gets a second. The largest go first, after the lint, which
    * is one long class that other JVMs could not help with at the end.
    */
-  private Optional<Batch> next() {
-    return starts.entrySet().stream()
-        .filter(batch -> batch.getValue() < Math.min(MAX_STARTS, batch.getKey().classes().size()))
-        .filter(batch -> batch.getKey().waitingClasses() > 0)
+  private Optional<Batch> next(List<Batch> batches) {
+    return batches.stream()
+        .filter(batch -> starts(batch) < Math.min(MAX_STARTS, batch.classes().size()))
+        .filter(batch -> batch.waitingClasses() > 0)
         .min(
-            Map.Entry.<Batch, Integer>comparingByValue()
-                .thenComparing(batch -> !batch.getKey().module().name().endsWith("/lint"))
-                .thenComparingLong(batch -> -batch.getKey().waitingClasses()))
-        .map(Map.Entry::getKey);
+            Comparator.comparingInt(this::starts)
+                .thenComparing(batch -> !batch.module().name().endsWith("/lint"))
+                .thenComparingLong(batch -> -batch.waitingClasses()));
+  }
+
+  private int starts(Batch batch) {
+    return starts.getOrDefault(batch, 0);
   }
 
   private Process start(Batch batch, int slot) throws IOException {
