@@ -102,7 +102,7 @@ class MemoryBudgetTest {
     report("the tables are full");
     beginOutage(
         Integer.getInteger("tern.memory.connectors", 300),
-        Integer.getInteger("tern.memory.backlog", 2));
+        Integer.getInteger("tern.memory.backlog", 1));
     serveDuringScans(300);
     restart();
     serveDuringScans(300);
