@@ -12,7 +12,8 @@ flock 9
 if [ ! -e "$folder/built" ]; then
   git archive "$commit" | tar -x -C "$folder"
   cp .mvn/jvm.config "$folder/.mvn"
-  (cd "$folder" && "$root/mvnw" -q -T 1C -P'!gates' -Dspotless.check.skip -Dmaven.test.skip package -pl broker-server/node -am >&2)
+  (cd "$folder" && "$root/deploy/local/progress.sh" --log "$folder/build.log" "$root/mvnw" -T 1C -P'!gates' \
+    -Dspotless.check.skip -Dmaven.test.skip package -pl broker-server/node -am)
   touch "$folder/built"
 fi
 echo "$folder/broker-server/node/target/tern.jar"

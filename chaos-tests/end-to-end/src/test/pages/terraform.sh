@@ -2,6 +2,8 @@
 tern serve
 page docs/clients.md
 block terraform >main.tf
+# The provider's address is that of its folder.
+sed '/^}/q' "$root/chaos-tests/clients/terraform/provider.tf" >versions.tf
 export CHECKPOINT_DISABLE=1
 ./tofu init -plugin-dir "$(readlink plugins)"
 ./tofu apply -auto-approve
