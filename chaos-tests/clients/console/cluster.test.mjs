@@ -84,7 +84,10 @@ test("16: the overview tells of killed leaders, and recovers without a reload", 
   page,
   open,
   startCluster,
+  tolerate,
 }) => {
+  // Without a majority the webhooks cannot be listed, and the overview goes on without them.
+  tolerate(/status of 503.*ListWebhooks/);
   const own = await startCluster(3);
   const { QueueUrl } = await own.nodes[0].sqs.createQueue({ QueueName: "orders" });
   await own.nodes[0].sqs.sendMessage({ QueueUrl, MessageBody: "tea" });
@@ -151,7 +154,7 @@ test("18: a node is drained from the map, and no send fails", { ...THREE, slow: 
   await confirm(page, "n2", "Drain and stop");
   await page
     .getByRole("status")
-    .getByText(/n2 has handed over [1-9]/)
+    .getByText(/n2 transferred [1-9]/)
     .waitFor();
   await nodes[1].ended();
   await card(page, "n2").getByText("Unreachable", { exact: true }).waitFor();

@@ -39,6 +39,9 @@ final class Dist {
         Map.of(
             "JAVA_HOME",
             System.getProperty("java.home"),
+            // The default is the time of the last commit, which can change between two builds.
+            "SOURCE_DATE_EPOCH",
+            "1795219200",
             "TRAINING_SECONDS",
             System.getenv().getOrDefault("TRAINING_SECONDS", "0")),
         line);
