@@ -246,7 +246,7 @@ test("without a leader the links stay and the figures are unknown", { slow: true
   open,
   tolerate,
 }) => {
-  tolerate(/status of 50\d.*GetTopicAttributes/);
+  tolerate(/status of 50\d.*(GetTopicAttributes|ListWebhooks)/);
   const topic = await newTopic(unique("leaderless"));
   await subscribe(topic, await newQueue(unique("q")), FILTERS[0]);
   await subscriptionsOf(topic.arn);
