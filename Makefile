@@ -18,7 +18,7 @@ check: ## Runs the Java gates and the tests that need no cluster.
 	@$(TEST) --no-setup check $(ARGS)
 
 test: ## Runs every gate, and every test that is in no suite; installs and starts what they need.
-	@chaos-tests/clients/install.sh && npm --prefix broker-server/console run --silent check && $(TEST) test $(ARGS)
+	@$(TEST) test $(ARGS)
 
 suite: ## Runs a suite of longer tests, or a class: make suite NAME=recovery, or NAME=HealTest
 	@set -f; $(TEST) $(NAME) $(if $(filter-out 0,$(RESUME)),--resume) $(ARGS)

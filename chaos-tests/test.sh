@@ -10,8 +10,12 @@ cd "$(dirname "$0")/.."
 
 if [ "${1:-}" = --no-setup ]; then
   shift
+  deploy/local/build.sh --tests
 else
-  chaos-tests/clients/install.sh
+  # Meanwhile, because a first build leaves a core free for minutes.
+  (chaos-tests/clients/install.sh && if [ "${1:-}" = test ]; then npm --prefix broker-server/console run --silent check; fi) &
+  deploy/local/build.sh --tests
+  wait $!
   install_packages cc:gcc /usr/include/stdio.h:libc6-dev prometheus
   if [ "${1:-}" != test ]; then
     install_fault_tools
@@ -19,7 +23,6 @@ else
   fi
   start_docker
 fi
-deploy/local/build.sh --tests
 mkdir -p chaos-tests/target
 commit=$(git describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null || echo unknown)
 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dtern.commit=$commit" -cp "$(class_path runner)" io.tern.runner.TestRunner "$@"

@@ -4,7 +4,7 @@
 # JavaScript SDK, sns-validator, sqs-consumer and the S3 that the Extended Client's payloads go to.
 # The judges say whether we sign and permit as AWS does. Chromium opens a page that has the SDK in it,
 # and the console, which Playwright drives and whose build has packages of its own.
-# `make test` calls it before Maven; running it again costs nothing.
+# test.sh calls it; running it again costs nothing.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 

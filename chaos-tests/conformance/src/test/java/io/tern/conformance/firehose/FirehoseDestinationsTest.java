@@ -231,7 +231,6 @@ class FirehoseDestinationsTest {
   }
 
   @Test
-  @Tag("smoke")
   void openSearchIndexesEachRecordAndWhatItRefusesIsKept(@TempDir Path home) throws IOException {
     try (OpenSearch search = new OpenSearch(home)) {
       firehose.createDeliveryStream(stream ->
