@@ -3,7 +3,7 @@ variable "changed" { default = false }
 
 locals {
   function = "arn:aws:lambda:us-east-1:000000000000:function:enrich"
-  bucket   = "arn:aws:s3:::archive"
+  bucket   = "arn:aws:s3:::lake"
 }
 
 resource "aws_kinesis_stream" "readings" {
