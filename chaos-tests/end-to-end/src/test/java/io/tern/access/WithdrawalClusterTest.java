@@ -31,6 +31,8 @@ class WithdrawalClusterTest {
 
   WithdrawalClusterTest() throws Exception {
     node = new ClosedNode("withdrawal", 3);
+    // Otherwise the first node may lead the queues, or get their leadership while the polls wait.
+    assertThat(node.tern("cluster", "settings", "--leader-zone=zone-b")).contains("zone-b");
   }
 
   @AfterAll
@@ -42,26 +44,23 @@ class WithdrawalClusterTest {
   @CsvSource({"KEY_DISABLED, InvalidClientTokenId", "PERMISSION_REMOVED, AccessDenied"})
   void pollsThatWaitAtAnotherNodeEnd(Way way, String refusal) {
     Visitor user = node.user(A, way.name(), "*", List.of("*"));
-    // In a new cluster, one node may lead everything until the controller has spread the leaders.
-    List<String> all =
-        IntStream.range(0, 12)
+    List<String> queues =
+        IntStream.range(0, 2)
             .mapToObj(i -> new Things(node.owner, way.name() + i).get("queue"))
             .toList();
-    List<String> queues =
-        await()
-            .atMost(Duration.ofMinutes(3))
-            .until(
-                () -> all.stream().filter(this::isLedElsewhere).toList(), led -> led.size() >= 2);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> queues.stream().allMatch(this::isLedByTheSecondNode));
     try (UnderWay calls = new UnderWay(node, queues.get(0), queues.get(1))) {
       calls.beginOnQueues(user, refusal);
       calls.endAfter(() -> way.withdraw(node, way.name()));
     }
   }
 
-  private boolean isLedElsewhere(String queue) {
+  private boolean isLedByTheSecondNode(String queue) {
     String leader =
         node.owner.grpc(MessagingGrpc.getLocateMethod(), "queue_url: '" + queue + "'").text();
-    return leader.contains("node_id") && !leader.contains('"' + node.address().nodeId() + '"');
+    return leader.contains("\"n2\"");
   }
 
   @Test
