@@ -50,6 +50,12 @@ class SuitesTest {
         .contains(Suites.NAMES.stream().map(name -> "\n| `" + name + "` |").toList());
   }
 
+  @Test
+  void mavenKnowsTheSameSuites() throws IOException {
+    assertThat(Files.readString(repository.root().resolve("pom.xml")))
+        .contains("!(" + String.join("|", Suites.NAMES) + ")");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "elsewhere, ATest, @Test, is in no module",
