@@ -20,20 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The runner as a process, in a small checkout whose tests pass, fail, skip or crash on request.
  */
 class TestRunnerTest {
-  private static final String SAMPLE =
-      """
-      import org.junit.jupiter.api.*;
-      %s
-      class %s {
-        @Test void run() {
-          switch (System.getProperty(getClass().getName(), "")) {
-            case "fail" -> Assertions.fail("as asked");
-            case "skip" -> Assumptions.abort("no teapot");
-            case "crash" -> Runtime.getRuntime().halt(0);
-          }
-        }
-      }
-      """;
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   @TempDir private static Path root;
@@ -60,8 +46,7 @@ class TestRunnerTest {
             .entrySet()) {
       line.add(
           Files.writeString(
-                  sources.resolve(type.getKey() + ".java"),
-                  SAMPLE.formatted(type.getValue(), type.getKey()))
+                  sources.resolve(type.getKey() + ".java"), source(type.getValue(), type.getKey()))
               .toString());
     }
     assertThat(
@@ -69,6 +54,23 @@ class TestRunnerTest {
                 .orElseThrow()
                 .run(System.out, System.out, line.toArray(String[]::new)))
         .isZero();
+  }
+
+  private static String source(String tags, String name) {
+    return """
+    import org.junit.jupiter.api.*;
+    %s
+    class %s {
+      @Test void run() {
+        switch (System.getProperty(getClass().getName(), "")) {
+          case "fail" -> Assertions.fail("as asked");
+          case "skip" -> Assumptions.abort("no teapot");
+          case "crash" -> Runtime.getRuntime().halt(0);
+        }
+      }
+    }
+    """
+        .formatted(tags, name);
   }
 
   @ParameterizedTest
