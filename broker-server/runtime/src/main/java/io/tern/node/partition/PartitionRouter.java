@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,11 @@ public final class PartitionRouter implements CommandSender {
     CompletableFuture<T> here(LeaderTerm term);
 
     CompletableFuture<T> there(String node);
+
+    /** The caller has gone, and will not get the answer of this attempt. */
+    default void abandon(CompletableFuture<T> attempt) {
+      attempt.cancel(false);
+    }
   }
 
   private final String self;
@@ -141,18 +147,20 @@ public final class PartitionRouter implements CommandSender {
     return route(
         partition,
         waitMillis(question),
-        asking(partition, call, () -> question, new CompletableFuture<>()));
+        asking(partition, call, () -> question, new CompletableFuture<>(), it -> it.cancel(false)));
   }
 
   /**
    * The same for a client that waits: a later leader holds the question for the rest of the time
    * only, and the wait ends early when this node leaves.
+   *
+   * <p>Cancelling the future ends the wait but keeps the call open, because the answer may already
+   * be on its way.
+   *
+   * @param unclaimed gets the answer to a cancelled poll
    */
   public <Q extends LeaderCall.Waiting<Q>, A> CompletableFuture<A> poll(
-      PartitionId partition, LeaderCall<Q, A> call, Q question) {
-    if (question.waitMillis() == 0) {
-      return ask(partition, call, question);
-    }
+      PartitionId partition, LeaderCall<Q, A> call, Q question, Consumer<A> unclaimed) {
     long waitMillis = waits.allowed(question.waitMillis());
     long untilNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     Supplier<Q> left =
@@ -160,9 +168,16 @@ public final class PartitionRouter implements CommandSender {
             question.waiting(
                 Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - clock.monotonicNanos())));
     CompletableFuture<Void> enough = waits.begin(waitMillis);
+    Consumer<CompletableFuture<A>> abandon =
+        attempt -> {
+          enough.complete(null);
+          var _ = attempt.thenAccept(unclaimed);
+        };
     CompletableFuture<A> answer =
-        route(partition, waitMillis, asking(partition, call, left, enough));
-    var _ = answer.whenComplete((_, _) -> waits.ended(enough));
+        route(partition, waitMillis, asking(partition, call, left, enough, abandon));
+    if (waitMillis > 0) {
+      var _ = answer.whenComplete((_, _) -> waits.ended(enough));
+    }
     return answer;
   }
 
@@ -183,7 +198,8 @@ public final class PartitionRouter implements CommandSender {
       PartitionId partition,
       LeaderCall<Q, A> call,
       Supplier<Q> questions,
-      CompletableFuture<Void> enough) {
+      CompletableFuture<Void> enough,
+      Consumer<CompletableFuture<A>> abandon) {
     return new Call<>() {
       @Override
       public CompletableFuture<A> here(LeaderTerm term) {
@@ -206,8 +222,13 @@ public final class PartitionRouter implements CommandSender {
                 waitMillis(question),
                 enough);
         CompletableFuture<A> answer = told.thenApply(it -> form.readAnswer().apply(question, it));
-        cancelWith(answer, told);
+        onCancel(answer, () -> told.cancel(false));
         return answer;
+      }
+
+      @Override
+      public void abandon(CompletableFuture<A> attempt) {
+        abandon.accept(attempt);
       }
     };
   }
@@ -216,11 +237,11 @@ public final class PartitionRouter implements CommandSender {
     return question instanceof LeaderCall.Waiting<?> waiting ? waiting.waitMillis() : 0;
   }
 
-  private static void cancelWith(CompletableFuture<?> answer, CompletableFuture<?> source) {
+  private static void onCancel(CompletableFuture<?> answer, Runnable action) {
     var _ =
         answer.whenComplete((_, _) -> {
           if (answer.isCancelled()) {
-            source.cancel(false);
+            action.run();
           }
         });
   }
@@ -276,7 +297,7 @@ public final class PartitionRouter implements CommandSender {
               failed(failure);
             }
           });
-      cancelWith(answer, attempt);
+      onCancel(answer, () -> call.abandon(attempt));
     }
 
     private void failed(Throwable failure) {

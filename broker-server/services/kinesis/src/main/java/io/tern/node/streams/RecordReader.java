@@ -187,7 +187,7 @@ public final class RecordReader {
     Supplier<CompletableFuture<ReadResult>> ask =
         () ->
             node.router()
-                .poll(partition, ShardRead.CALL, new ShardRead(request))
+                .poll(partition, ShardRead.CALL, new ShardRead(request), _ -> {})
                 .whenCompleteAsync((_, _) -> {}, home);
     return ask.get()
         .thenCompose(result ->

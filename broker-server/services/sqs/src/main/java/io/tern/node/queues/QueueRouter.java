@@ -28,12 +28,14 @@ import java.util.stream.IntStream;
  */
 public final class QueueRouter {
   private final PartitionRouter router;
+  private final RoutedLeaders leaders;
   private final SpreadPolls polls;
   private final PartRotation turns = new PartRotation();
 
   public QueueRouter(PartitionRouter router, ScheduledExecutorService timer) {
     this.router = router;
-    this.polls = new SpreadPolls(new RoutedLeaders(router), timer);
+    this.leaders = new RoutedLeaders(router);
+    this.polls = new SpreadPolls(leaders, timer);
   }
 
   /**
@@ -93,7 +95,7 @@ public final class QueueRouter {
   public CompletableFuture<ReceivedMessages> receive(
       QueueDefinition queue, ReceiveRequest request) {
     return queue.parts() == 1
-        ? router.poll(queue.partition(), QueueCalls.RECEIVE, request)
+        ? leaders.receive(queue.partition(), request)
         : polls.receive(queue, request);
   }
 
@@ -179,7 +181,18 @@ public final class QueueRouter {
     @Override
     public CompletableFuture<ReceivedMessages> receive(
         PartitionId partition, ReceiveRequest request) {
-      return router.poll(partition, QueueCalls.RECEIVE, request);
+      return router.poll(
+          partition,
+          QueueCalls.RECEIVE,
+          request,
+          unclaimed -> {
+            // A client with an attempt id will ask for the same messages again.
+            if (unclaimed instanceof ReceivedMessages.Messages taken
+                && !taken.messages().isEmpty()
+                && request.attemptId().isEmpty()) {
+              giveBack(partition, taken);
+            }
+          });
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.tern.node.partition.CallForm;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.OtherNode;
@@ -14,10 +15,15 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
+import io.tern.state.QueueName;
 import io.tern.state.Reply;
+import io.tern.state.catalogue.QueueDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +41,7 @@ class QueueCallsTest {
           (_, text, _) -> CompletableFuture.completedFuture(text.substring(1)));
 
   private final LedPartition partition;
+  private final QueueDefinition queue;
   private final QueueId orders;
   private final OtherNode other;
   private final PartitionRouter router;
@@ -43,6 +50,16 @@ class QueueCallsTest {
     partition = new LedPartition(folder);
     partition.lead();
     orders = partition.install(1, false, null).queue();
+    queue =
+        new QueueDefinition(
+            orders,
+            new QueueName("000000000000", "orders"),
+            1,
+            List.of(PARTITION),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            0,
+            0);
     other =
         new OtherNode(
             partition.term(), Stream.concat(QueueCalls.ALL.stream(), Stream.of(TAIL)).toList());
@@ -103,7 +120,7 @@ class QueueCallsTest {
 
   @Test
   void aHandlerThatFailsEndsNoOtherCall() {
-    CompletableFuture<ReceivedMessages> poll = parked();
+    CompletableFuture<ReceivedMessages> poll = parked(router);
     assertThatThrownBy(() -> router.ask(PARTITION, TAIL, "").join())
         .hasCauseInstanceOf(RaftFailure.class);
     send();
@@ -113,19 +130,45 @@ class QueueCallsTest {
 
   @Test
   void aWaitEndsWhenItsCallerOrItsNodeLeaves() {
-    parked().cancel(false);
+    parked(router).cancel(false);
     await().until(() -> partition.queues().parkedPolls() == 0);
 
-    CompletableFuture<ReceivedMessages> poll = parked();
+    CompletableFuture<ReceivedMessages> poll = parked(router);
     router.shortenWaits(0);
     await().until(poll::isDone);
     assertThat(poll.join()).isEqualTo(ReceivedMessages.Messages.none(orders));
   }
 
-  private CompletableFuture<ReceivedMessages> parked() {
+  @Test
+  void aMessageGoesBackIfItsReceiverLeavesWhileTheAnswerTravels() throws IOException {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    CallForm<ReceiveRequest, ReceivedMessages> form = QueueCalls.RECEIVE.form();
+    LeaderCall<ReceiveRequest, ReceivedMessages> observed =
+        new LeaderCall<>(
+            QueueCalls.RECEIVE.name(),
+            new CallForm<>(
+                call -> call.hasReceive(),
+                form.writeQuestion(),
+                form.readQuestion(),
+                form.writeAnswer().andThen((_, _) -> answered.complete(null)),
+                form.readAnswer()),
+            QueueCalls.RECEIVE.handler());
+    try (OtherNode node = new OtherNode(partition.term(), List.of(observed))) {
+      CompletableFuture<ReceivedMessages> poll = parked(node.router());
+      var _ = answered.thenRun(() -> poll.cancel(false));
+      send();
+      await().until(poll::isCancelled);
+      await()
+          .until(() ->
+              router.ask(PARTITION, QueueCalls.INSPECT, orders).join().orElseThrow().visible()
+                  == 1);
+    }
+  }
+
+  private CompletableFuture<ReceivedMessages> parked(PartitionRouter from) {
     CompletableFuture<ReceivedMessages> poll =
-        router.poll(
-            PARTITION, QueueCalls.RECEIVE, new ReceiveRequest(orders, 1, 30_000, 600_000, ""));
+        new QueueRouter(from, ForkJoinPool.commonPool())
+            .receive(queue, new ReceiveRequest(orders, 1, 600_000, 600_000, ""));
     await().until(() -> partition.queues().parkedPolls() == 1);
     return poll;
   }
