@@ -6,10 +6,17 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.tern.node.raft.TermEndLog;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Lines of the log as people read them. */
 class LogLineTest {
+  @Test
+  void theReasonsThatRatisGivesForTheEndOfATermAreRead() {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    assertThat(context.getTurboFilterList()).hasAtLeastOneElementOfType(TermEndLog.class);
+  }
 
   /** What a subscriber's server answers is told, and must not look like a line of ours. */
   @Test
