@@ -3,8 +3,8 @@ package io.tern.access;
 import static io.tern.access.ClosedNode.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.commandline.Tern;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,12 +92,12 @@ class AccessCommandsTest {
   }
 
   private int check(String options) throws IOException {
-    return ClosedNode.exitCode(
-        Writer.nullWriter(),
-        ClosedNode.signed(
-            node.owner,
-            node.log().resolveSibling("owner"),
-            ("access check " + options).split(" ", -1)));
+    return Tern.execute(
+            ClosedNode.signed(
+                node.owner,
+                node.log().resolveSibling("owner"),
+                ("access check " + options).split(" ", -1)))
+        .exit();
   }
 
   private static String as(Visitor who, Path keyFile, String words) throws IOException {

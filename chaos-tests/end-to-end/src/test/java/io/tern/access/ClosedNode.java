@@ -11,15 +11,11 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeAddress;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
-import io.tern.command.TernCommands;
-import io.tern.command.output.Console;
+import io.tern.commandline.Outcome;
+import io.tern.commandline.Tern;
 import io.tern.conformance.sns.WebReceiver;
 import io.tern.proto.access.AccessGrpc;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.Writer;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -224,16 +220,8 @@ keys { account: '%1$s' id: '%2$s' user: '%2$s' secret: '%5$s' }
   }
 
   static String command(String... words) {
-    StringWriter printed = new StringWriter();
-    var _ = exitCode(printed, words);
-    return printed.toString();
-  }
-
-  static int exitCode(Writer printed, String... words) {
-    PrintWriter out = new PrintWriter(printed, true);
-    return new TernCommands(
-            new Console(out, out, InputStream.nullInputStream(), () -> false), List.of(), List.of())
-        .execute(words);
+    Outcome outcome = Tern.execute(words);
+    return outcome.out() + outcome.err();
   }
 
   @Override

@@ -8,15 +8,11 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeAddress;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
-import io.tern.command.TernCommands;
-import io.tern.command.output.Console;
 import io.tern.commandline.Archiver;
+import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.recording.RecordingServer;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,14 +124,11 @@ final class RemoteControl implements AutoCloseable {
             Path.of("target", "console", "key"),
             "AWS_ACCESS_KEY_ID=test\nAWS_SECRET_ACCESS_KEY=test\n");
     Stream<String> words = Stream.concat(given.stream(), Stream.of("--credentials=" + key));
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed, true);
-    Console console = new Console(out, out, InputStream.nullInputStream(), () -> false);
-    if (new TernCommands(console, List.of(), List.of()).execute(words.toArray(String[]::new))
-        != 0) {
-      throw new IllegalStateException(printed.toString());
+    Outcome outcome = Tern.execute(words.toArray(String[]::new));
+    if (outcome.exit() != 0) {
+      throw new IllegalStateException(outcome.toString());
     }
-    return printed.toString();
+    return outcome.out() + outcome.err();
   }
 
   private static String described(NodeProcess node) {

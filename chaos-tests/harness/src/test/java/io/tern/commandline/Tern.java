@@ -52,7 +52,12 @@ public final class Tern {
     return new Tern(Map.of("TERN_ENDPOINT", endpoint), ENDS_WITHIN_SECONDS, true);
   }
 
-  /** Runs a client command in this JVM; {@code out} can be read while it runs. */
+  /** Runs a client command in this JVM. */
+  public static Outcome execute(String... arguments) {
+    return execute(new byte[0], new StringWriter(), arguments);
+  }
+
+  /** The same with standard input; {@code out} can be read while it runs. */
   public static Outcome execute(byte[] input, StringWriter out, String... arguments) {
     StringWriter err = new StringWriter();
     Console console =
