@@ -44,7 +44,7 @@ console: ## Formats the console's sources, and rewrites the files that a node se
 	@cd broker-server/console && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; } && npm run --silent format && npm run --silent types && npm run --silent build
 
 console-pictures: ## Rewrites the pictures of docs/console.md from three nodes that serve a shop.
-	@$(TEST) 'ConsoleTest#eachOnOneDeployment' $(SHOW) -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
+	@CONSOLE_CHART_SECONDS=150 $(TEST) 'ConsoleTest#eachOnOneDeployment' $(SHOW) -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
 
 manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
 	@$(TEST) --no-setup 'InstallManifestTest' $(SHOW) -Dmanifests.rewrite=true

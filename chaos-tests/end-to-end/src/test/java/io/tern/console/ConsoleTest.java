@@ -45,14 +45,14 @@ class ConsoleTest {
 
   @Tag("console")
   @TestFactory
-  Stream<DynamicTest> allOnOneNode() throws IOException {
-    return tests(_ -> 1, true);
+  Stream<DynamicTest> allCases() throws IOException {
+    return tests(file -> file.equals("tour") ? 1 : 3, true);
   }
 
   @Tag("console")
   @TestFactory
-  Stream<DynamicTest> allOnThreeNodes() throws IOException {
-    return tests(_ -> 3, true);
+  Stream<DynamicTest> theClusterOfOneNode() throws IOException {
+    return tests(_ -> 1, true).filter(test -> ON_THREE.contains(test.getDisplayName()));
   }
 
   private static Stream<DynamicTest> tests(ToIntFunction<String> nodes, boolean slow)

@@ -178,6 +178,9 @@ class PackagesTest {
     List<String> lines = here.apply(printed("## In a container")).lines().toList();
     try {
       row.time(() -> Dist.host("cd \"$1\"; " + lines.getFirst(), Dist.folder().toString()));
+      String readOnly = "docker run --rm --read-only --tmpfs /tmp:exec " + tag;
+      assertThat(Dist.host(readOnly + " serve --data /data --stop-when-ready"))
+          .contains("stopped node=n1");
       row.time(() -> Caller.in(Dist.host(lines.getLast())).awaitReady());
       row.time(() -> Caller.in(name).send("kept"));
       Caller.in(name).session("docker exec " + name + " tern");
