@@ -30,7 +30,8 @@ class MixedVersionsTest {
   @Test
   void aGateOpensOnceEveryNodeKnowsItAndStaysOpen() throws IOException {
     Path next = folder.resolve(MutantJar.write(Mutation.NEXT_VERSION, folder));
-    try (TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("mixed", 3).leavesAtOnce())) {
+    try (TernCluster cluster =
+        TernCluster.start(ClusterSpec.ofNodes("mixed", 3).partitions(1).leavesAtOnce())) {
       awaitLevels(cluster, NOW, List.of(NOW, NOW, NOW));
       restart(cluster.node(0), next);
       awaitLevels(cluster, NOW, List.of(NOW + 1, NOW, NOW));

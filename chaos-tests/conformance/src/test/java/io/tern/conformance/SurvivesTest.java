@@ -25,7 +25,8 @@ class SurvivesTest {
 
   @Test
   void deduplicationLocksAttemptsAndSequenceSurviveTheLeader() {
-    try (TernCluster cluster = ClosedRun.start(ClusterSpec.ofNodes("survives", 3).relaxed())) {
+    try (TernCluster cluster =
+        ClosedRun.start(ClusterSpec.ofNodes("survives", 3).partitions(1).relaxed())) {
       Deployment all = new Deployment("three nodes", cluster.endpoints());
       TestQueue queue = TestQueue.fifo(all, "survives");
       String id = queue.send("g", "d", "first").messageId();

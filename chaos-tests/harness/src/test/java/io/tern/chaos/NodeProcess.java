@@ -83,7 +83,7 @@ public final class NodeProcess {
     try {
       await(address.nodeId() + " is ready")
           .atMost(READY_WITHIN)
-          .pollInterval(Duration.ofMillis(50))
+          .pollInterval(Duration.ofMillis(200))
           .until(() -> !isAlive() || isReady());
     } catch (RuntimeException notReady) {
       throw new IllegalStateException(notReady.getMessage() + "\n" + logTail(), notReady);

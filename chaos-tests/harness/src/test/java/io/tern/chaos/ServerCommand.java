@@ -15,7 +15,8 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
       List.of(
           "-Xmx384m",
           "-XX:TieredStopAtLevel=1",
-          "-XX:CompileThresholdScaling=2",
+          "-XX:CompileThresholdScaling=5",
+          "-XX:C1MaxInlineSize=12",
           "-XX:-BytecodeVerificationRemote");
 
   /** For tests that move gigabytes, where the second compiler does pay. */

@@ -33,7 +33,8 @@ class LeaderKilledTest {
   private static final Duration PATIENT = Duration.ofSeconds(90);
   private static final int GROUPS = 5;
 
-  private final TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes("client-kill", 3));
+  private final TernCluster cluster =
+      TernCluster.start(ClusterSpec.ofNodes("client-kill", 3).partitions(1));
   private final TernClient client = TernClient.builder().endpoints(cluster.grpcTargets()).build();
 
   @AfterAll
