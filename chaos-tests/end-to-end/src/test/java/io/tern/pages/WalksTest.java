@@ -30,6 +30,12 @@ class WalksTest {
 
   @Test
   @Tag("manual")
+  void guides() throws Exception {
+    walk("guides");
+  }
+
+  @Test
+  @Tag("manual")
   void commands() throws Exception {
     walk("commands");
   }

@@ -1,0 +1,28 @@
+# The guides to queues and topics, on one node.
+tern serve
+
+page docs/queues.md
+run send-receive-and-delete
+says 'one tea'
+run visibility-timeouts-and-delays
+says 'a tea for later'
+run fifo-queues
+[ "$(grep -ow 'soup\|cake' output | xargs)" = 'soup cake' ]
+run dead-letter-queues
+is_dead_lettered() { tern queue peek failed >output && says 'dead letter from work'; }
+eventually is_dead_lettered
+run redrive
+says 'a broken cup'
+
+page docs/topics.md
+run fan-out
+[ "$(grep -c 'a cup of tea' output)" = 2 ]
+run filters
+says 'a plantation'
+run failed-deliveries
+tern queue delete shipping
+tern topic publish new-orders 'a lost parcel'
+tern queue receive undelivered --wait 20s >output
+says 'a lost parcel'
+run fifo-topics-and-replay
+says 'room 7'
