@@ -34,10 +34,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /** The AWS port alone, asked in bytes: as browsers write them, and as nobody should. */
 final class RawEndpoint implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 20_000;
+  private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^content-length: (\\d+)");
 
   private final Vertx vertx = Vertx.vertx();
   private final AtomicInteger done = new AtomicInteger();
@@ -112,7 +114,7 @@ final class RawEndpoint implements AutoCloseable {
     return port;
   }
 
-  /** What comes until the server closes the connection. */
+  /** The response, without waiting for the close, which the server delays after a refusal. */
   String ask(String head, String body) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(PATIENCE_MILLIS);
@@ -122,8 +124,26 @@ final class RawEndpoint implements AutoCloseable {
               (head + "Connection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
                   .getBytes(StandardCharsets.ISO_8859_1));
       InputStream answer = socket.getInputStream();
-      return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+      String responseHead = readHead(answer);
+      int length =
+          CONTENT_LENGTH
+              .matcher(responseHead)
+              .results()
+              .mapToInt(found -> Integer.parseInt(found.group(1)))
+              .findFirst()
+              .orElse(Integer.MAX_VALUE);
+      return responseHead + new String(answer.readNBytes(length), StandardCharsets.UTF_8);
     }
+  }
+
+  private static String readHead(InputStream answer) throws IOException {
+    StringBuilder head = new StringBuilder();
+    for (int next = answer.read(); next >= 0; next = answer.read()) {
+      if (head.append((char) next).indexOf("\r\n\r\n") >= 0) {
+        break;
+      }
+    }
+    return head.toString();
   }
 
   @Override
