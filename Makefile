@@ -18,27 +18,27 @@ check: ## Runs the Java gates and the tests that need no cluster.
 	@$(TEST) --no-setup check $(ARGS)
 
 test: ## Runs every gate, and every test that is in no suite; installs and starts what they need.
-	@$(TEST) test $(ARGS)
+	@$(TEST) test $(if $(filter 1,$(RESUME)),--resume) $(ARGS)
 
 suite: ## Runs a suite of longer tests, or a class: make suite NAME=recovery, or NAME=HealTest
-	@set -f; $(TEST) $(NAME) $(if $(filter-out 0,$(RESUME)),--resume) $(ARGS)
+	@set -f; $(TEST) $(NAME) $(if $(filter 1,$(RESUME)),--resume) $(ARGS)
 
 test-all: ## Runs every suite but kubernetes, and prints one table; RESUME=1 keeps the classes that have passed.
-	@$(TEST) all $(if $(filter-out 0,$(RESUME)),--resume) $(ARGS)
+	@$(TEST) all $(if $(filter 1,$(RESUME)),--resume) $(ARGS)
 
 nightly: test-all ## The same as test-all.
 
-conformance: ## Runs every conformance case with both SDKs, on one node and on three; make test has each on one of them. With ACCESS=closed of a closed cluster.
-	@$(TEST) conformance -Dtern.everyDeployment=true -Dtern.access=$(or $(ACCESS),open)
+conformance: ## Runs the conformance cases of make test on both one node and three; ACCESS=closed requires authentication.
+	@$(TEST) conformance -Dtern.everyDeployment=true -Dtern.access=$(or $(ACCESS),open) $(ARGS)
 
 fill: ## Fills the memory of one node and of three with everything that clients can make grow: make fill SECONDS=600 HEAP=512m
-	@$(TEST) --no-setup 'MemoryTest' $(SHOW) -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m)
+	@$(TEST) --no-setup 'MemoryTest' $(SHOW) -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m) $(ARGS)
 
 scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
-	@$(TEST) --no-setup 'script.ScriptTest#scripts' $(SHOW) -Dscripts.rewrite=true
+	@$(TEST) --no-setup 'script.ScriptTest#scripts' $(SHOW) -Dscripts.rewrite=true $(ARGS)
 
 cli-docs: ## Rewrites docs/cli.md and docs/configuration.md from the commands.
-	@$(TEST) --no-setup 'CommandPagesTest' $(SHOW) -Dcli.rewrite=true
+	@$(TEST) --no-setup 'CommandPagesTest' $(SHOW) -Dcli.rewrite=true $(ARGS)
 
 console: ## Formats the console's sources, and rewrites the files that a node serves of them; needs Node.js.
 	@cd broker-server/console && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; } && npm run --silent format && npm run --silent types && npm run --silent build
@@ -47,13 +47,13 @@ console-pictures: ## Rewrites the pictures of docs/console.md from three nodes t
 	@CONSOLE_CHART_SECONDS=150 $(TEST) 'ConsoleTest#eachOnOneDeployment' $(SHOW) -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
 
 manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
-	@$(TEST) --no-setup 'InstallManifestTest' $(SHOW) -Dmanifests.rewrite=true
+	@$(TEST) --no-setup 'InstallManifestTest' $(SHOW) -Dmanifests.rewrite=true $(ARGS)
 
 simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FIRST=1, or SEED=17, or TRACE=17
-	@$(TEST) --no-setup 'ClusterSimulatorTest#promisesHold,StreamSimulatorTest#promisesHold' $(SHOW) $(if $(SEED)$(TRACE),,'HealingSimulatorTest#promisesHold') -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE))
+	@$(TEST) --no-setup 'ClusterSimulatorTest#promisesHold,StreamSimulatorTest#promisesHold' $(SHOW) $(if $(SEED)$(TRACE),,'HealingSimulatorTest#promisesHold') -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE)) $(ARGS)
 
 kills: ## Kills nodes under load: make kills KILLS=20
-	@$(TEST) 'KillTest,FanOutTest' $(SHOW) -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10)
+	@$(TEST) 'KillTest,FanOutTest' $(SHOW) -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10) $(ARGS)
 
 chaos: ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10 MINUTES=30
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.seed=$(or $(SEED),1) -Dchaos.seeds=$(or $(SEEDS),10) -Dchaos.minutes=$(or $(MINUTES),600) $(ARGS)
@@ -68,19 +68,19 @@ fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 I
 	@$(JDK) chaos-tests/fuzz.sh $(or $(SECONDS),60) $(or $(INPUTS),-1) $(or $(SEED),1) $(PARSERS)
 
 policies: ## Compares our verdicts with those of another evaluator: make policies CASES=200000 SEED=1
-	@$(TEST) 'PolicyJudgeTest' $(SHOW) -Dtern.policies=$(or $(CASES),200000) -Dtern.policies.seed=$(or $(SEED),1)
+	@$(TEST) 'PolicyJudgeTest' $(SHOW) -Dtern.policies=$(or $(CASES),200000) -Dtern.policies.seed=$(or $(SEED),1) $(ARGS)
 
 signatures: ## Changes one byte of signed requests, twenty times each: make signatures REQUESTS=50000 SEED=1
-	@$(TEST) --no-setup 'RandomSignaturesTest' $(SHOW) -Dtern.signatures=$(or $(REQUESTS),50000) -Dtern.signatures.seed=$(or $(SEED),1)
+	@$(TEST) --no-setup 'RandomSignaturesTest' $(SHOW) -Dtern.signatures=$(or $(REQUESTS),50000) -Dtern.signatures.seed=$(or $(SEED),1) $(ARGS)
 
 upgrade: ## Upgrades three nodes from commit 90938bb5, rolls back, then enables authentication and encryption, under load.
-	@$(TEST) 'FirstReleaseTest,ServiceRollbackTest,PackagesTest#jar+archive+debianPackage' $(SHOW)
+	@$(TEST) 'FirstReleaseTest,ServiceRollbackTest,PackagesTest#jar+archive+debianPackage' $(SHOW) $(ARGS)
 
 recovery: ## Measures how long queues take no message after a fault: make recovery TIMES=100
 	@$(JDK) chaos-tests/chaos.sh RecoveryMain -Dchaos.times=$(or $(TIMES),10) $(ARGS)
 
 follower-return: ## A follower of a large backlog catches up while 10 MB a second are sent: make follower-return MEGABYTES=5000
-	@$(TEST) --no-setup 'ReturningFollowerTest' $(SHOW) $(FULL_SPEED) -Dtern.backlog.megabytes=$(or $(MEGABYTES),5000)
+	@$(TEST) --no-setup 'ReturningFollowerTest' $(SHOW) $(FULL_SPEED) -Dtern.backlog.megabytes=$(or $(MEGABYTES),5000) $(ARGS)
 
 large-stream: ## Measures a start, a follower's return and a second backup with a large stream; needs four times its size: make large-stream MEGABYTES=20000
 	@$(TEST) --no-setup 'LargeStreamTest' $(SHOW) $(FULL_SPEED) -Dtern.stream.megabytes=$(or $(MEGABYTES),20000) $(ARGS)
@@ -92,16 +92,16 @@ log-archive: ## Measures the CPU time and the lag of the log archive, and a repl
 	@$(TEST) --no-setup 'LogArchiveCostTest' $(SHOW) $(FULL_SPEED) -Dtern.archive.seconds=$(or $(SECONDS),20) $(ARGS)
 
 space: ## Removes a large backlog in each way, and waits for its disk space on three nodes: make space MEGABYTES=3000
-	@$(TEST) --no-setup 'SpaceReturnTest' $(SHOW) $(FULL_SPEED) -Dtern.space.megabytes=$(or $(MEGABYTES),3000)
+	@$(TEST) --no-setup 'SpaceReturnTest' $(SHOW) $(FULL_SPEED) -Dtern.space.megabytes=$(or $(MEGABYTES),3000) $(ARGS)
 
 zone-return: ## Measures calls a second while a zone is lost and comes back: make zone-return ARGS=-Dchaos.perSecond=400
 	@$(JDK) chaos-tests/chaos.sh ZoneReturnMain $(ARGS)
 
 kubernetes: ## Installs and upgrades the chart on the Kubernetes of KUBECONFIG: make kubernetes IMAGE=registry.example.org/tern:0.1.0
-	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(TEST) --no-setup 'KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest,NetworkPolicyTest' $(SHOW)
+	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(TEST) --no-setup 'KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest,NetworkPolicyTest' $(SHOW) $(ARGS)
 
 kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/kubernetes.md.
-	@$(TEST) --no-setup 'WalksTest#kubernetes*' $(SHOW) -Dtern.pagesOnKubernetes=true
+	@$(TEST) --no-setup 'WalksTest#kubernetes*' $(SHOW) -Dtern.pagesOnKubernetes=true $(ARGS)
 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local
 	@deploy/image/build.sh $(or $(TAG),tern:local)

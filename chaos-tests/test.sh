@@ -8,20 +8,27 @@ cd "$(dirname "$0")/.."
 # shellcheck source=chaos-tests/prepare.sh
 . chaos-tests/prepare.sh
 
+mkdir -p target
+exec 9>target/tests.lock
+if command -v flock >/dev/null && ! flock -n 9; then
+  echo 'Tests are already running in this checkout. Two runs would share their results and ports.' >&2
+  exit 2
+fi
+
 if [ "${1:-}" = --no-setup ]; then
   shift
   deploy/local/build.sh --tests
 else
   # Meanwhile, because a first build leaves a core free for minutes.
-  (chaos-tests/clients/install.sh && if [ "${1:-}" = test ]; then npm --prefix broker-server/console run --silent check; fi) &
+  (chaos-tests/clients/install.sh && if [ "${1:-}" = test ]; then npm --prefix broker-server/console run --silent check; fi) 9>&- &
   deploy/local/build.sh --tests
   wait $!
-  install_packages cc:gcc /usr/include/stdio.h:libc6-dev prometheus
+  install_packages cc:gcc /usr/include/stdio.h:libc6-dev prometheus 9>&-
   if [ "${1:-}" != test ]; then
     install_fault_tools
     install_packages buildah docker-compose systemd-analyze:systemd /usr/include/openssl/ssl.h:libssl-dev
-  fi
-  start_docker
+  fi 9>&-
+  start_docker 9>&-
 fi
 mkdir -p chaos-tests/target
 commit=$(git describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null || echo unknown)

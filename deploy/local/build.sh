@@ -8,7 +8,7 @@ target=broker-server/node/target
 # Of the last build: the checksum of each file that it began with, and, once it has ended, the jars that it made.
 sources=target/build.sources
 jars=target/build.jars
-# The same of the last build with tests. The second file only says that it has ended.
+# The same of the last build with tests. The second file names the class paths that it wrote.
 test_sources=target/build.test-sources
 tests_built=target/build.tests
 
@@ -59,7 +59,7 @@ else
 fi
 if ! jars_are_current; then
   rm -f "$jars" "$tests_built" "$target"/*.aot
-elif [ -z "$with_tests" ] || [ -f "$tests_built" ]; then
+elif [ -z "$with_tests" ] || { [ -s "$tests_built" ] && xargs ls <"$tests_built" >/dev/null 2>&1; }; then
   exit 0
 fi
 
@@ -73,4 +73,4 @@ if ! jars_are_current; then
   deploy/local/progress.sh deploy/local/class-cache.sh || echo 'No AOT cache: the node and the command will start more slowly.' >&2
   list_jars >"$jars"
 fi
-if [ -n "$with_tests" ]; then touch "$tests_built"; fi
+if [ -n "$with_tests" ]; then find . -maxdepth 5 -path '*/target/class-path' >"$tests_built"; fi

@@ -102,7 +102,14 @@ class ConsoleTest {
     Process process = command.start();
     try {
       boolean passed = process.waitFor(MOST_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
-      assertThat(passed).withFailMessage("%s", Files.readString(log)).isTrue();
+      String printed = Files.readString(log);
+      assertThat(passed).withFailMessage("%s", printed).isTrue();
+      assertThat(printed).as("a case has run").doesNotContain(" pass 0\n");
+      if (slow
+          && (nodes == 3 || !ON_THREE.contains(file))
+          && System.getProperty("console.files") == null) {
+        assertThat(printed).contains(" skipped 0\n");
+      }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

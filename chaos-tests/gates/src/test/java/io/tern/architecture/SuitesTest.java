@@ -24,6 +24,11 @@ class SuitesTest {
   private static final Pattern SWITCH =
       Pattern.compile("(?m)^ *@([\\w.]+\\.)?(Disabled|EnabledIf)");
   private static final Pattern HIDDEN_TAG = Pattern.compile("(?m)^ *(@.* @[\\w.]*Tag\\(|@Tags\\b)");
+  private static final Pattern SECOND_CLASS = Pattern.compile("(?ms)^}$.*^  @\\w*Test");
+  private static final Pattern STATIC_CLASS =
+      Pattern.compile("(?ms)^  (?:\\w+ )?static (?:final )?class (\\w+)[^\n]*\\{$(.*?)^  }");
+  private static final Pattern SUBCLASS =
+      Pattern.compile("(?m)^[a-z ]*class \\w+\\s+extends \\w+Test\\b");
   private static final Set<String> OTHER_TAGS = Set.of(Suites.SMOKE, Suites.ALONE, Suites.ONCE);
   private static final String SOURCES = "/src/test/java/";
 
@@ -63,7 +68,10 @@ class SuitesTest {
     "storage/disk, Cases, @Tag(\"cluster\"), must end in Test",
     "storage/disk, ATest, @Tag(\"nightly\"), unknown tag nightly",
     "storage/disk, ATest, @Test @Tag(\"cluster\"), line of its own",
-    "storage/disk, ATest, @Disabled, switches a test off"
+    "storage/disk, ATest, @Disabled, switches a test off",
+    "storage/disk, ATest, '\n}\nclass Second {\n  @Test', file of its own",
+    "storage/disk, ATest, 'static class Inner {\n    @Test\n  }', file of its own",
+    "storage/disk, ATest, class ATest extends BTest, inherited tags"
   })
   void aTestThatWouldNotRunIsFound(String module, String name, String annotation, String fault) {
     assertThat(faults(new SourceFile(module + SOURCES + name + ".java", "  " + annotation)))
@@ -86,6 +94,12 @@ class SuitesTest {
     if (SWITCH.matcher(file.text()).find()) {
       faults.add("switches a test off; put it into a suite instead");
     }
+    if (hasTestsInAnotherClass(file.text())) {
+      faults.add("has a test class that needs @Nested or a file of its own");
+    }
+    if (SUBCLASS.matcher(file.text()).find()) {
+      faults.add("extends a test, but the runner does not see inherited tags");
+    }
     if (HIDDEN_TAG.matcher(file.text()).find()) {
       faults.add("must have each @Tag on a line of its own");
     }
@@ -93,5 +107,16 @@ class SuitesTest {
         .filter(tag -> !Suites.NAMES.contains(tag) && !OTHER_TAGS.contains(tag))
         .forEach(tag -> faults.add("has the unknown tag " + tag));
     return faults.stream().map(fault -> file.path() + " " + fault);
+  }
+
+  /** A static class that the file refers to is an example, which a test runs itself. */
+  private static boolean hasTestsInAnotherClass(String source) {
+    return SECOND_CLASS.matcher(source).find()
+        || STATIC_CLASS
+            .matcher(source)
+            .results()
+            .anyMatch(type ->
+                TEST.matcher(type.group(2).indent(-2)).find()
+                    && !source.contains(type.group(1) + ".class"));
   }
 }

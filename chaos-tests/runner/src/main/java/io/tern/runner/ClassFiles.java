@@ -1,6 +1,9 @@
 package io.tern.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +22,15 @@ record ClassFiles(Path folder, String className) {
     return folder.resolve(className + ".log");
   }
 
-  void enqueue() throws IOException {
+  /** Whether the last run had the same methods and options. */
+  boolean wasAsked(String request) {
+    return Files.exists(requestFile()) && TextFiles.read(requestFile()).equals(request);
+  }
+
+  void enqueue(String request) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(resultFile());
+    Files.writeString(requestFile(), request);
     Files.writeString(waiting(), "");
   }
 
@@ -35,11 +44,20 @@ record ClassFiles(Path folder, String className) {
 
   void save(ClassResult result) throws IOException {
     Path partial =
-        Files.write(folder.resolve(className + ".partial"), result.text().getBytes(UTF_8));
+        Files.write(
+            folder.resolve(className + ".partial"),
+            result.text().getBytes(UTF_8),
+            CREATE,
+            TRUNCATE_EXISTING,
+            SYNC);
     Files.move(partial, resultFile(), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private Path resultFile() {
     return folder.resolve(className + ".result");
+  }
+
+  private Path requestFile() {
+    return folder.resolve(className + ".request");
   }
 }

@@ -34,6 +34,18 @@ record Selection(
     };
   }
 
+  /** Splits a word into its single names: {@code A#x+y,B} into A#x, A#y and B. */
+  static List<String> names(String word) {
+    return Stream.of(word.split(",", -1))
+        .flatMap(entry -> {
+          String type = entry.substring(0, entry.indexOf('#') + 1);
+          return type.isEmpty()
+              ? Stream.of(entry)
+              : Stream.of(entry.substring(type.length()).split("\\+", -1)).map(type::concat);
+        })
+        .toList();
+  }
+
   /** A suite has installed what it needs, so a test that skips itself there is a failure. */
   boolean allowsSkips() {
     return !Suites.NAMES.contains(name);
@@ -59,6 +71,9 @@ record Selection(
             entries.stream()
                 .filter(entry -> ("." + type.name()).endsWith("." + entry[0]))
                 .map(entry -> entry.length == 1 ? ALL : methodPattern(entry[1]))
+                .filter(pattern ->
+                    pattern.equals(ALL)
+                        || type.methods().stream().anyMatch(name -> name.matches(pattern)))
                 .collect(Collectors.joining("|")));
   }
 

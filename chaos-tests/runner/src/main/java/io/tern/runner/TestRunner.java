@@ -16,6 +16,7 @@ final class TestRunner {
 
   private final List<TestModule> modules = TestModule.all(Path.of(""));
   private final List<Selection> selections = new ArrayList<>();
+  private final List<String> classNames = new ArrayList<>();
   private final List<String> jvmOptions = new ArrayList<>();
   private final String commit = System.getProperty("tern.commit", "unknown");
   private boolean resumes;
@@ -27,9 +28,13 @@ final class TestRunner {
   private TestRunner() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
+    Processes.exitWithParent();
     TestRunner runner = new TestRunner();
     try {
       List.of(arguments).forEach(runner::read);
+      if (!runner.classNames.isEmpty()) {
+        runner.selections.addAll(Selection.parse(String.join(",", runner.classNames)));
+      }
       if (runner.selections.isEmpty()) {
         throw new IllegalArgumentException("Name a suite or a test class.");
       }
@@ -55,15 +60,16 @@ final class TestRunner {
           "%s is not an option. Use --resume, --jobs=1 to %d, or -D and -X options of Java."
               .formatted(argument, WorkerPool.MAX_SLOTS));
     } else {
-      for (String name : argument.split(",", -1)) {
+      for (String name : Selection.names(argument)) {
         if (Selection.parse(name).stream().allMatch(each -> batches(each).isEmpty())) {
-          throw new IllegalArgumentException("No suite or test class is called '" + name + "'.");
+          throw new IllegalArgumentException("No suite or test is called '" + name + "'.");
         }
-        if (!name.equals(argument) && !name.contains("Test")) {
-          throw new IllegalArgumentException("Separate suites with spaces, not commas.");
+        if (name.contains("Test")) {
+          classNames.add(name);
+        } else {
+          selections.addAll(Selection.parse(name));
         }
       }
-      selections.addAll(Selection.parse(argument));
     }
   }
 
@@ -77,10 +83,8 @@ final class TestRunner {
     for (Selection selection : selections) {
       List<Batch> batches = batches(selection);
       plan.put(selection, batches);
-      for (ClassFiles each : files(batches)) {
-        if (!resumes || !each.result().isGreen(selection)) {
-          each.enqueue();
-        }
+      for (Batch batch : batches) {
+        enqueue(selection, batch);
       }
     }
     System.out.println("Running tests; each class is listed when it ends.");
@@ -94,6 +98,17 @@ final class TestRunner {
     Report report = new Report();
     plan.forEach((selection, batches) -> report.add(selection, files(batches)));
     return report;
+  }
+
+  private void enqueue(Selection selection, Batch batch) throws IOException {
+    for (ClassFiles each : batch.files()) {
+      String request = batch.classes().get(each.className()) + " " + jvmOptions;
+      if (resumes && each.wasAsked(request) && each.result().isGreen(selection)) {
+        System.out.println("kept from " + each.result().commit() + "  " + each.className());
+      } else {
+        each.enqueue(request);
+      }
+    }
   }
 
   private static List<ClassFiles> files(List<Batch> batches) {

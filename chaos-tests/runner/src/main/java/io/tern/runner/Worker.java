@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.FilterResult;
@@ -33,6 +36,7 @@ final class Worker implements TestExecutionListener {
   private static final int SUMMARY_CHARACTERS = 300;
   private static final int SHOWN_FAILURES = 5;
   private static final int SHOWN_LINES = 60;
+  private static final int REMINDER_MINUTES = 5;
   private static final Pattern FRAME_OF_A_LIBRARY = Pattern.compile("\\s+at (?!io\\.tern).*");
 
   private final PrintStream console;
@@ -52,11 +56,7 @@ final class Worker implements TestExecutionListener {
           failure.printStackTrace(console);
           System.exit(1);
         });
-    ProcessHandle.current()
-        .parent()
-        .ifPresent(runner -> {
-          var _ = runner.onExit().thenRun(() -> System.exit(1));
-        });
+    Processes.exitWithParent();
     try (LauncherSession session = LauncherFactory.openSession()) {
       for (String entry : List.of(arguments).subList(3, arguments.length)) {
         String[] parts = entry.split("#", 2);
@@ -89,24 +89,35 @@ final class Worker implements TestExecutionListener {
       LauncherSession session, LauncherDiscoveryRequest request, ClassFiles files, String commit)
       throws IOException {
     long startMillis = System.currentTimeMillis();
+    Future<?> reminder =
+        ForkJoinPool.commonPool()
+            .scheduleAtFixedRate(
+                () -> console.println("still running  " + files.className()),
+                REMINDER_MINUTES,
+                REMINDER_MINUTES,
+                TimeUnit.MINUTES);
     try (PrintStream log = new PrintStream(files.output().toFile(), UTF_8)) {
       PrintStream output = Boolean.getBoolean("tern.test.verbose") ? console : log;
       System.setOut(output);
       System.setErr(output);
       session.getLauncher().execute(request, this);
     }
+    reminder.cancel(false);
     ClassResult result =
         new ClassResult(commit, startMillis, System.currentTimeMillis(), passed, failures, skips);
     files.save(result);
     if (result.tests() > 0) {
       console.println(
           "%-6s %4d s %4d tests  %s"
-              .formatted(
-                  failures.isEmpty() ? "ok" : "FAILED",
-                  result.seconds(),
-                  result.tests(),
-                  files.className()));
+              .formatted(verdict(), result.seconds(), result.tests(), files.className()));
     }
+  }
+
+  private String verdict() {
+    if (!failures.isEmpty()) {
+      return "FAILED";
+    }
+    return skips.isEmpty() ? "ok" : "SKIPS";
   }
 
   @Override

@@ -82,7 +82,8 @@ class TestRunnerTest {
           cluster -DATest=skip -DSmokeTest=fail | 1 | 1 passed, 0 failed, 1 skipped | RED
           cluster -DATest=crash                 | 1 | 1 passed, 1 failed, 0 skipped | without a result
           ATest#r*,PlainTest -DBTest=fail       | 0 | 2 passed, 0 failed, 0 skipped | green
-          ATest#mistyped                        | 1 | 0 passed, 0 failed, 0 skipped | RED
+          ATest#run+mistyped                    | 2 | is called 'ATest#mistyped'    | recovery
+          ATest#run ATest#r*                    | 0 | 1 passed, 0 failed, 0 skipped | green
           ATest,MistypedTest                    | 2 | is called 'MistypedTest'      | recovery
           """)
   void theStatusAndTheReportTellWhatHappened(
@@ -93,7 +94,13 @@ class TestRunnerTest {
   @Test
   void aResumedRunRepeatsOnlyWhatHasNotPassed() throws Exception {
     assertThat(run("cluster -DATest=fail", 1)).contains("as asked", "1 passed, 1 failed");
-    assertThat(run("cluster --resume -DBTest=fail", 0)).contains("2 passed, 0 failed");
+    assertThat(run("cluster --resume -DATest=fail", 1))
+        .contains("kept from unknown  BTest", "FAILED")
+        .doesNotContain("unknown  ATest");
+    assertThat(run("cluster --resume -DBTest=fail", 1))
+        .as("with other options")
+        .contains("1 passed, 1 failed")
+        .doesNotContain("kept");
   }
 
   @Test
