@@ -31,7 +31,7 @@
   <!-- The one place for versions. Newest releases that resolve on 2026-11-21. -->
   <properties>
     <!-- Like make test, Surefire leaves the suites out; -Dgroups=NAME selects one. -->
-    <groups>smoke|!(connectors|recovery|streams|cluster|limits|security|clients|console|manual|packages|faults|upgrade|setup|benchmarks|kubernetes)</groups>
+    <groups>smoke|!(connectors|recovery|streams|cluster|limits|security|clients|console|manual|packages|kills|faults|upgrade|setup|benchmarks|kubernetes)</groups>
     <!-- Tern has no public home, and this name never resolves. Whoever publishes the library gives the real one. -->
     <tern.url>https://tern.invalid/tern</tern.url>
     <maven.compiler.release>25</maven.compiler.release>

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * nodes are killed in turn: every acknowledged publish is in every matching queue exactly once, in
  * order where there is one. The number of kills is -Dtern.chaos.fanOutKills.
  */
-@Tag("faults")
+@Tag("kills")
 class FanOutTest {
   private static final int KILLS = Integer.getInteger("tern.chaos.fanOutKills", 1);
   private static final int QUEUES = 100;

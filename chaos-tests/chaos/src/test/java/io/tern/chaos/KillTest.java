@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
  * none altered. The number of kills is -Dtern.chaos.kills.
  */
 @Tag("alone")
-@Tag("faults")
+@Tag("kills")
 class KillTest {
   private static final int KILLS = Integer.getInteger("tern.chaos.kills", 2);
 

@@ -20,6 +20,7 @@ public final class Suites {
           "console",
           "manual",
           "packages",
+          "kills",
           "faults",
           "upgrade",
           "setup",

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** All workloads at once against three healthy nodes: each does what it is for, and ends. */
-@Tag("faults")
+@Tag("kills")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadsTest {
   private static final long SEED = 4711;
