@@ -11,7 +11,6 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeAddress;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
-import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.conformance.sns.WebReceiver;
 import io.tern.proto.access.AccessGrpc;
@@ -220,8 +219,7 @@ keys { account: '%1$s' id: '%2$s' user: '%2$s' secret: '%5$s' }
   }
 
   static String command(String... words) {
-    Outcome outcome = Tern.execute(words);
-    return outcome.out() + outcome.err();
+    return Tern.execute(words).out();
   }
 
   @Override

@@ -126,9 +126,9 @@ final class RemoteControl implements AutoCloseable {
     Stream<String> words = Stream.concat(given.stream(), Stream.of("--credentials=" + key));
     Outcome outcome = Tern.execute(words.toArray(String[]::new));
     if (outcome.exit() != 0) {
-      throw new IllegalStateException(outcome.toString());
+      throw new IllegalStateException(outcome.out());
     }
-    return outcome.out() + outcome.err();
+    return outcome.out();
   }
 
   private static String described(NodeProcess node) {

@@ -52,22 +52,27 @@ public final class Tern {
     return new Tern(Map.of("TERN_ENDPOINT", endpoint), ENDS_WITHIN_SECONDS, true);
   }
 
-  /** Runs a client command in this JVM. */
+  /** Runs a client command in this JVM. Errors are part of its output, as in a terminal. */
   public static Outcome execute(String... arguments) {
-    return execute(new byte[0], new StringWriter(), arguments);
+    StringWriter both = new StringWriter();
+    return new Outcome(exitCode(new byte[0], both, both, arguments), both.toString(), "");
   }
 
-  /** The same with standard input; {@code out} can be read while it runs. */
+  /** The same with standard input and separate errors; {@code out} can be read while it runs. */
   public static Outcome execute(byte[] input, StringWriter out, String... arguments) {
     StringWriter err = new StringWriter();
+    return new Outcome(exitCode(input, out, err, arguments), out.toString(), err.toString());
+  }
+
+  private static int exitCode(
+      byte[] input, StringWriter out, StringWriter err, String... arguments) {
     Console console =
         new Console(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
             new ByteArrayInputStream(input),
             () -> false);
-    int exit = ClientCommands.commands(console).execute(arguments);
-    return new Outcome(exit, out.toString(), err.toString());
+    return ClientCommands.commands(console).execute(arguments);
   }
 
   /** Runs it to its end. */
