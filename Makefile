@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -14,10 +14,13 @@ help: ## Lists the targets.
 build: ## Builds the jar of the server and of the command tern, without the gates.
 	@$(JDK) deploy/local/build.sh
 
+lint: ## Checks the Java sources with Error Prone and NullAway.
+	@$(TEST) --no-setup lint -XX:TieredStopAtLevel=4 $(ARGS)
+
 check: ## Runs the Java gates and the tests that need no cluster.
 	@$(TEST) --no-setup check $(ARGS)
 
-test: ## Runs every gate, and every test that is in no suite; installs and starts what they need.
+test: ## Runs the gates other than the lint, and every test that is in no suite; installs and starts what they need.
 	@$(TEST) test $(if $(filter 1,$(RESUME)),--resume) $(ARGS)
 
 suite: ## Runs a suite of longer tests, or a class: make suite NAME=recovery, or NAME=HealTest

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs and starts what tests need, builds what has changed, and runs them. Called by make, under with-jdk.sh.
 #   test.sh [--no-setup] WHAT... [--resume] [--jobs=N] [-Dproperty=value...]
-# WHAT is test, check, conformance, a suite, all (suites), or classes such as KillTest,PackagesTest#jar+archive.
+# WHAT is test, lint, check, conformance, a suite, all (suites), or classes such as KillTest,PackagesTest#jar+archive.
 # --no-setup is for tests that need Java only. --resume keeps the classes that passed in the last run.
 set -eu
 cd "$(dirname "$0")/.."

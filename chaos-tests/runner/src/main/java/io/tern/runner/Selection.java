@@ -27,9 +27,9 @@ record Selection(
               .filter(name -> !name.equals(Suites.KUBERNETES))
               .map(Selection::suite)
               .toList();
-      case "test" -> withoutSuites(word, _ -> true);
+      case "test" -> withoutSuites(word, module -> !module.name().endsWith("/lint"));
       case "check" -> withoutSuites(word, module -> !module.startsClusters());
-      case "conformance" -> withoutSuites(word, module -> module.name().endsWith(word));
+      case "conformance", "lint" -> withoutSuites(word, module -> module.name().endsWith(word));
       default -> List.of(Suites.NAMES.contains(word) ? suite(word) : classes(word));
     };
   }
