@@ -32,6 +32,7 @@
     <module>admin</module>
     <module>console</module>
     <module>edge</module>
+    <module>backup</module>
     <module>node</module>
   </modules>
   <profiles>

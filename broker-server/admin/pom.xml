@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>tern-admin</artifactId>
-  <name>Tern administration: statistics, backups, Kubernetes</name>
+  <name>Tern administration: statistics, Kubernetes</name>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

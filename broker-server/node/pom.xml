@@ -85,6 +85,11 @@
       <artifactId>tern-edge</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-backup</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Compiled again by quick-start. -->
     <dependency>
       <groupId>info.picocli</groupId>
