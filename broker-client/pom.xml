@@ -12,6 +12,8 @@
   <modules>
     <module>bom</module>
     <module>client</module>
+    <module>support</module>
+    <module>definitions</module>
     <module>command</module>
     <module>junit</module>
     <module>testcontainers</module>

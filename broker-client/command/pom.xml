@@ -11,17 +11,8 @@
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>
-      <artifactId>tern-proto</artifactId>
+      <artifactId>tern-definitions</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.tern</groupId>
-      <artifactId>tern-client</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -30,14 +21,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>

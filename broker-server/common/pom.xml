@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.tern</groupId>
-      <artifactId>tern-command</artifactId>
+      <artifactId>tern-support</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -79,10 +79,6 @@
     <dependency>
       <groupId>io.opentelemetry.contrib</groupId>
       <artifactId>opentelemetry-aws-xray-propagator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -90,6 +90,11 @@
       <artifactId>tern-backup</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-command</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Compiled again by quick-start. -->
     <dependency>
       <groupId>info.picocli</groupId>

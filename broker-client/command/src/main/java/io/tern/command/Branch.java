@@ -1,7 +1,7 @@
 package io.tern.command;
 
-import io.tern.command.output.Exit;
 import io.tern.command.values.CommandLimits;
+import io.tern.support.Exit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

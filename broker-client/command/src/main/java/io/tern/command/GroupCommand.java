@@ -1,6 +1,6 @@
 package io.tern.command;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 

@@ -1,11 +1,11 @@
 package io.tern.node;
 
-import io.tern.command.imports.Account;
-import io.tern.command.imports.Definitions;
-import io.tern.command.imports.ReadOptions;
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
+import io.tern.definitions.Account;
+import io.tern.definitions.Definitions;
+import io.tern.definitions.ReadOptions;
 import io.tern.node.config.TernConfig;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

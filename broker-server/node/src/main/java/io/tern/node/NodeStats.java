@@ -1,6 +1,5 @@
 package io.tern.node;
 
-import io.tern.command.Version;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.cluster.ReplicaStateReader;
@@ -32,6 +31,7 @@ import io.tern.proto.console.NodeFigures;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.StatsLimits;
+import io.tern.support.Version;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;

@@ -1,15 +1,14 @@
 package io.tern.node;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.node.config.NodeFolder;
-import io.tern.node.config.OptionSources;
 import io.tern.node.config.WallClock;
 import io.tern.node.encryption.DecryptedKeyring;
 import io.tern.node.encryption.MasterKeys;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.tern.node;
 
-import io.tern.command.values.TextFile;
 import io.tern.node.secrets.Keyring;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,13 @@
 package io.tern.node;
 
 import io.tern.command.ServeWord;
-import io.tern.command.imports.Definitions;
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
+import io.tern.definitions.Definitions;
 import io.tern.disk.DiskFault;
 import io.tern.disk.StorageFailure;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.CorsOrigins;
 import io.tern.node.config.DnsCacheSettings;
 import io.tern.node.config.Member;
-import io.tern.node.config.OptionSources;
 import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
@@ -20,6 +17,8 @@ import io.tern.node.service.Service;
 import io.tern.state.LogicUnknown;
 import io.tern.state.catalogue.SigningKey;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

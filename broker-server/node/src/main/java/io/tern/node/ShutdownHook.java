@@ -1,6 +1,6 @@
 package io.tern.node;
 
-import io.tern.command.imports.Definitions;
+import io.tern.definitions.Definitions;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.tern.node;
 
-import io.tern.command.values.TextFile;
 import io.tern.state.catalogue.SigningKey;
+import io.tern.support.TextFile;
 import io.tern.topics.envelope.SigningIdentities;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

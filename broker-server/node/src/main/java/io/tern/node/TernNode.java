@@ -1,6 +1,6 @@
 package io.tern.node;
 
-import io.tern.command.imports.Definitions;
+import io.tern.definitions.Definitions;
 import io.tern.disk.MessageReader;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.command.Branch;
 import io.tern.command.TernCommands;
 import io.tern.command.output.Console;
-import io.tern.node.config.OptionSources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.tern.fuzz;
 
-import io.tern.command.imports.ImportInput;
+import io.tern.definitions.ImportInput;
 import io.tern.disk.RecordInput;
 import io.tern.node.backup.LogObjectFile;
 import io.tern.node.outbound.BucketListing;

@@ -1,8 +1,8 @@
 package io.tern.packages;
 
 import io.tern.chaos.container.Shell;
-import io.tern.command.Version;
 import io.tern.conformance.PrintedCommands;
+import io.tern.support.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

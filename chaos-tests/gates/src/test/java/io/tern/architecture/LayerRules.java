@@ -19,10 +19,10 @@ final class LayerRules {
       List.of(
           "testmode",
           "training",
+          "backup",
           "grpc",
           "edge",
           "kubernetes",
-          "backup",
           "stats",
           "webhooks",
           "applications",
@@ -83,6 +83,13 @@ final class LayerRules {
       rules.add(mustNotUse(within(node + "." + name), above));
     }
     return rules;
+  }
+
+  /** Of a node's packages, only the wiring and those that run commands use the command line. */
+  static ArchRule noCommandLineBelow(String node) {
+    return livesIn(
+        List.of("io.tern.command..", "picocli.."),
+        List.of("io.tern.command..", node, node + ".training", node + ".backup"));
   }
 
   /** Classes of the package do not use those. */

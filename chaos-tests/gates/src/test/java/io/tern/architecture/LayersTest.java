@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class LayersTest {
                 List.of(
                     "io.tern.state..", "io.tern.disk..", "io.tern.protocols..", "io.tern.node..")),
             mustNotUse(
-                "io.tern.command..",
+                "io.tern.[command|definitions|support]..",
                 List.of(
                     "io.tern.state..",
                     "io.tern.disk..",
@@ -79,14 +80,14 @@ class LayersTest {
                 List.of(
                     "io.tern.node.grpc..",
                     "io.tern.node.peers..",
-                    "io.tern.command.rpc..",
+                    "io.tern.support.rpc..",
                     "io.tern.client..",
                     TERN_NODE)),
             livesIn(List.of("com.nimbusds.."), List.of("io.tern.node.access..")),
             livesIn(List.of("io.opentelemetry.."), List.of("io.tern.node.tracing..")),
             livesIn(
                 List.of("com.typesafe.config..", "org.snakeyaml.."),
-                List.of("io.tern.command.imports..")))
+                List.of("io.tern.definitions..")))
         .map(this::holds);
   }
 
@@ -109,6 +110,28 @@ class LayersTest {
     assertThat(shipped.get("io.tern.node.raft.RaftNode").getDirectDependenciesToSelf())
         .extracting(use -> use.getOriginClass().getPackageName())
         .isSubsetOf(NODE, NODE + ".cluster", NODE + ".raft");
+  }
+
+  @Test
+  void theLowerLayersDoNotUseTheCommandLine() {
+    LayerRules.noCommandLineBelow(NODE).check(shipped);
+    fails(
+        LayerRules.noCommandLineBelow(OurClasses.fixture("node")),
+        "fixture.node.config.UsesCommand",
+        "io.tern.command.Branch");
+  }
+
+  @Test
+  void theLowerModulesDoNotDependOnTheCommandLine() {
+    Pattern commandLine = Pattern.compile("<artifactId>(picocli|tern-command|tern-backup)<");
+    assertThat(new Repository().files())
+        .filteredOn(file -> file.path().matches("(broker-|storage/|proto/).*pom\\.xml"))
+        .filteredOn(file -> commandLine.matcher(file.text()).find())
+        .extracting(SourceFile::path)
+        .containsExactlyInAnyOrder(
+            "broker-client/command/pom.xml",
+            "broker-server/backup/pom.xml",
+            "broker-server/node/pom.xml");
   }
 
   @Test

@@ -25,6 +25,8 @@ class TidyTest {
       "broker-client/client/src/main/java/io/tern/client/ClientLimits.java";
   private static final String COMMAND_LIMITS =
       "broker-client/command/src/main/java/io/tern/command/values/CommandLimits.java";
+  private static final String RPC_LIMITS =
+      "broker-client/support/src/main/java/io/tern/support/rpc/RpcLimits.java";
 
   private final Repository repository = new Repository();
   private final List<SourceFile> files = repository.files();
@@ -62,6 +64,7 @@ class TidyTest {
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "DeliveryLimits.java"), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(CLIENT_LIMITS), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(COMMAND_LIMITS), files)).isEmpty();
+    assertThat(TidyRules.constantsAreUsed(file(RPC_LIMITS), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "GrpcLimits.java"), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "ClusterLimits.java"), files)).isEmpty();
     assertThat(TidyRules.constantsAreUsed(file(LIMITS + "StatsLimits.java"), files)).isEmpty();

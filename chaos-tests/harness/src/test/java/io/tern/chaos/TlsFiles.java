@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.client.ClusterTrust;
 import io.tern.command.output.Console;
+import io.tern.node.CertificatesCommand;
 import io.tern.node.tls.Certificates;
-import io.tern.node.tls.CertificatesCommand;
 import io.tern.node.tls.PemFile;
 import java.io.IOException;
 import java.io.InputStream;

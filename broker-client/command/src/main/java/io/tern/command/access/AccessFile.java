@@ -1,7 +1,6 @@
 package io.tern.command.access;
 
-import io.tern.command.imports.YamlDocument;
-import io.tern.command.output.Documents;
+import io.tern.definitions.YamlDocument;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;
@@ -10,6 +9,7 @@ import io.tern.proto.access.IdentityProvider;
 import io.tern.proto.access.Policy;
 import io.tern.proto.access.Role;
 import io.tern.proto.access.User;
+import io.tern.support.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ final class AccessFile {
                 Policy.newBuilder()
                     .setAccount(account)
                     .setName(name)
-                    .setDocument(Documents.json(given))));
+                    .setDocument(YamlDocument.json(given))));
     said.each("groups", (name, given) -> group(account, name, given));
     said.each("users", (name, given) -> user(account, name, given));
     said.each("roles", (name, given) -> role(account, name, given));
@@ -134,7 +134,7 @@ final class AccessFile {
             .addAllAudiences(said.texts("audience"))
             .setCa(said.text("ca"))
             .setKeysFromKubernetes(said.truth("keysFromKubernetes"))
-            .setKeys(said.has("keys") ? Documents.json(said.value("keys")) : ""));
+            .setKeys(said.has("keys") ? YamlDocument.json(said.value("keys")) : ""));
   }
 
   private void user(String account, String name, @Nullable Object given) throws IOException {
@@ -254,7 +254,7 @@ final class AccessFile {
   /** A policy of AWS, or the short form for a service account of Kubernetes. */
   private String trust(String role, @Nullable Object given) {
     if (!(given instanceof Map<?, ?> map) || !map.containsKey("serviceAccount")) {
-      return Documents.json(given);
+      return YamlDocument.json(given);
     }
     Fields said = Fields.of(given, "trust of role " + role, Set.of("serviceAccount", "provider"));
     String provider =
@@ -281,7 +281,7 @@ final class AccessFile {
             Map.of(
                 issuer.replaceFirst("^https?://", "") + ":sub",
                 "system:serviceaccount:" + String.join(":", account))));
-    return Documents.json(Map.of("Statement", List.of(statement)));
+    return YamlDocument.json(Map.of("Statement", List.of(statement)));
   }
 
   /**
@@ -353,7 +353,7 @@ final class AccessFile {
 
     Map<String, String> documents(String name) {
       Map<String, String> documents = new LinkedHashMap<>();
-      map(name).forEach((key, given) -> documents.put(key, Documents.json(given)));
+      map(name).forEach((key, given) -> documents.put(key, YamlDocument.json(given)));
       return documents;
     }
 

@@ -1,13 +1,13 @@
 package io.tern.command.access;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.values.TextFile;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.Declaration;
+import io.tern.support.CommandFailure;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

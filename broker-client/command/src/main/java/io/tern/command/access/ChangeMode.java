@@ -1,17 +1,17 @@
 package io.tern.command.access;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.access.AccessMode;
 import io.tern.proto.access.DescribeAccessRequest;
 import io.tern.proto.access.EnabledKey;
 import io.tern.proto.access.SetAccessModeRequest;
 import io.tern.proto.access.SetAccessModeResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.tern.command.access;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.access.CheckAccessRequest;
 import io.tern.proto.access.CheckAccessResult;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

@@ -4,6 +4,7 @@ import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Declaration;
+import io.tern.support.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

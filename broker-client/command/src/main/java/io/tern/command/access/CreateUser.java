@@ -2,10 +2,10 @@ package io.tern.command.access;
 
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
 import io.tern.proto.access.Declaration;
 import io.tern.proto.access.DescribeAccessRequest;
 import io.tern.proto.access.User;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,8 +1,8 @@
 package io.tern.command.access;
 
-import io.tern.command.imports.YamlDocument;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Documents;
+import io.tern.definitions.YamlDocument;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;

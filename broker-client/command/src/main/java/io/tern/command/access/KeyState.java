@@ -1,12 +1,12 @@
 package io.tern.command.access;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.rpc.Session;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Declaration;
 import io.tern.proto.access.DescribeAccessRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 
 /** Disables and enables access keys. */
 final class KeyState {

@@ -1,6 +1,6 @@
 package io.tern.command.access;
 
-import io.tern.command.output.Printable;
+import io.tern.support.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package io.tern.command.access;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.rpc.Session;
 import io.tern.proto.access.AccessKind;
 import io.tern.proto.access.AccessObject;
 import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.RemoveAccessRequest;
 import io.tern.proto.access.RemoveAccessResult;
+import io.tern.support.rpc.Session;
 
 /** Removes one object. */
 final class Removal {

@@ -1,9 +1,9 @@
 package io.tern.command.access;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Documents;
-import io.tern.command.values.TextFile;
+import io.tern.definitions.YamlDocument;
+import io.tern.support.CommandFailure;
+import io.tern.support.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,8 @@ public final class SuggestPolicy implements Callable<Integer> {
     }
     console
         .out()
-        .println(Documents.json(Map.of("format", "tern", "access", Map.of("policies", policies))));
+        .println(
+            YamlDocument.json(Map.of("format", "tern", "access", Map.of("policies", policies))));
     return 0;
   }
 

@@ -1,15 +1,16 @@
 package io.tern.command.cluster;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.Node;
 import io.tern.proto.cluster.Partition;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
 
 /**
  * Waits until a node holds no replicas any more, and shows how far it is. For {@link RemoveNode}.
@@ -77,7 +78,7 @@ final class Emptying {
   /** Between two questions about that work of the cluster. */
   static void pause(String work) {
     try {
-      Thread.sleep(CommandLimits.PROGRESS_MILLIS);
+      Thread.sleep(RpcLimits.PROGRESS_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailure(

@@ -1,16 +1,16 @@
 package io.tern.command.cluster;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.cluster.DescribeEncryptionRequest;
 import io.tern.proto.cluster.DescribeEncryptionResult;
 import io.tern.proto.cluster.NodeEncryption;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.tern.command.cluster;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Printable;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
@@ -14,6 +13,7 @@ import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.RunningMove;
 import io.tern.proto.console.Severity;
 import io.tern.proto.console.Totals;
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

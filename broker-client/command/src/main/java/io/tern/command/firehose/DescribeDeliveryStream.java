@@ -1,13 +1,14 @@
 package io.tern.command.firehose;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
+import io.tern.definitions.resources.DeliveryStreamSetup;
 import io.tern.proto.console.ListDeliveryStreamStatsRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

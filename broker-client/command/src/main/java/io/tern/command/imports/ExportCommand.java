@@ -5,7 +5,10 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Documents;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.values.CommandLimits;
+import io.tern.definitions.ClusterInventory;
+import io.tern.definitions.Export;
+import io.tern.definitions.ExportedFile;
+import io.tern.definitions.ImportLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -49,10 +52,10 @@ public final class ExportCommand implements Callable<Integer> {
     String yaml = file.yaml();
     new Answer(List.of(yaml.substring(0, yaml.length() - 1)), Documents.value(file.document()))
         .print(client.output(), console.out());
-    if (yaml.getBytes(StandardCharsets.UTF_8).length > CommandLimits.IMPORT_BYTES) {
+    if (yaml.getBytes(StandardCharsets.UTF_8).length > ImportLimits.FILE_BYTES) {
       file.note(
           "tern import reads files of up to %d bytes; export parts with --prefix, or use import --from"
-              .formatted(CommandLimits.IMPORT_BYTES));
+              .formatted(ImportLimits.FILE_BYTES));
     }
     file.notes().forEach(note -> console.err().println("tern: note: " + note));
     return 0;

@@ -1,18 +1,27 @@
 package io.tern.command.imports;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
-import io.tern.command.output.Printable;
 import io.tern.command.output.ProgressBar;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
+import io.tern.definitions.Account;
+import io.tern.definitions.ConfigurationFile;
+import io.tern.definitions.ExportedFile;
+import io.tern.definitions.Importing;
+import io.tern.definitions.Plan;
+import io.tern.definitions.ReadOptions;
 import io.tern.proto.messaging.GetAccountRequest;
 import io.tern.proto.messaging.GetAccountResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.Printable;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -100,15 +109,7 @@ public final class ImportCommand implements Callable<Integer> {
   private ConfigurationFile.Source fromServer() throws IOException {
     ExportedFile read =
         server.read(System.getenv(), client.timeoutSeconds(), ProgressBar.on(console));
-    try {
-      ConfigurationFile.Source source =
-          ConfigurationFile.tern(
-              Element.of("the source", server.sqsUrl(), read.document()), Path.of(""));
-      return account -> source.plan(account).withNotes(read.notes());
-    } catch (IllegalArgumentException mistake) {
-      throw new CommandFailure(
-          Exit.FAILED, Printable.cell(String.valueOf(mistake.getMessage())), mistake);
-    }
+    return ConfigurationFile.of(read, server.sqsUrl());
   }
 
   private Answer apply(Session session, ConfigurationFile.Source source) {
@@ -116,7 +117,7 @@ public final class ImportCommand implements Callable<Integer> {
     try {
       Plan plan = source.plan(() -> account(session));
       plan.requireDenies(() -> !own(session).getAllowsEverything());
-      return new Importing(session, plan, dryRun, progress).run();
+      return answer(plan, new Importing(session, plan, dryRun, progress).run());
     } finally {
       progress.end();
     }
@@ -129,5 +130,36 @@ public final class ImportCommand implements Callable<Integer> {
 
   private static GetAccountResult own(Session session) {
     return session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
+  }
+
+  private Answer answer(Plan plan, List<Importing.Step> steps) {
+    List<List<String>> rows =
+        steps.stream()
+            .map(step -> List.of(step.kind(), step.name(), step.outcome().words()))
+            .toList();
+    List<Value> values =
+        steps.stream()
+            .<Value>map(step ->
+                Value.fields()
+                    .with("kind", step.kind())
+                    .with("name", step.name())
+                    .with("result", step.outcome().words()))
+            .toList();
+    Answer answer =
+        Answer.of(
+            new Table(List.of("KIND", "NAME", "RESULT"), rows),
+            "there are no queues, topics, subscriptions or streams to import",
+            Value.fields()
+                .with("format", plan.format())
+                .with("dryRun", dryRun)
+                .with("results", values)
+                .with("notes", Value.texts(plan.notes())));
+    List<String> lines = new ArrayList<>(answer.lines());
+    plan.notes().forEach(note -> lines.add("note: " + Printable.cell(note)));
+    if (dryRun) {
+      lines.add(
+          "note: a dry run does not check permissions, policies, filters, endpoints such as email addresses, or most attributes");
+    }
+    return new Answer(lines, answer.document());
   }
 }

@@ -2,10 +2,15 @@ package io.tern.command.imports;
 
 import io.tern.client.ClusterTrust;
 import io.tern.client.RequestSigner;
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
-import io.tern.command.rpc.Credentials;
+import io.tern.definitions.AwsEndpoint;
+import io.tern.definitions.AwsInventory;
+import io.tern.definitions.Export;
+import io.tern.definitions.ExportedFile;
+import io.tern.definitions.Inventory;
+import io.tern.support.CommandFailure;
+import io.tern.support.Credentials;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,4 +1,4 @@
-/** Definitions files in every format, for {@code tern import} and {@code tern serve}. */
+/** {@code tern import} and {@code tern export}. */
 @NullMarked
 package io.tern.command.imports;
 

@@ -2,13 +2,13 @@ package io.tern.command.link;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Printable;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;
 import io.tern.proto.links.ListLinksRequest;
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.tern.command.link;
 
 import io.tern.command.output.Answer;
-import io.tern.command.rpc.Session;
 import io.tern.proto.links.CreateLinkRequest;
 import io.tern.proto.links.Link;
+import io.tern.support.rpc.Session;
 import picocli.CommandLine;
 
 /** What {@link PullQueue} and {@link PushQueue} share. */

@@ -1,12 +1,14 @@
 package io.tern.command.mapping;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
+import io.tern.definitions.resources.MappingSetup;
+import io.tern.definitions.resources.Named;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

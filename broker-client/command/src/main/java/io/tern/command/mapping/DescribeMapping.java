@@ -1,18 +1,18 @@
 package io.tern.command.mapping;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Session;
 import io.tern.proto.console.ListMappingStatsRequest;
 import io.tern.proto.console.MappingStats;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.lambda.Filter;
 import io.tern.proto.lambda.GetEventSourceMappingRequest;
 import io.tern.proto.lambda.ListTagsRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

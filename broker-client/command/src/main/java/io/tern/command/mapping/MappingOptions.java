@@ -1,10 +1,12 @@
 package io.tern.command.mapping;
 
-import static io.tern.command.mapping.MappingSettings.ifGiven;
+import static io.tern.definitions.resources.MappingSettings.ifGiven;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.values.Seconds;
+import io.tern.definitions.resources.MappingSettings;
+import io.tern.definitions.resources.Named;
 import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
+import io.tern.support.CommandFailure;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,12 @@
 package io.tern.command.output;
 
+import io.tern.definitions.Progress;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Locale;
 
 /** One line on a terminal that says how far long work is; prints nothing anywhere else. */
-public final class ProgressBar {
+public final class ProgressBar implements Progress {
   private static final int CELLS = 30;
 
   private final PrintWriter err;
@@ -28,6 +29,7 @@ public final class ProgressBar {
   }
 
   /** Shows so many of so many, over what it showed before. */
+  @Override
   public void show(String verb, long done, long total) {
     if (visible) {
       err.print("\r" + line(verb, done, total));
@@ -37,6 +39,7 @@ public final class ProgressBar {
   }
 
   /** Leaves the line as it is and begins the next. */
+  @Override
   public void end() {
     if (shown) {
       err.println();

@@ -1,5 +1,6 @@
 package io.tern.command.output;
 
+import io.tern.support.Printable;
 import java.util.ArrayList;
 import java.util.List;
 

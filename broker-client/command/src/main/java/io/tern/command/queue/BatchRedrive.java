@@ -1,9 +1,6 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.ProgressBar;
-import io.tern.command.rpc.Pause;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
@@ -11,6 +8,9 @@ import io.tern.proto.console.BrowsedMessage;
 import io.tern.proto.console.SkippedMessage;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.Pause;
+import io.tern.support.rpc.Session;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.values.CommandLimits;
 import io.tern.command.values.InputLines;
-import io.tern.command.values.TextFile;
+import io.tern.support.CommandFailure;
+import io.tern.support.TextFile;
+import io.tern.support.rpc.RpcLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -44,7 +44,7 @@ interface Bodies {
 
   /** The lines of a stream; empty ones are no messages. */
   static Bodies lines(InputStream in) {
-    return new Lines(new InputLines(in, CommandLimits.BODY_BYTES, "message"));
+    return new Lines(new InputLines(in, RpcLimits.BODY_BYTES, "message"));
   }
 
   /** Each line is decoded by itself: those before one that is no text are messages. */

@@ -1,16 +1,16 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.messaging.PeekRequest;
 import io.tern.proto.messaging.PeekResult;
 import io.tern.proto.messaging.PeekedMessage;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.values.RedrivePolicy;
 import io.tern.command.values.Seconds;
+import io.tern.definitions.resources.RedrivePolicy;
+import io.tern.support.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,9 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.command.values.Seconds;
 import io.tern.proto.sqs.BatchResultErrorEntry;
@@ -14,6 +11,10 @@ import io.tern.proto.sqs.DeleteMessageBatchRequest;
 import io.tern.proto.sqs.DeleteMessageBatchRequestEntry;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.ReceiveMessageRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -109,8 +110,8 @@ public final class ReceiveMessages implements Callable<Integer> {
     if (most < 1 || most > CommandLimits.MESSAGES) {
       throw CommandFailure.usage("--max must be from 1 to " + CommandLimits.MESSAGES);
     }
-    if (wait != null && wait.count() > CommandLimits.POLL_SECONDS) {
-      throw CommandFailure.usage("--wait must be at most " + CommandLimits.POLL_SECONDS + "s");
+    if (wait != null && wait.count() > RpcLimits.POLL_SECONDS) {
+      throw CommandFailure.usage("--wait must be at most " + RpcLimits.POLL_SECONDS + "s");
     }
     return most;
   }
@@ -119,7 +120,7 @@ public final class ReceiveMessages implements Callable<Integer> {
     while (received < most) {
       List<Message> messages =
           session
-              .sqs(CommandLimits.POLL_SECONDS)
+              .sqs(RpcLimits.POLL_SECONDS)
               .receiveMessage(request(url, (int) Math.min(most - received, 10)))
               .getMessagesList();
       for (Message message : messages) {
@@ -148,7 +149,7 @@ public final class ReceiveMessages implements Callable<Integer> {
     }
     // What came already is shown; more is taken only if it is there.
     if (follow) {
-      request.setWaitTimeSeconds(CommandLimits.POLL_SECONDS);
+      request.setWaitTimeSeconds(RpcLimits.POLL_SECONDS);
     } else if (received > 0) {
       request.setWaitTimeSeconds(0);
     } else if (wait != null) {

@@ -1,8 +1,8 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.Printable;
 import io.tern.command.output.Value;
 import io.tern.proto.sqs.Message;
+import io.tern.support.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

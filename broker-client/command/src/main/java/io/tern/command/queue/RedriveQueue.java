@@ -3,20 +3,21 @@ package io.tern.command.queue;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.Pause;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.console.GetSeriesRequest;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.sqs.ListMessageMoveTasksRequest;
 import io.tern.proto.sqs.ListMessageMoveTasksResultEntry;
 import io.tern.proto.sqs.StartMessageMoveTaskRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.Pause;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -141,7 +142,7 @@ public final class RedriveQueue implements Callable<Integer> {
         if (!task.getStatus().equals("RUNNING") && !task.getStatus().equals("CANCELLING")) {
           return answer(task);
         }
-        Pause.forMillis(CommandLimits.PROGRESS_MILLIS);
+        Pause.forMillis(RpcLimits.PROGRESS_MILLIS);
       }
     } finally {
       progress.end();

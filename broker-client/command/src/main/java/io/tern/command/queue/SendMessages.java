@@ -1,13 +1,13 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
 import io.tern.command.values.CommandLimits;
 import io.tern.command.values.MessageOptions;
 import io.tern.command.values.Seconds;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,18 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.CommandLimits;
 import io.tern.proto.sqs.BatchResultErrorEntry;
 import io.tern.proto.sqs.SendMessageBatchRequest;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
 import io.tern.proto.sqs.SendMessageBatchResult;
 import io.tern.proto.sqs.SendMessageBatchResultEntry;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.tern.command.queue;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.ListLimit;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.ListQueueFiguresRequest.Sort;
 import io.tern.proto.console.ListQueueFiguresResult;
 import io.tern.proto.console.QueueFigures;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.tern.command.queue;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.SkippedMessage;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,15 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.StatusRuntimeException;
 import io.tern.client.ClusterTrust;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.values.CommandLimits;
 import io.tern.command.values.Seconds;
+import io.tern.support.CommandFailure;
+import io.tern.support.Credentials;
+import io.tern.support.rpc.Endpoint;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +26,7 @@ public final class ClientOptions {
       paramLabel = "HOST:PORT",
       split = ",",
       defaultValue = "${env:TERN_ENDPOINT:-127.0.0.1:9328}",
-      converter = Endpoint.Converter.class,
+      converter = EndpointConverter.class,
       order = 100,
       description =
           "The gRPC address of a node. If you give several, the first reachable one is used."
@@ -137,5 +141,17 @@ public final class ClientOptions {
   @FunctionalInterface
   public interface Conversation {
     int hold(Session session) throws IOException;
+  }
+
+  /** How the parser of command lines reads an endpoint. */
+  static final class EndpointConverter implements CommandLine.ITypeConverter<Endpoint> {
+    @Override
+    public Endpoint convert(String text) {
+      try {
+        return Endpoint.parse(text);
+      } catch (IllegalArgumentException mistake) {
+        throw new CommandLine.TypeConversionException(String.valueOf(mistake.getMessage()));
+      }
+    }
   }
 }

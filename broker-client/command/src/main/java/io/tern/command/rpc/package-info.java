@@ -1,4 +1,4 @@
-/** The way to a cluster: endpoints, the connection, names, and failures in words. */
+/** The options of every command that calls a cluster. */
 @NullMarked
 package io.tern.command.rpc;
 

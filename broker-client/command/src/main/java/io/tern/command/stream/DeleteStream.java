@@ -2,11 +2,11 @@ package io.tern.command.stream;
 
 import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.kinesis.DeleteStreamRequest;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

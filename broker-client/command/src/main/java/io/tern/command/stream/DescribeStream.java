@@ -5,6 +5,8 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.definitions.resources.RemoteStream;
+import io.tern.definitions.resources.StreamMode;
 import io.tern.proto.console.GetStreamStatsResult;
 import io.tern.proto.console.ShardStats;
 import io.tern.proto.console.StreamStats;

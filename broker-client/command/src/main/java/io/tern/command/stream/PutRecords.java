@@ -1,12 +1,13 @@
 package io.tern.command.stream;
 
 import com.google.protobuf.ByteString;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.InputLines;
+import io.tern.definitions.resources.StreamLimits;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

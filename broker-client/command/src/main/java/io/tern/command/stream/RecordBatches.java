@@ -1,14 +1,15 @@
 package io.tern.command.stream;
 
 import com.google.protobuf.ByteString;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.ItemStream;
-import io.tern.command.output.Printable;
 import io.tern.command.output.Value;
-import io.tern.command.rpc.Session;
+import io.tern.definitions.resources.StreamLimits;
 import io.tern.proto.kinesis.PutRecordsRequest;
 import io.tern.proto.kinesis.PutRecordsRequestEntry;
 import io.tern.proto.kinesis.PutRecordsResultEntry;
+import io.tern.support.CommandFailure;
+import io.tern.support.Printable;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

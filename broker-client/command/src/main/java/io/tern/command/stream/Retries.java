@@ -1,8 +1,9 @@
 package io.tern.command.stream;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.command.rpc.Failures;
-import io.tern.command.rpc.Pause;
+import io.tern.definitions.resources.StreamLimits;
+import io.tern.support.Pause;
+import io.tern.support.rpc.Failures;
 import java.util.Set;
 import java.util.function.Supplier;
 

@@ -1,12 +1,12 @@
 package io.tern.command.stream;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.command.rpc.Failures;
-import io.tern.command.rpc.Session;
 import io.tern.proto.kinesis.GetRecordsRequest;
 import io.tern.proto.kinesis.GetRecordsResult;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.proto.kinesis.Shard;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
 
 /** Reads one shard from a starting position on. For {@link StreamTail}. */
 final class ShardCursor {

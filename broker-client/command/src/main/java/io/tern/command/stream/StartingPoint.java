@@ -1,8 +1,9 @@
 package io.tern.command.stream;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.command.values.Seconds;
+import io.tern.definitions.resources.RemoteStream;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.concurrent.TimeUnit;

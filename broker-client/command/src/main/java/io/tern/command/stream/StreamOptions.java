@@ -1,7 +1,9 @@
 package io.tern.command.stream;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.values.Seconds;
+import io.tern.definitions.resources.StreamMode;
+import io.tern.definitions.resources.StreamSettings;
+import io.tern.support.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,15 @@
 package io.tern.command.stream;
 
 import io.tern.command.output.ItemStream;
-import io.tern.command.output.Printable;
 import io.tern.command.output.Value;
-import io.tern.command.rpc.Pause;
+import io.tern.definitions.resources.RemoteStream;
+import io.tern.definitions.resources.StreamLimits;
 import io.tern.proto.kinesis.GetRecordsResult;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.proto.kinesis.Shard;
 import io.tern.proto.kinesis.StreamRecord;
+import io.tern.support.Pause;
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,12 +1,13 @@
 package io.tern.command.stream;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.definitions.resources.RemoteStream;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,10 +1,12 @@
 package io.tern.command.stream;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.resources.StreamSetup;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,13 +1,13 @@
 package io.tern.command.subscription;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.TopicNames;
 import io.tern.proto.sns.SubscribeRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.tern.command.subscription;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.command.output.CommandFailure;
-import io.tern.command.rpc.Failures;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Failures;
 
 /** Says that a subscription is not there. For the commands that take an ARN. */
 final class Missing {

@@ -2,11 +2,11 @@ package io.tern.command.subscription;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.tern.command.rpc.Failures;
-import io.tern.command.rpc.Session;
 import io.tern.proto.console.ListSubscriptionFiguresRequest;
 import io.tern.proto.console.SubscriptionFigures;
 import io.tern.proto.sns.Subscription;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.tern.command.testmode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.OutputFormat;
-import io.tern.command.output.Printable;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -1,7 +1,7 @@
 package io.tern.command.testmode;
 
 import io.tern.command.output.Console;
-import io.tern.command.output.Printable;
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

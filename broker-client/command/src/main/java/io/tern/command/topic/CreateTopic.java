@@ -1,12 +1,12 @@
 package io.tern.command.topic;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.Tag;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.tern.command.topic;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.TopicNames;
 import io.tern.command.values.MessageOptions;
 import io.tern.command.values.TypedAttribute;
 import io.tern.proto.sns.MessageAttributeValue;
 import io.tern.proto.sns.PublishRequest;
 import io.tern.proto.sns.PublishResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,18 @@
 package io.tern.command.topic;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
-import io.tern.command.rpc.TopicNames;
 import io.tern.proto.console.GetTopologyRequest;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.Link;
 import io.tern.proto.console.Place;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
+import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

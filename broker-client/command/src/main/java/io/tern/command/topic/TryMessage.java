@@ -1,17 +1,17 @@
 package io.tern.command.topic;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Printable;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.command.rpc.TopicNames;
 import io.tern.command.values.MessageOptions;
 import io.tern.proto.console.FilterVerdict;
 import io.tern.proto.console.TestPublishRequest;
 import io.tern.proto.console.TestPublishResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.Printable;
+import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

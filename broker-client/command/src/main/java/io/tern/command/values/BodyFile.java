@@ -1,6 +1,8 @@
 package io.tern.command.values;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
+import io.tern.support.TextFile;
+import io.tern.support.rpc.RpcLimits;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -19,9 +21,9 @@ public final class BodyFile {
     if (!Files.isRegularFile(file)) {
       throw CommandFailure.refused("there is no file " + file);
     }
-    if (Files.size(file) > CommandLimits.BODY_BYTES) {
+    if (Files.size(file) > RpcLimits.BODY_BYTES) {
       throw CommandFailure.refused(
-          file + " is larger than a message may be, " + CommandLimits.BODY_BYTES + " bytes");
+          file + " is larger than a message may be, " + RpcLimits.BODY_BYTES + " bytes");
     }
     try {
       return TextFile.decode(Files.readAllBytes(file));

@@ -1,5 +1,7 @@
 package io.tern.command.values;
 
+import io.tern.support.rpc.RpcLimits;
+
 /**
  * Every limit of the command; those of the cluster are its own. All packages of the command use it.
  */
@@ -10,41 +12,14 @@ public final class CommandLimits {
   /** Bytes of bodies in one request; the cluster takes no more in one batch. */
   public static final int BATCH_BYTES = 1_000_000;
 
-  /** Bytes of one body; the cluster takes no more. */
-  public static final int BODY_BYTES = 1_048_576;
-
-  /** Bytes of one answer: ten of the largest messages and room for their attributes. */
-  public static final int ANSWER_BYTES = 16 * 1_048_576;
-
   /** Messages that one call of the command sends as copies, or receives. */
   public static final int MESSAGES = 1_000_000;
 
   /** Queues, topics or subscriptions that a list shows when nothing else is asked for. */
   public static final int LISTED_BY_DEFAULT = 1_000;
 
-  /** Queues, topics or subscriptions that a list can show. */
-  public static final int LISTED = 100_000;
-
-  /** Names on one page of a list, as in the API. */
-  public static final int PAGE = 1_000;
-
-  /** Requests on their way at the same time, where one command needs many. */
-  public static final int REQUESTS_IN_FLIGHT = 32;
-
-  /** How long a node may take to accept a connection before the next one is tried as well. */
-  public static final int CONNECT_SECONDS = 5;
-
-  /** The longest wait of one receive, as in the API. */
-  public static final int POLL_SECONDS = 20;
-
   /** Questions in a row about a node that is emptied, without any replica moving. */
   public static final int STILL_QUESTIONS = 60;
-
-  /** Between two questions about long work. */
-  public static final int PROGRESS_MILLIS = 500;
-
-  /** Bytes of a configuration file to import. */
-  public static final int IMPORT_BYTES = 4 * 1_048_576;
 
   /** Endpoints that one command tries. */
   public static final int ENDPOINTS = 64;
@@ -81,11 +56,8 @@ public final class CommandLimits {
   /** Bytes that bench has between send and deletion: they are in its memory too. */
   public static final int BENCH_BYTES_HELD = 32 * 1_048_576;
 
-  /** How long a connection may take to close; the JVM waits as long for one that is open. */
-  public static final long CLOSE_MILLIS = 300;
-
   /** How often a change of keys is asked about before the command gives up: for three minutes. */
-  public static final long KEY_QUESTIONS = 180_000 / PROGRESS_MILLIS;
+  public static final long KEY_QUESTIONS = 180_000 / RpcLimits.PROGRESS_MILLIS;
 
   /** Columns of a command's help. An example that is longer would be broken into two commands. */
   public static final int HELP_COLUMNS = 100;

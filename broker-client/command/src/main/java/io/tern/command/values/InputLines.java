@@ -1,6 +1,6 @@
 package io.tern.command.values;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

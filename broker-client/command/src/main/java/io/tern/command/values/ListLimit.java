@@ -1,6 +1,7 @@
 package io.tern.command.values;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.RpcLimits;
 import picocli.CommandLine;
 
 /** How much a list shows. For every command that lists. */
@@ -21,8 +22,8 @@ public final class ListLimit {
    * @throws CommandFailure when it makes no sense
    */
   public int checked() {
-    if (limit < 1 || limit > CommandLimits.LISTED) {
-      throw CommandFailure.usage("--limit must be from 1 to " + CommandLimits.LISTED);
+    if (limit < 1 || limit > RpcLimits.LISTED) {
+      throw CommandFailure.usage("--limit must be from 1 to " + RpcLimits.LISTED);
     }
     return limit;
   }

@@ -1,6 +1,6 @@
 package io.tern.command.values;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

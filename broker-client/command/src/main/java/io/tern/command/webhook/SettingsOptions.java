@@ -1,10 +1,10 @@
 package io.tern.command.webhook;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
-import io.tern.command.rpc.TopicNames;
 import io.tern.proto.webhooks.WebhookSettings;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
+import io.tern.support.rpc.TopicNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;

@@ -1,12 +1,12 @@
 package io.tern.command.webhook;
 
 import io.tern.command.output.Value;
-import io.tern.command.rpc.QueueNames;
-import io.tern.command.rpc.Session;
 import io.tern.proto.webhooks.DescribeWebhookRequest;
 import io.tern.proto.webhooks.Webhook;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.proto.webhooks.WebhookStats;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

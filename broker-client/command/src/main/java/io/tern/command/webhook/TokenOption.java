@@ -1,8 +1,8 @@
 package io.tern.command.webhook;
 
-import io.tern.command.access.SecretFile;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Value;
+import io.tern.support.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

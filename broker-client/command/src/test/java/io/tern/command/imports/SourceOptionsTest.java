@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
+import io.tern.definitions.ExportedFile;
 import io.tern.recording.RecordingServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,12 +99,8 @@ class SourceOptionsTest {
     on("ListQueueTags", ok("ListQueueTags", "<Tag><Key>k</Key><Value>&lt;v</Value></Tag>"));
     ExportedFile file = read();
 
-    assertThat(Plans.of(file.yaml()).queues())
-        .hasSize(2)
-        .allSatisfy(queue -> {
-          assertThat(queue.attributes()).isEqualTo(Map.of("DelaySeconds", "5"));
-          assertThat(queue.tags()).isEqualTo(Map.of("k", "<v"));
-        });
+    var queue = Map.of("attributes", Map.of("DelaySeconds", "5"), "tags", Map.of("k", "<v"));
+    assertThat(file.document()).containsEntry("queues", Map.of("a", queue, "b", queue));
     assertThat(file.notes())
         .containsExactly("the source does not offer SNS, so there are no topics");
     assertThat(terminal.toString()).contains("50 %  read 1 of 2", "100 %  read 2 of 2");
@@ -112,7 +109,7 @@ class SourceOptionsTest {
   @Test
   void aQueueThatWasDeletedMeanwhileIsNotThere() throws IOException {
     on("GetQueueAttributes", error(400, "AWS.SimpleQueueService.NonExistentQueue"));
-    assertThat(Plans.of(read().yaml()).queues()).isEmpty();
+    assertThat(read().document()).containsEntry("queues", Map.of());
   }
 
   @ParameterizedTest
@@ -136,13 +133,6 @@ class SourceOptionsTest {
   void aListThatRepeatsItselfEnds() {
     on("ListQueues", ok("ListQueues", "<NextToken>t</NextToken>"));
     assertThatThrownBy(this::read).hasMessageContaining("the same page again");
-  }
-
-  @Test
-  void deepNestingIsRefusedAndManyEscapesAreNot() {
-    assertThat(AwsReply.parse("<a>".repeat(5_000) + "</a>".repeat(5_000))).isEmpty();
-    assertThat(AwsReply.parse("{\"a\":" + "[".repeat(900) + "]".repeat(900) + "}")).isEmpty();
-    assertThat(AwsReply.parse("<a>" + "&quot;".repeat(200_000) + "</a>")).isPresent();
   }
 
   /** Only the options are parsed; nothing is called. */

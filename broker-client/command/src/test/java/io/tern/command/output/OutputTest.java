@@ -3,6 +3,7 @@ package io.tern.command.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

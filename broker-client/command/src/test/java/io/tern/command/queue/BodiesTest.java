@@ -3,8 +3,8 @@ package io.tern.command.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.values.CommandLimits;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.RpcLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ class BodiesTest {
 
   @Test
   void aLineLargerThanAnyMessageIsRefusedBeforeItIsRead() {
-    Bodies bodies = lines("x".repeat(CommandLimits.BODY_BYTES + 1));
+    Bodies bodies = lines("x".repeat(RpcLimits.BODY_BYTES + 1));
     assertThatThrownBy(bodies::next).isInstanceOf(CommandFailure.class);
   }
 

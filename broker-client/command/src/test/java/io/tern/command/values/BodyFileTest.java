@@ -3,7 +3,8 @@ package io.tern.command.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.command.output.CommandFailure;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.RpcLimits;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ class BodyFileTest {
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("body.txt is not text in UTF-8");
     assertThatThrownBy(() -> BodyFile.read(folder)).hasMessageContaining("there is no file");
-    assertThatThrownBy(() -> read("x".repeat(CommandLimits.BODY_BYTES + 1), StandardCharsets.UTF_8))
+    assertThatThrownBy(() -> read("x".repeat(RpcLimits.BODY_BYTES + 1), StandardCharsets.UTF_8))
         .hasMessageContaining("larger than a message may be");
   }
 

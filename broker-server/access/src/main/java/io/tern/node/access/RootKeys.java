@@ -1,8 +1,8 @@
 package io.tern.node.access;
 
-import io.tern.command.values.TextFile;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.WallClock;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.tern.node.encryption;
 
-import io.tern.command.values.TextFile;
 import io.tern.node.config.MasterKeyConfig;
 import io.tern.node.config.WallClock;
 import io.tern.proto.keys.StoredKeyring;
 import io.tern.state.limits.AccessLimits;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;

@@ -1,8 +1,8 @@
 package io.tern.node.kubernetes;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
-import io.tern.command.values.TextFile;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
- * The API of Kubernetes, as far as {@link ZoneCommand} and {@link IssuerKeys} need it.
+ * The API of Kubernetes, as far as {@code tern cluster zone} and {@link IssuerKeys} need it.
  *
  * @param url without a path
  * @param account the folder in which Kubernetes puts the token of a pod, and whom to trust
  */
-record ApiServer(URI url, Path account) {
+public record ApiServer(URI url, Path account) {
   private static final int TIMEOUT_MILLIS = 10_000;
 
   /** Far more than the names and labels of a machine. */
@@ -36,7 +36,7 @@ record ApiServer(URI url, Path account) {
    *
    * @throws CommandFailure when Kubernetes refuses
    */
-  Optional<String> zoneOf(String machine) throws IOException {
+  public Optional<String> zoneOf(String machine) throws IOException {
     Matcher label = ZONE.matcher(metadata(machine));
     return label.find() ? Optional.of(label.group(1)) : Optional.empty();
   }

@@ -1,12 +1,12 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,6 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.ProgressBar;
-import io.tern.command.rpc.Session;
 import io.tern.disk.CheckpointManifest;
 import io.tern.node.config.WallClock;
 import io.tern.proto.cluster.BackupCheckpoint;
@@ -16,6 +14,8 @@ import io.tern.proto.cluster.Partition;
 import io.tern.state.PartitionId;
 import io.tern.state.crossing.CrossingMarks;
 import io.tern.state.crossing.Cut;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

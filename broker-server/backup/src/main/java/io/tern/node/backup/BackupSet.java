@@ -1,9 +1,9 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.node.config.RandomIds;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,8 +1,8 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.node.outbound.AwsAccess;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

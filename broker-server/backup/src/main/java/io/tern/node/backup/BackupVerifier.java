@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.ProgressBar;
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentCopies;
@@ -11,6 +10,7 @@ import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.BackupSegment;
 import io.tern.state.Bytes;
+import io.tern.support.CommandFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

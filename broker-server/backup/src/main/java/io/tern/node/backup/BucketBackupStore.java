@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.AwsAccess;
@@ -8,6 +7,7 @@ import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.node.outbound.BucketListing;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

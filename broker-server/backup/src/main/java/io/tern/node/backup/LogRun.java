@@ -1,11 +1,11 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.LogObject;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.LogFeedLimits;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.tern.node.backup;
 
 import com.google.protobuf.TextFormat;
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
-import io.tern.command.values.TextFile;
 import io.tern.proto.cluster.BackupManifest;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;

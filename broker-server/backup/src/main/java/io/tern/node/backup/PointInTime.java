@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.ProgressBar;
 import io.tern.disk.Folders;
 import io.tern.disk.RocksSettings;
@@ -10,6 +9,7 @@ import io.tern.proto.cluster.LogBatch;
 import io.tern.proto.cluster.LogObject;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

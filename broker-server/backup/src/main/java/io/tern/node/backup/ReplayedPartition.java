@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.CommandCodec;
 import io.tern.disk.MessageReader;
@@ -20,6 +19,7 @@ import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.crossing.CausalOrder;
 import io.tern.state.crossing.CrossingMarks;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.Version;
-import io.tern.command.output.CommandFailure;
 import io.tern.disk.CheckpointManifest;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
@@ -15,6 +13,8 @@ import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
+import io.tern.support.Version;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.OutputOption;
 import io.tern.command.output.Value;
@@ -10,6 +9,7 @@ import io.tern.node.config.StoppedFolders;
 import io.tern.node.raft.MachineFactory;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupSegment;
+import io.tern.support.CommandFailure;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

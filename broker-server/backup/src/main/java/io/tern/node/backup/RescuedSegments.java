@@ -1,12 +1,12 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentDamaged;
 import io.tern.disk.SegmentReader;
 import io.tern.node.raft.RestoredReplica;
 import io.tern.proto.cluster.BackupSegment;
 import io.tern.state.PartitionId;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

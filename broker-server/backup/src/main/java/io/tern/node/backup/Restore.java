@@ -1,7 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.output.Exit;
 import io.tern.command.output.ProgressBar;
 import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.RocksBudget;
@@ -19,6 +17,8 @@ import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

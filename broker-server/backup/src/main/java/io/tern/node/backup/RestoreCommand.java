@@ -1,15 +1,15 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
-import io.tern.command.output.Exit;
 import io.tern.command.output.OutputOption;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.encryption.DecryptedKeyring;
 import io.tern.node.raft.MachineFactory;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;

@@ -1,7 +1,6 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
@@ -10,6 +9,7 @@ import io.tern.node.config.WallClock;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.LogReader;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentRows;
 import io.tern.proto.cluster.BackupCheckpoint;
@@ -8,6 +7,7 @@ import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.BackupSegment;
 import io.tern.state.Bytes;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashMap;

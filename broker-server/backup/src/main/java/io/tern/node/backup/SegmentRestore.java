@@ -1,6 +1,5 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.disk.Folders;
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentDamaged;
@@ -8,6 +7,7 @@ import io.tern.disk.SegmentReader;
 import io.tern.disk.SegmentRows;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupSegment;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.tern.node.backup;
 
-import io.tern.command.output.CommandFailure;
 import io.tern.node.config.RandomIds;
 import io.tern.proto.cluster.BackupStatus;
 import io.tern.state.Logic;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;

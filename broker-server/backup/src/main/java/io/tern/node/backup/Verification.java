@@ -1,13 +1,13 @@
 package io.tern.node.backup;
 
 import io.tern.command.output.Answer;
-import io.tern.command.output.CommandFailure;
 import io.tern.command.output.Console;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.BackupSegment;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

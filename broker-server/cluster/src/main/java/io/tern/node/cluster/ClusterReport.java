@@ -1,6 +1,5 @@
 package io.tern.node.cluster;
 
-import io.tern.command.Version;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
@@ -14,6 +13,7 @@ import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.support.Version;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.tern.node.outbound;
 
-import io.tern.command.output.CommandFailure;
-import io.tern.command.rpc.Credentials;
 import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
+import io.tern.support.CommandFailure;
+import io.tern.support.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tern.node.outbound;
 
-import io.tern.command.values.TextFile;
+import io.tern.support.TextFile;
 import io.tern.topics.envelope.Pem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

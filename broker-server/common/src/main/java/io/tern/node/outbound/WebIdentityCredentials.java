@@ -2,11 +2,11 @@ package io.tern.node.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.command.values.TextFile;
 import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.WallClock;
 import io.tern.state.limits.AccessLimits;
+import io.tern.support.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

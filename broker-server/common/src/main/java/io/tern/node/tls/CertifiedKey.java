@@ -12,10 +12,10 @@ import java.util.List;
  *
  * @param chain the key's own certificate first
  */
-record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
+public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
   /** Reads a pair that belongs together and is valid now; see {@link PemFile} for errors. */
-  static CertifiedKey read(PemFile certificate, PemFile keyFile) {
+  public static CertifiedKey read(PemFile certificate, PemFile keyFile) {
     List<X509Certificate> chain = new ArrayList<>(certificate.certificates());
     PrivateKey key = keyFile.key();
     X509Certificate own =
@@ -47,7 +47,7 @@ record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  X509Certificate certificate() {
+  public X509Certificate certificate() {
     return chain.getFirst();
   }
 

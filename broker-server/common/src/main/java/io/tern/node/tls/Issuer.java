@@ -33,8 +33,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
-/** Makes keys and certificates, for {@link CertificatesCommand}. */
-final class Issuer {
+/** Makes keys and certificates, for {@code tern cluster certificates}. */
+public final class Issuer {
   private static final int SERIAL_BITS = 127;
 
   /** The clocks of other machines may be behind. */
@@ -43,12 +43,12 @@ final class Issuer {
   private final SecureRandom random = new SecureRandom();
   private final Instant now;
 
-  Issuer(Instant now) {
+  public Issuer(Instant now) {
     this.now = now;
   }
 
   /** A new authority. Each has a name of its own, so that two can be trusted side by side. */
-  CertifiedKey authority(Duration life) throws GeneralSecurityException, IOException {
+  public CertifiedKey authority(Duration life) throws GeneralSecurityException, IOException {
     KeyPair pair = pair();
     X500Principal name = new X500Principal("CN=Tern authority %08x".formatted(random.nextInt()));
     X509v3CertificateBuilder draft =
@@ -60,7 +60,7 @@ final class Issuer {
   }
 
   /** A certificate for these names and addresses, which ends no later than its authority. */
-  CertifiedKey issue(
+  public CertifiedKey issue(
       CertifiedKey authority, List<String> names, Duration life, KeyPurposeId... purposes)
       throws GeneralSecurityException, IOException {
     KeyPair pair = pair();

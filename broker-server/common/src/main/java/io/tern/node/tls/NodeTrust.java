@@ -16,8 +16,8 @@ import javax.net.ssl.X509TrustManager;
  * Says who is a node, whether it calls or is called: one whose certificate is of the nodes'
  * authority and has the name {@value #NAME}. Its address does not count.
  */
-final class NodeTrust extends X509ExtendedTrustManager {
-  static final String NAME = "tern-node";
+public final class NodeTrust extends X509ExtendedTrustManager {
+  public static final String NAME = "tern-node";
 
   /** What TLS 1.3 calls each exchange of keys; the certificate must then allow signatures. */
   private static final String ANY_EXCHANGE = "UNKNOWN";

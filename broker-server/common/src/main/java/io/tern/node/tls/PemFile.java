@@ -1,7 +1,7 @@
 package io.tern.node.tls;
 
-import io.tern.command.values.TextFile;
 import io.tern.state.limits.ConnectionLimits;
+import io.tern.support.TextFile;
 import io.tern.topics.envelope.Pem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ public record PemFile(String option, Path path) {
     }
   }
 
-  List<X509Certificate> certificates() {
+  public List<X509Certificate> certificates() {
     try {
       List<X509Certificate> found = Pem.certificates(text());
       if (found.isEmpty()) {
@@ -56,7 +56,7 @@ public record PemFile(String option, Path path) {
     return key;
   }
 
-  IllegalArgumentException wrong(String how) {
+  public IllegalArgumentException wrong(String how) {
     return new IllegalArgumentException(this + " " + how);
   }
 

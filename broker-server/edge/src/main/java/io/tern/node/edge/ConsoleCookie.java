@@ -1,6 +1,5 @@
 package io.tern.node.edge;
 
-import io.tern.command.Version;
 import io.tern.node.access.ConsoleSessions;
 import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
@@ -13,6 +12,7 @@ import io.tern.protocols.TernException;
 import io.tern.protocols.policy.Principal;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
+import io.tern.support.Version;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,8 +1,0 @@
-package io.tern.command;
-
-/** Which Tern this is, for the command's --version and for clients that ask. */
-public final class Version {
-  public static final String NUMBER = "0.1.0";
-
-  private Version() {}
-}

@@ -1,0 +1,125 @@
+package io.tern.definitions;
+
+import io.tern.proto.sns.GetSubscriptionAttributesRequest;
+import io.tern.proto.sns.GetTopicAttributesRequest;
+import io.tern.proto.sns.SetSubscriptionAttributesRequest;
+import io.tern.proto.sns.SetTopicAttributesRequest;
+import io.tern.proto.sqs.GetQueueAttributesRequest;
+import io.tern.proto.sqs.SetQueueAttributesRequest;
+import io.tern.support.rpc.Session;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Gives what exists the attributes that a file names, and leaves all others. Each method says
+ * whether something was different. For {@link Importing}.
+ */
+final class Adjusting {
+  private final Session session;
+  private final boolean dryRun;
+
+  Adjusting(Session session, boolean dryRun) {
+    this.session = session;
+    this.dryRun = dryRun;
+  }
+
+  boolean queue(String url, Map<String, String> wanted) {
+    // Not all attributes: the message counts among them would need the queue's partition.
+    GetQueueAttributesRequest question =
+        GetQueueAttributesRequest.newBuilder()
+            .setQueueUrl(url)
+            .addAllAttributeNames(wanted.keySet())
+            .build();
+    Map<String, String> other =
+        different(wanted, session.sqs().getQueueAttributes(question).getAttributesMap());
+    if (!other.isEmpty() && !dryRun) {
+      var _ =
+          session
+              .sqs()
+              .setQueueAttributes(
+                  SetQueueAttributesRequest.newBuilder()
+                      .setQueueUrl(url)
+                      .putAllAttributes(other)
+                      .build());
+    }
+    return !other.isEmpty();
+  }
+
+  boolean topic(String arn, Map<String, String> wanted) {
+    GetTopicAttributesRequest question =
+        GetTopicAttributesRequest.newBuilder().setTopicArn(arn).build();
+    Map<String, String> other =
+        different(wanted, session.sns().getTopicAttributes(question).getAttributesMap());
+    if (!dryRun) {
+      other.forEach((name, value) -> {
+        var _ =
+            session
+                .sns()
+                .setTopicAttributes(
+                    SetTopicAttributesRequest.newBuilder()
+                        .setTopicArn(arn)
+                        .setAttributeName(name)
+                        .setAttributeValue(value)
+                        .build());
+      });
+    }
+    return !other.isEmpty();
+  }
+
+  boolean subscription(String arn, Map<String, String> wanted) {
+    GetSubscriptionAttributesRequest question =
+        GetSubscriptionAttributesRequest.newBuilder().setSubscriptionArn(arn).build();
+    Map<String, String> other =
+        different(wanted, session.sns().getSubscriptionAttributes(question).getAttributesMap());
+    if (!dryRun) {
+      other.forEach((name, value) -> {
+        var _ =
+            session
+                .sns()
+                .setSubscriptionAttributes(
+                    SetSubscriptionAttributesRequest.newBuilder()
+                        .setSubscriptionArn(arn)
+                        .setAttributeName(name)
+                        .setAttributeValue(value)
+                        .build());
+      });
+    }
+    return !other.isEmpty();
+  }
+
+  private static Map<String, String> different(
+      Map<String, String> wanted, Map<String, String> present) {
+    Map<String, String> different = new LinkedHashMap<>(wanted);
+    different
+        .entrySet()
+        .removeIf(each -> isSame(each.getKey(), each.getValue(), present.get(each.getKey())));
+    return different;
+  }
+
+  /** Policies come back with other spaces than they were given. */
+  private static boolean isSame(String name, String wanted, @Nullable String present) {
+    return wanted.equals(present)
+        || (present != null
+            && wanted.startsWith("{")
+            && present.startsWith("{")
+            && json(name, wanted).equals(json(name, present)));
+  }
+
+  /**
+   * Read as YAML, of which JSON is a part; the text itself when it is neither. The cluster may put
+   * a number in quotes, which changes the meaning only in a filter policy.
+   */
+  private static Object json(String name, String text) {
+    try {
+      return name.equals("FilterPolicy")
+          ? new Load(YamlDocument.settingsFor(text)).loadFromString(text)
+          : Objects.requireNonNull(YamlDocument.read(text));
+    } catch (YamlEngineException | IllegalArgumentException noJson) {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.tern.definitions;
+
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.sns.GetSubscriptionAttributesRequest;
+import io.tern.proto.sns.GetTopicAttributesRequest;
+import io.tern.proto.sns.ListTagsForResourceRequest;
+import io.tern.proto.sqs.ListQueueTagsRequest;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
+import io.tern.support.rpc.TopicNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The queues and topics of the cluster that the command is connected to. */
+public final class ClusterInventory implements Inventory {
+  private final Session session;
+
+  public ClusterInventory(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public List<String> queueUrls() {
+    return QueueNames.urls(session, "", RpcLimits.LISTED);
+  }
+
+  @Override
+  public Optional<List<String>> topicArns() {
+    return Optional.of(TopicNames.arns(session, "", RpcLimits.LISTED));
+  }
+
+  @Override
+  public Optional<Resource> queue(String url) {
+    ListQueueTagsRequest tags = ListQueueTagsRequest.newBuilder().setQueueUrl(url).build();
+    return unlessDeleted(() ->
+        new Resource(
+            QueueNames.attributes(session, url), session.sqs().listQueueTags(tags).getTagsMap()));
+  }
+
+  @Override
+  public Optional<Topic> topic(String arn) {
+    return unlessDeleted(() -> {
+      Map<String, String> attributes =
+          session
+              .sns()
+              .getTopicAttributes(GetTopicAttributesRequest.newBuilder().setTopicArn(arn).build())
+              .getAttributesMap();
+      Map<String, String> tags = new HashMap<>();
+      session
+          .sns()
+          .listTagsForResource(ListTagsForResourceRequest.newBuilder().setResourceArn(arn).build())
+          .getTagsList()
+          .forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
+      List<Subscription> subscriptions =
+          TopicNames.subscriptionsOf(session, arn, RpcLimits.LISTED).stream()
+              .map(each ->
+                  new Subscription(
+                      each.getSubscriptionArn(),
+                      each.getOwner(),
+                      each.getProtocol(),
+                      each.getEndpoint()))
+              .toList();
+      return new Topic(new Resource(attributes, tags), subscriptions);
+    });
+  }
+
+  @Override
+  public Optional<Map<String, String>> subscription(String arn) {
+    GetSubscriptionAttributesRequest request =
+        GetSubscriptionAttributesRequest.newBuilder().setSubscriptionArn(arn).build();
+    return unlessDeleted(() -> session.sns().getSubscriptionAttributes(request).getAttributesMap());
+  }
+
+  private static <T> Optional<T> unlessDeleted(Supplier<T> calls) {
+    try {
+      return Optional.of(calls.get());
+    } catch (StatusRuntimeException refusal) {
+      if (Failures.isMissing(refusal)) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+}

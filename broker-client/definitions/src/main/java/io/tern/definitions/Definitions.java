@@ -1,0 +1,59 @@
+package io.tern.definitions;
+
+import io.grpc.Channel;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** A definitions file that has been read and checked. A node applies it to itself. */
+public final class Definitions {
+  private final Path file;
+  private final Plan plan;
+
+  private Definitions(Path file, Plan plan) {
+    this.file = file;
+    this.plan = plan;
+  }
+
+  /**
+   * Reads a file in any format of {@code tern import}.
+   *
+   * @throws CommandFailure with the line and the cause
+   */
+  public static Definitions read(Path file, ReadOptions options, Account account)
+      throws IOException {
+    return new Definitions(file, ConfigurationFile.read(file, options).plan(() -> account));
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  /** What the file has and Tern leaves out, a sentence each. */
+  public List<String> notes() {
+    return plan.notes();
+  }
+
+  /** How many resources of each kind the file defines, as fields of a log line. */
+  public String counts() {
+    return "queues=%d topics=%d subscriptions=%d streams=%d"
+        .formatted(
+            plan.queues().size(),
+            plan.topics().size(),
+            plan.subscriptions().size(),
+            plan.streams().size());
+  }
+
+  /**
+   * Does what {@code tern import} does, and blocks until then. It may be repeated.
+   *
+   * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
+   */
+  public void apply(Channel node, BooleanSupplier isClosed) {
+    plan.requireDenies(isClosed);
+    var _ = new Importing(Session.inProcess(node), plan, false, (_, _, _) -> {}).run();
+  }
+}

@@ -1,0 +1,142 @@
+package io.tern.definitions;
+
+import io.tern.definitions.Inventory.Resource;
+import io.tern.definitions.Inventory.Subscription;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.RpcLimits;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/**
+ * Reads the queues and topics of an {@link Inventory} whose names have a prefix, and the queues
+ * that they refer to. For {@code tern export} and {@code tern import --from}.
+ */
+public final class Export {
+  private final Inventory inventory;
+  private final Concurrently reading;
+  private final SortedMap<String, Resource> queues = new TreeMap<>();
+  private final SortedMap<String, Inventory.Topic> topics = new TreeMap<>();
+
+  /** The attributes of subscriptions, by ARN. */
+  private final Map<String, Map<String, String>> subscriptions = new HashMap<>();
+
+  private Export(Inventory inventory, Progress progress) {
+    this.inventory = inventory;
+    this.reading = new Concurrently(ImportLimits.CONCURRENT_READS, progress, "read");
+  }
+
+  public static ExportedFile read(Inventory inventory, String prefix, Progress progress) {
+    try {
+      return new Export(inventory, progress).read(prefix);
+    } finally {
+      progress.end();
+    }
+  }
+
+  private ExportedFile read(String prefix) {
+    Map<String, String> queueUrls = byName(inventory.queueUrls());
+    Optional<List<String>> listed = inventory.topicArns();
+    Map<String, String> topicArns = byName(listed.orElse(List.of()));
+    topicArns.keySet().removeIf(name -> !name.startsWith(prefix));
+    Set<String> wanted = new TreeSet<>(queueUrls.keySet());
+    wanted.removeIf(name -> !name.startsWith(prefix));
+    reading.expect(topicArns.size() + wanted.size());
+    topics.putAll(
+        each(topicArns.keySet(), name -> inventory.topic(topicArns.getOrDefault(name, ""))));
+    List<String> referred = readSubscriptions();
+
+    Set<String> asked = new HashSet<>(wanted);
+    do {
+      for (String arn : referred) {
+        String name = QueueNames.of(arn);
+        if (queueUrls.containsKey(name) && asked.add(name)) {
+          wanted.add(name);
+          reading.expect(1);
+        }
+      }
+      Map<String, Resource> read =
+          each(wanted, name -> inventory.queue(queueUrls.getOrDefault(name, "")));
+      queues.putAll(read);
+      wanted.clear();
+      referred = deadLetterArns(read.values().stream().map(Resource::attributes).toList());
+    } while (!referred.isEmpty());
+
+    ExportedFile file = new ExportedFile(queues, topics, subscriptions);
+    if (listed.isEmpty()) {
+      file.note("the source does not offer SNS, so there are no topics");
+    }
+    return file;
+  }
+
+  /** Returns the ARNs of the queues that the subscriptions refer to. */
+  private List<String> readSubscriptions() {
+    List<String> arns = new ArrayList<>();
+    List<String> referred = new ArrayList<>();
+    for (Inventory.Topic topic : topics.values()) {
+      for (Subscription each : topic.subscriptions()) {
+        if (ExportedFile.obstacle(each).isEmpty()) {
+          arns.add(each.arn());
+          if (each.protocol().equals("sqs")) {
+            referred.add(each.endpoint());
+          }
+        }
+      }
+    }
+    requireFew(arns.size());
+    reading.expect(arns.size());
+    subscriptions.putAll(each(arns, inventory::subscription));
+    referred.addAll(deadLetterArns(subscriptions.values()));
+    return referred;
+  }
+
+  private static List<String> deadLetterArns(Collection<Map<String, String>> attributes) {
+    return attributes.stream()
+        .map(each -> ExportedFile.redrive(each, ExportedFile.TARGET))
+        .filter(arn -> !arn.isEmpty())
+        .toList();
+  }
+
+  private static Map<String, String> byName(List<String> urlsOrArns) {
+    requireFew(urlsOrArns.size());
+    Map<String, String> byName = new TreeMap<>();
+    urlsOrArns.forEach(each -> byName.put(QueueNames.of(each), each));
+    return byName;
+  }
+
+  private static void requireFew(int count) {
+    if (count > RpcLimits.LISTED) {
+      throw CommandFailure.refused(
+          "the source has more than " + RpcLimits.LISTED + " queues, topics or subscriptions");
+    }
+  }
+
+  /** What was deleted meanwhile has no entry. */
+  private <T> Map<String, T> each(Collection<String> keys, Function<String, Optional<T>> read) {
+    List<String> ordered = List.copyOf(keys);
+    List<Future<Optional<T>>> results = reading.run(ordered, read);
+    Map<String, T> found = new HashMap<>();
+    for (int i = 0; i < results.size(); i++) {
+      String key = ordered.get(i);
+      Future<Optional<T>> result = results.get(i);
+      if (result.state() == Future.State.FAILED) {
+        throw result.exceptionNow() instanceof RuntimeException failure
+            ? failure
+            : new IllegalStateException(result.exceptionNow());
+      }
+      result.resultNow().ifPresent(value -> found.put(key, value));
+    }
+    return found;
+  }
+}

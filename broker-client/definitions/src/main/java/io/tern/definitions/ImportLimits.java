@@ -1,0 +1,38 @@
+package io.tern.definitions;
+
+/** The limits of reading and applying a definitions file. */
+public final class ImportLimits {
+  /** Bytes of a file. */
+  public static final int FILE_BYTES = 4 * 1_048_576;
+
+  /** Levels of nesting in a document, and in the evaluation of a template. */
+  static final int DEPTH = 200;
+
+  /** Characters of a document after its aliases, substitutions or functions are expanded. */
+  static final long EXPANDED_CHARACTERS = 64L * 1_048_576;
+
+  /** What each value counts toward that, beside its text. */
+  static final int VALUE_CHARACTERS = 64;
+
+  /** Resources that are created at the same time. */
+  static final int CONCURRENT_STEPS = 64;
+
+  /** Resources that are read from a source at the same time. AWS throttles SNS at low rates. */
+  static final int CONCURRENT_READS = 8;
+
+  /** Tries of one request that a source throttles, or fails with a server error. */
+  static final int ATTEMPTS = 12;
+
+  /** Tries of one request that gets no answer. */
+  static final int UNANSWERED_ATTEMPTS = 3;
+
+  /** The pause before the second try. It doubles with each further one, up to the longest. */
+  static final long FIRST_PAUSE_MILLIS = 100;
+
+  static final long LONGEST_PAUSE_MILLIS = 5_000;
+
+  /** Requests for one list of a source. It ends a list whose pages go on for ever. */
+  static final int LIST_REQUESTS = 50_000;
+
+  private ImportLimits() {}
+}

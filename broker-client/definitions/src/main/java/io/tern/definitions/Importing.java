@@ -1,0 +1,343 @@
+package io.tern.definitions;
+
+import io.grpc.StatusRuntimeException;
+import io.tern.definitions.resources.DeliveryStreamSetup;
+import io.tern.definitions.resources.MappingSetup;
+import io.tern.definitions.resources.RedrivePolicy;
+import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.resources.StreamSetup;
+import io.tern.proto.firehose.DeliveryStreamDescription;
+import io.tern.proto.sns.CreateTopicRequest;
+import io.tern.proto.sns.SubscribeRequest;
+import io.tern.proto.sqs.CreateQueueRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
+import io.tern.support.rpc.TopicNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Carries a {@link Plan} out on a cluster, or says what that would do. For the command and the
+ * node.
+ */
+public final class Importing {
+  /** The order of the results. */
+  private static final List<String> KINDS =
+      List.of("queue", "topic", "subscription", "stream", "delivery stream", "mapping", "webhook");
+
+  /** What became of one thing of the plan. */
+  public enum Outcome {
+    CREATED,
+    EXISTS,
+    CHANGED,
+    WOULD_CREATE,
+    WOULD_CHANGE;
+
+    public String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  /** One resource, and what became of it. */
+  public record Step(String kind, String name, Outcome outcome) {}
+
+  /** The calls for one resource. */
+  private record Task(String title, Supplier<Step> calls) {}
+
+  private final Session session;
+  private final Plan plan;
+  private final boolean dryRun;
+  private final Adjusting adjusting;
+  private final Concurrently concurrently;
+  private final List<Step> steps = new ArrayList<>();
+
+  /** The queues and topics that are known to exist, by name. */
+  private final Map<String, String> queueUrls = new ConcurrentHashMap<>();
+
+  private final Map<String, String> topicArns = new ConcurrentHashMap<>();
+
+  /** The ARNs of existing subscriptions, by topic, protocol and endpoint. */
+  private final Map<List<String>, String> subscriptionArns = new ConcurrentHashMap<>();
+
+  public Importing(Session session, Plan plan, boolean dryRun, Progress progress) {
+    this.session = session;
+    this.plan = plan;
+    this.dryRun = dryRun;
+    this.adjusting = new Adjusting(session, dryRun);
+    this.concurrently =
+        new Concurrently(ImportLimits.CONCURRENT_STEPS, progress, dryRun ? "compared" : "imported");
+  }
+
+  /**
+   * Creates what is missing, in stages: each resource after those that it refers to.
+   *
+   * @throws CommandFailure before anything is created, if a resource that others need is nowhere
+   */
+  public List<Step> run() {
+    findOutside();
+    concurrently.expect(plan.size());
+    List<List<Plan.Queue>> queues = plan.queuesInStages();
+    int subscribing = plan.stageOfSubscriptions(queues);
+    for (int stage = 0; stage < Math.max(queues.size(), subscribing + 1); stage++) {
+      List<Task> tasks = new ArrayList<>();
+      if (stage < queues.size()) {
+        queues.get(stage).forEach(each -> tasks.add(new Task(each.title(), () -> queue(each))));
+      }
+      if (stage == 0) {
+        plan.topics().forEach(each -> tasks.add(new Task(each.title(), () -> topic(each))));
+        plan.streams().forEach(each -> tasks.add(new Task(Plan.title(each), () -> stream(each))));
+      }
+      if (stage == subscribing) {
+        runTogether(
+            plan.deliveryStreams().stream()
+                .map(each -> new Task(each.title(), () -> deliveryStream(each)))
+                .toList());
+        plan.subscriptions()
+            .forEach(each -> tasks.add(new Task(each.title(), () -> subscription(each))));
+      }
+      runTogether(tasks);
+    }
+    runTogether(
+        plan.mappings().stream().map(each -> new Task(each.title(), () -> mapping(each))).toList());
+    runTogether(
+        plan.webhooks().stream().map(each -> new Task(each.title(), () -> webhook(each))).toList());
+    steps.sort(Comparator.comparingInt(step -> KINDS.indexOf(step.kind())));
+    return steps;
+  }
+
+  /** Looks up the queues and topics that the file refers to and does not define. */
+  private void findOutside() {
+    Set<String> queues = new HashSet<>(plan.queues().stream().map(Plan.Queue::name).toList());
+    Set<String> topics = new HashSet<>(plan.topics().stream().map(Plan.Topic::name).toList());
+    for (Plan.Queue queue : plan.queues()) {
+      String target = queue.deadLetters().map(Plan.DeadLetters::queue).orElse(queue.name());
+      if (queues.add(target) && findQueue(target).isEmpty()) {
+        throw nowhere(Plan.Queue.redriveTitle(queue.name()), "dead-letter queue", target);
+      }
+    }
+    record User(String title, String queue, String topic) {}
+    List<User> users = new ArrayList<>();
+    plan.subscriptions().forEach(it -> users.add(new User(it.title(), it.queue(), it.topic())));
+    plan.webhooks().forEach(it -> users.add(new User(it.title(), it.queue(), it.topic())));
+    for (User each : users) {
+      if (!each.queue().isEmpty()
+          && queues.add(each.queue())
+          && findQueue(each.queue()).isEmpty()) {
+        throw nowhere(each.title(), "queue", each.queue());
+      }
+      if (!each.topic().isEmpty()
+          && topics.add(each.topic())
+          && findTopic(each.topic()).isEmpty()) {
+        throw nowhere(each.title(), "topic", each.topic());
+      }
+    }
+  }
+
+  private CommandFailure nowhere(String user, String kind, String name) {
+    return CommandFailure.refused(
+        "%s%s \"%s\" is neither in the file nor in the cluster"
+            .formatted(plan.at(user), kind, name));
+  }
+
+  /** A refusal names the resource, and says how many others are there already. */
+  private void runTogether(List<Task> tasks) {
+    List<Future<Step>> begun = concurrently.run(tasks, task -> task.calls().get());
+    begun.stream()
+        .filter(each -> each.state() == Future.State.SUCCESS)
+        .forEach(each -> steps.add(each.resultNow()));
+    for (int i = 0; i < begun.size(); i++) {
+      if (begun.get(i).state() == Future.State.FAILED) {
+        throw failure(tasks.get(i).title(), begun.get(i).exceptionNow());
+      }
+    }
+  }
+
+  private RuntimeException failure(String title, Throwable cause) {
+    long created = steps.stream().filter(step -> step.outcome() == Outcome.CREATED).count();
+    String others = created == 0 ? "" : ", after " + created + " others were created";
+    return switch (cause) {
+      case StatusRuntimeException refusal -> Failures.at(plan.at(title) + title + others, refusal);
+      case RuntimeException other -> other;
+      default -> new IllegalStateException(cause);
+    };
+  }
+
+  private Optional<String> findQueue(String name) {
+    Optional<String> url = QueueNames.find(session, name);
+    url.ifPresent(found -> queueUrls.put(name, found));
+    return url;
+  }
+
+  /** Empty for a queue that a dry run would create. */
+  private Optional<String> queueArn(String name) {
+    return queueUrls.containsKey(name)
+        ? Optional.of(QueueNames.arn(session, name))
+        : Optional.empty();
+  }
+
+  private Step queue(Plan.Queue queue) {
+    Map<String, String> attributes = new LinkedHashMap<>(queue.attributes());
+    queue
+        .deadLetters()
+        .flatMap(letters ->
+            queueArn(letters.queue()).map(arn -> RedrivePolicy.text(arn, letters.maxReceives())))
+        .ifPresent(policy -> attributes.put(Attributes.REDRIVE_POLICY, policy));
+    Optional<String> url = findQueue(queue.name());
+    if (url.isEmpty() && !dryRun) {
+      CreateQueueRequest request =
+          CreateQueueRequest.newBuilder()
+              .setQueueName(queue.name())
+              .putAllAttributes(attributes)
+              .putAllTags(queue.tags())
+              .build();
+      queueUrls.put(queue.name(), session.sqs().createQueue(request).getQueueUrl());
+    }
+    return step("queue", queue.name(), url, there -> adjusting.queue(there, attributes));
+  }
+
+  private Optional<String> findTopic(String name) {
+    Optional<String> arn = TopicNames.find(session, name);
+    if (arn.isPresent()) {
+      topicArns.put(name, arn.get());
+      for (var each : TopicNames.subscriptionsOf(session, arn.get(), RpcLimits.LISTED)) {
+        subscriptionArns.put(
+            List.of(name, each.getProtocol(), each.getEndpoint()), each.getSubscriptionArn());
+      }
+    }
+    return arn;
+  }
+
+  private Step topic(Plan.Topic topic) {
+    Optional<String> arn = findTopic(topic.name());
+    if (arn.isEmpty() && !dryRun) {
+      CreateTopicRequest.Builder request =
+          CreateTopicRequest.newBuilder()
+              .setName(topic.name())
+              .putAllAttributes(topic.attributes());
+      if (topic.name().endsWith(Plan.FIFO)) {
+        request.putAttributes("FifoTopic", "true");
+      }
+      topic.tags().forEach((key, value) -> request.addTagsBuilder().setKey(key).setValue(value));
+      topicArns.put(topic.name(), session.sns().createTopic(request.build()).getTopicArn());
+    }
+    return step("topic", topic.name(), arn, there -> adjusting.topic(there, topic.attributes()));
+  }
+
+  private Step subscription(Plan.Subscription subscription) {
+    String endpoint =
+        queueArn(subscription.queue())
+            .or(() -> deliveryStreamArn(subscription))
+            .orElse(subscription.endpoint());
+    Optional<String> arn =
+        Optional.ofNullable(
+            subscriptionArns.get(List.of(subscription.topic(), subscription.protocol(), endpoint)));
+    if (arn.isEmpty() && !dryRun) {
+      var _ =
+          session
+              .sns()
+              .subscribe(
+                  SubscribeRequest.newBuilder()
+                      .setTopicArn(Objects.requireNonNull(topicArns.get(subscription.topic())))
+                      .setProtocol(subscription.protocol())
+                      .setEndpoint(endpoint)
+                      .putAllAttributes(subscription.attributes())
+                      .build());
+    }
+    return step(
+        "subscription",
+        subscription.topic() + " -> " + subscription.target(),
+        arn,
+        // One that waits for its confirmation is listed without an ARN.
+        there ->
+            there.startsWith("arn:") && adjusting.subscription(there, subscription.attributes()));
+  }
+
+  private Step stream(StreamSettings stream) {
+    StreamSetup setup = new StreamSetup(session, stream);
+    Optional<String> arn = setup.find();
+    if (arn.isEmpty() && !dryRun) {
+      setup.create();
+    }
+    return step(
+        "stream",
+        stream.name(),
+        arn,
+        _ -> !(dryRun ? setup.differences() : setup.update()).isEmpty());
+  }
+
+  private Step deliveryStream(DeliveryStreamSetup setup) {
+    Optional<DeliveryStreamDescription> present = DeliveryStreamSetup.find(session, setup.name());
+    if (present.isEmpty() && !dryRun) {
+      var _ = setup.create(session);
+    }
+    return step(
+        "delivery stream",
+        setup.name(),
+        present.map(DeliveryStreamDescription::getDeliveryStreamArn),
+        _ -> setup.update(session, present.orElseThrow(), dryRun));
+  }
+
+  /** Our own file names a delivery stream, and the others give its ARN. */
+  private Optional<String> deliveryStreamArn(Plan.Subscription subscription) {
+    if (!subscription.protocol().equals("firehose") || subscription.endpoint().startsWith("arn:")) {
+      return Optional.empty();
+    }
+    Optional<String> arn =
+        DeliveryStreamSetup.find(session, subscription.endpoint())
+            .map(DeliveryStreamDescription::getDeliveryStreamArn);
+    if (arn.isEmpty() && !dryRun) {
+      throw nowhere(subscription.title(), "delivery stream", subscription.endpoint());
+    }
+    return arn;
+  }
+
+  private Step mapping(MappingSetup mapping) {
+    return step(
+        "mapping",
+        mapping.name(),
+        mapping.ensure(session, dryRun),
+        uuid -> mapping.adjust(session, uuid, dryRun));
+  }
+
+  private Step webhook(WebhookPlan webhook) {
+    // Empty if a dry run would create the target.
+    String target = queueArn(webhook.queue()).orElse(topicArns.getOrDefault(webhook.topic(), ""));
+    Optional<String> arn = webhook.find(session);
+    if (arn.isEmpty() && !dryRun) {
+      webhook.create(session, target);
+    }
+    return step(
+        "webhook",
+        webhook.name(),
+        arn,
+        _ -> target.isEmpty() || webhook.update(session, target, dryRun));
+  }
+
+  /** What exists is changed here, if the file is one that may. */
+  private Step step(String kind, String name, Optional<String> there, Predicate<String> change) {
+    Outcome outcome;
+    if (there.isEmpty()) {
+      outcome = dryRun ? Outcome.WOULD_CREATE : Outcome.CREATED;
+    } else if (plan.changesWhatExists() && change.test(there.get())) {
+      outcome = dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED;
+    } else {
+      outcome = Outcome.EXISTS;
+    }
+    return new Step(kind, name, outcome);
+  }
+}

@@ -1,0 +1,32 @@
+package io.tern.definitions;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The queues and topics of a server, as it describes them. {@link Export} reads it from several
+ * threads. A result is empty if the resource was deleted meanwhile.
+ */
+public interface Inventory {
+  /** The attributes and tags of a queue or topic. */
+  record Resource(Map<String, String> attributes, Map<String, String> tags) {}
+
+  /**
+   * @param arn a word such as PendingConfirmation if the subscription is not active
+   */
+  record Subscription(String arn, String owner, String protocol, String endpoint) {}
+
+  record Topic(Resource resource, List<Subscription> subscriptions) {}
+
+  List<String> queueUrls();
+
+  /** Empty if the server does not have SNS. */
+  Optional<List<String>> topicArns();
+
+  Optional<Resource> queue(String url);
+
+  Optional<Topic> topic(String arn);
+
+  Optional<Map<String, String>> subscription(String arn);
+}

@@ -1,0 +1,138 @@
+package io.tern.definitions;
+
+import io.tern.definitions.resources.DeliveryStreamSetup;
+import io.tern.definitions.resources.MappingSetup;
+import io.tern.definitions.resources.StreamSettings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects a {@link Plan}, and the line of each of its parts. For the readers of all formats. */
+final class PlanDraft {
+  private final List<Plan.Queue> queues = new ArrayList<>();
+  private final List<Plan.Topic> topics = new ArrayList<>();
+  private final List<Plan.Subscription> subscriptions = new ArrayList<>();
+  private final List<StreamSettings> streams = new ArrayList<>();
+  private final List<DeliveryStreamSetup> deliveryStreams = new ArrayList<>();
+  private final List<MappingSetup> mappings = new ArrayList<>();
+  private final List<WebhookPlan> webhooks = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> lostDenies = new ArrayList<>();
+  private final Map<String, String> places = new HashMap<>();
+
+  /** Adds a queue; its name decides whether it is a FIFO queue unless an attribute does. */
+  void queue(
+      Element at,
+      String name,
+      Map<String, Element> attributes,
+      Optional<Plan.DeadLetters> deadLetters,
+      Map<String, String> tags) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    if (name.endsWith(Plan.FIFO)) {
+      texts.put("FifoQueue", "true");
+    }
+    texts.putAll(texts(attributes));
+    Plan.Queue queue = new Plan.Queue(name, texts, deadLetters, tags);
+    queues.add(queue);
+    places.put(queue.title(), at.place());
+    attributes.forEach((key, value) -> places.put(key + " of " + queue.title(), value.place()));
+  }
+
+  /** The dead-letter queue of the queue of that name. */
+  Plan.DeadLetters deadLetters(String source, String target, Element maxReceives) {
+    places.put(Plan.Queue.redriveTitle(source), maxReceives.place());
+    return new Plan.DeadLetters(target, maxReceives.number());
+  }
+
+  void topic(Element at, String name, Map<String, Element> attributes, Map<String, String> tags) {
+    Plan.Topic topic = new Plan.Topic(name, texts(attributes), tags);
+    topics.add(topic);
+    places.put(topic.title(), at.place());
+  }
+
+  /**
+   * @param target the name of a queue if the protocol is sqs, or else the endpoint
+   */
+  void subscription(
+      Element at, String topic, String protocol, String target, Map<String, Element> attributes) {
+    boolean isQueue = protocol.equals("sqs");
+    add(
+        at,
+        new Plan.Subscription(
+            topic, isQueue ? target : "", protocol, isQueue ? "" : target, texts(attributes)));
+  }
+
+  /** Adds a subscription whose endpoint is taken as it is, even the ARN of a queue. */
+  void endpoint(
+      Element at, String topic, String protocol, String endpoint, Map<String, Element> attributes) {
+    add(at, new Plan.Subscription(topic, "", protocol, endpoint, texts(attributes)));
+  }
+
+  private void add(Element at, Plan.Subscription subscription) {
+    subscriptions.add(subscription);
+    places.put(subscription.title(), at.place());
+    if (subscription.protocol().startsWith("email")) {
+      note(
+          subscription.target()
+              + " gets nothing before it has confirmed the email that it is sent");
+    } else if (subscription.protocol().startsWith("http")) {
+      note(
+          subscription.target()
+              + " gets nothing before it has visited the SubscribeURL that it is sent; nodes reach"
+              + " private addresses only with --delivery-allow");
+    }
+  }
+
+  void stream(Element at, StreamSettings stream) {
+    streams.add(stream);
+    places.put(Plan.title(stream), at.place());
+  }
+
+  void deliveryStream(Element at, DeliveryStreamSetup stream) {
+    deliveryStreams.add(stream);
+    places.put(stream.title(), at.place());
+  }
+
+  void mapping(Element at, MappingSetup mapping) {
+    mappings.add(mapping);
+    places.put(mapping.title(), at.place());
+  }
+
+  void webhook(Element at, WebhookPlan webhook) {
+    webhooks.add(webhook);
+    places.put(webhook.title(), at.place());
+  }
+
+  void note(String sentence) {
+    notes.add(sentence);
+  }
+
+  void lostDeny(String sentence) {
+    lostDenies.add(sentence);
+    note(sentence);
+  }
+
+  Plan plan(String format) {
+    return new Plan(
+        format,
+        queues,
+        topics,
+        subscriptions,
+        streams,
+        deliveryStreams,
+        mappings,
+        webhooks,
+        notes,
+        lostDenies,
+        places);
+  }
+
+  private static Map<String, String> texts(Map<String, Element> attributes) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    attributes.forEach((name, value) -> texts.put(name, Attributes.text(name, value)));
+    return texts;
+  }
+}

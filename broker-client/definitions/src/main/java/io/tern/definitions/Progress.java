@@ -1,0 +1,10 @@
+package io.tern.definitions;
+
+/** Is told how far an import or an export has come. */
+@FunctionalInterface
+public interface Progress {
+  void show(String verb, long done, long total);
+
+  /** Nothing more will be shown. */
+  default void end() {}
+}

@@ -1,0 +1,167 @@
+package io.tern.definitions.resources;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.firehose.CreateDeliveryStreamRequest;
+import io.tern.proto.firehose.DeliveryStreamDescription;
+import io.tern.proto.firehose.DescribeDeliveryStreamRequest;
+import io.tern.proto.firehose.DestinationDescription;
+import io.tern.proto.firehose.ListTagsForDeliveryStreamRequest;
+import io.tern.proto.firehose.ProcessorParameter;
+import io.tern.proto.firehose.Tag;
+import io.tern.proto.firehose.TagDeliveryStreamRequest;
+import io.tern.proto.firehose.UpdateDestinationRequest;
+import io.tern.proto.kinesis.DescribeStreamSummaryRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Creates a delivery stream, or gives an existing one its destination and tags. For the commands
+ * and for imports.
+ *
+ * @param source the name of the Kinesis stream that it reads; empty for direct put
+ */
+public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String source) {
+  /** The API requires roles, and Tern does not assume them. */
+  public static final String ANY_ROLE = "arn:aws:iam::000000000000:role/unused";
+
+  public String name() {
+    return request.getDeliveryStreamName();
+  }
+
+  public String title() {
+    return "delivery stream \"" + name() + "\"";
+  }
+
+  /** Empty if there is no such delivery stream. */
+  public static Optional<DeliveryStreamDescription> find(Session session, String name) {
+    try {
+      return Optional.of(
+          session
+              .firehose()
+              .describeDeliveryStream(
+                  DescribeDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name).build())
+              .getDeliveryStreamDescription());
+    } catch (StatusRuntimeException refusal) {
+      if (Failures.isMissing(refusal)) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+
+  /** Creates it, and returns its ARN. */
+  public String create(Session session) {
+    CreateDeliveryStreamRequest.Builder create = request.toBuilder();
+    if (!source.isEmpty()) {
+      String arn =
+          session
+              .kinesis()
+              .describeStreamSummary(
+                  DescribeStreamSummaryRequest.newBuilder().setStreamName(source).build())
+              .getStreamDescriptionSummary()
+              .getStreamArn();
+      create
+          .setDeliveryStreamType("KinesisStreamAsSource")
+          .getKinesisStreamSourceConfigurationBuilder()
+          .setKinesisStreamArn(arn)
+          .setRoleArn(ANY_ROLE);
+    }
+    return session.firehose().createDeliveryStream(create.build()).getDeliveryStreamArn();
+  }
+
+  /**
+   * Whether the existing delivery stream differs. Unless this is a dry run, it is changed. Secrets
+   * cannot be compared, so they always count as a difference.
+   *
+   * @throws CommandFailure if it has another source
+   */
+  public boolean update(Session session, DeliveryStreamDescription present, boolean dryRun) {
+    String arn = present.getSource().getKinesisStreamSourceDescription().getKinesisStreamArn();
+    if (!source.equals(arn.substring(arn.indexOf('/') + 1))) {
+      throw CommandFailure.refused(
+          title() + " has another source, which cannot be changed; delete it first");
+    }
+    Optional<UpdateDestinationRequest> update = destinationUpdate(present);
+    boolean lacksTags =
+        request.getTagsCount() > 0 && !tags(session, name()).containsAll(request.getTagsList());
+    if (update.isPresent() && !dryRun) {
+      session.firehose().updateDestination(update.get());
+    }
+    if (lacksTags && !dryRun) {
+      session
+          .firehose()
+          .tagDeliveryStream(
+              TagDeliveryStreamRequest.newBuilder()
+                  .setDeliveryStreamName(name())
+                  .addAllTags(request.getTagsList())
+                  .build());
+    }
+    return update.isPresent() || lacksTags;
+  }
+
+  public static List<Tag> tags(Session session, String name) {
+    return session
+        .firehose()
+        .listTagsForDeliveryStream(
+            ListTagsForDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name).build())
+        .getTagsList();
+  }
+
+  private Optional<UpdateDestinationRequest> destinationUpdate(DeliveryStreamDescription present) {
+    DestinationDescription described = present.getDestinations(0);
+    UpdateDestinationRequest.Builder update =
+        UpdateDestinationRequest.newBuilder()
+            .setDeliveryStreamName(name())
+            .setCurrentDeliveryStreamVersionId(present.getVersionId())
+            .setDestinationId(described.getDestinationId());
+    for (Map.Entry<FieldDescriptor, Object> member : request.getAllFields().entrySet()) {
+      String field = member.getKey().getName();
+      FieldDescriptor updated =
+          UpdateDestinationRequest.getDescriptor()
+              .findFieldByName(field.replace("_configuration", "_update"));
+      if (updated != null && member.getValue() instanceof Message wanted) {
+        FieldDescriptor shown =
+            DestinationDescription.getDescriptor()
+                .findFieldByName(field.replace("_configuration", "_description"));
+        if (shown == null
+            || !covers(
+                as(wanted.newBuilderForType(), (Message) described.getField(shown)), wanted)) {
+          return Optional.of(
+              update.setField(updated, as(update.newBuilderForField(updated), wanted)).build());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Whether the stored value has all that is wanted. The node adds defaults, also to parameters.
+   */
+  private static boolean covers(Object stored, Object wanted) {
+    if (stored instanceof Message has && wanted instanceof Message wants) {
+      return wants.getAllFields().entrySet().stream()
+          .allMatch(each -> covers(has.getField(each.getKey()), each.getValue()));
+    }
+    if (stored instanceof List<?> has && wanted instanceof List<?> wants) {
+      return (has.size() == wants.size() || wants.getFirst() instanceof ProcessorParameter)
+          && wants.stream().allMatch(each -> has.stream().anyMatch(one -> covers(one, each)));
+    }
+    return stored.equals(wanted);
+  }
+
+  /** The shapes of a destination have the same field numbers. */
+  private static Message as(Message.Builder shape, Message message) {
+    try {
+      return shape.mergeFrom(message.toByteString()).build();
+    } catch (InvalidProtocolBufferException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

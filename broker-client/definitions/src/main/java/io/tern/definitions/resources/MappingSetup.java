@@ -1,0 +1,114 @@
+package io.tern.definitions.resources;
+
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.lambda.CreateEventSourceMappingRequest;
+import io.tern.proto.lambda.EventSourceMappingConfiguration;
+import io.tern.proto.lambda.GetEventSourceMappingRequest;
+import io.tern.proto.lambda.ListEventSourceMappingsRequest;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/**
+ * A mapping that is to exist, for {@code tern mapping create} and definitions files. Its source and
+ * its function identify it.
+ *
+ * @param from where in a stream it begins: start, latest or a time; empty for start
+ */
+public record MappingSetup(Named source, String function, String from, MappingSettings settings) {
+  /**
+   * @throws IllegalArgumentException if the starting point makes no sense
+   */
+  public MappingSetup {
+    if (source.kind() == Named.Kind.STREAM) {
+      var _ = startingAt(from);
+    } else if (!from.isEmpty()) {
+      throw new IllegalArgumentException("only the mapping of a stream has a starting point");
+    }
+  }
+
+  private static CreateEventSourceMappingRequest.Builder startingAt(String from) {
+    CreateEventSourceMappingRequest.Builder request = CreateEventSourceMappingRequest.newBuilder();
+    try {
+      return switch (from) {
+        case "", "start" -> request.setStartingPosition("TRIM_HORIZON");
+        case "latest" -> request.setStartingPosition("LATEST");
+        default ->
+            request
+                .setStartingPosition("AT_TIMESTAMP")
+                .setStartingPositionTimestamp(Instant.parse(from).toEpochMilli());
+      };
+    } catch (DateTimeParseException | ArithmeticException noTime) {
+      throw new IllegalArgumentException(
+          "\"" + from + "\" is not start, latest or a time such as 2026-01-31T08:00:00Z", noTime);
+    }
+  }
+
+  public String title() {
+    return "mapping of " + source + " to " + function;
+  }
+
+  /** For a row of results. */
+  public String name() {
+    return source.name() + " -> " + function;
+  }
+
+  /** The UUID if it exists; if not, it is created. */
+  public Optional<String> ensure(Session session, boolean dryRun) {
+    Optional<String> uuid = find(session).map(EventSourceMappingConfiguration::getUuid);
+    if (uuid.isEmpty() && !dryRun) {
+      var _ = create(session);
+    }
+    return uuid;
+  }
+
+  /** Gives the existing mapping the settings, and returns whether any was different. */
+  public boolean adjust(Session session, String uuid, boolean dryRun) {
+    GetEventSourceMappingRequest request =
+        GetEventSourceMappingRequest.newBuilder().setUuid(uuid).build();
+    boolean differs =
+        !settings.differences(session, session.lambda().getEventSourceMapping(request)).isEmpty();
+    if (differs && !dryRun) {
+      settings.update(session, uuid);
+    }
+    return differs;
+  }
+
+  /** Empty also if the source does not exist. */
+  public Optional<EventSourceMappingConfiguration> find(Session session) {
+    return source
+        .find(session)
+        .map(arn -> ListEventSourceMappingsRequest.newBuilder().setEventSourceArn(arn))
+        .map(request ->
+            session.lambda().listEventSourceMappings(request.setFunctionName(function).build()))
+        .flatMap(page -> page.getEventSourceMappingsList().stream().findFirst());
+  }
+
+  /** Creates it, unless somebody else has just done so. */
+  public EventSourceMappingConfiguration create(Session session) {
+    CreateEventSourceMappingRequest.Builder request =
+        source.kind() == Named.Kind.STREAM
+            ? startingAt(from)
+            : CreateEventSourceMappingRequest.newBuilder();
+    settings
+        .request(session)
+        .getAllFields()
+        .forEach((field, value) ->
+            request.setField(
+                request.getDescriptorForType().findFieldByName(field.getName()), value));
+    request
+        .setEventSourceArn(source.arn(session))
+        .setFunctionName(function)
+        .putAllTags(settings.tags());
+    try {
+      return session.lambda().createEventSourceMapping(request.build());
+    } catch (StatusRuntimeException refusal) {
+      return Failures.code(refusal)
+          .filter("ResourceConflictException"::equals)
+          .flatMap(_ -> find(session))
+          .orElseThrow(() -> refusal);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.tern.definitions.resources;
+
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.console.GetStreamStatsRequest;
+import io.tern.proto.console.GetStreamStatsResult;
+import io.tern.proto.kinesis.DescribeStreamSummaryRequest;
+import io.tern.proto.kinesis.ListShardsRequest;
+import io.tern.proto.kinesis.ListShardsResult;
+import io.tern.proto.kinesis.ListStreamConsumersRequest;
+import io.tern.proto.kinesis.ListTagsForResourceRequest;
+import io.tern.proto.kinesis.Shard;
+import io.tern.proto.kinesis.StreamConsumer;
+import io.tern.proto.kinesis.StreamDescriptionSummary;
+import io.tern.proto.kinesis.Tag;
+import io.tern.proto.kinesis.UpdateShardCountRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.Pause;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.RpcLimits;
+import io.tern.support.rpc.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** One stream of the cluster, by its name: the calls that several commands need. */
+public record RemoteStream(Session session, String name) {
+
+  public Optional<StreamDescriptionSummary> find() {
+    try {
+      return Optional.of(summary());
+    } catch (StatusRuntimeException refusal) {
+      if (Failures.isMissing(refusal)) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+
+  public StreamDescriptionSummary summary() {
+    return session
+        .kinesis()
+        .describeStreamSummary(
+            DescribeStreamSummaryRequest.newBuilder().setStreamName(name).build())
+        .getStreamDescriptionSummary();
+  }
+
+  /** Waits until no change of the stream is under way. */
+  public StreamDescriptionSummary active() {
+    StreamDescriptionSummary stream = summary();
+    for (int checks = 1; !stream.getStreamStatus().equals("ACTIVE"); checks++) {
+      if (checks == StreamLimits.STATUS_CHECKS) {
+        throw CommandFailure.refused(
+            "stream \"%s\" is still %s; see tern cluster status"
+                .formatted(name, stream.getStreamStatus()));
+      }
+      Pause.forMillis(RpcLimits.PROGRESS_MILLIS);
+      stream = summary();
+    }
+    return stream;
+  }
+
+  public GetStreamStatsResult stats() {
+    return session
+        .console()
+        .getStreamStats(GetStreamStatsRequest.newBuilder().setStreamName(name).build());
+  }
+
+  /** Open and closed shards, oldest first. */
+  public List<Shard> shards() {
+    ListShardsResult page =
+        session.kinesis().listShards(ListShardsRequest.newBuilder().setStreamName(name).build());
+    List<Shard> shards = new ArrayList<>(page.getShardsList());
+    while (page.hasNextToken()) {
+      page =
+          session
+              .kinesis()
+              .listShards(ListShardsRequest.newBuilder().setNextToken(page.getNextToken()).build());
+      shards.addAll(page.getShardsList());
+    }
+    return shards;
+  }
+
+  public Map<String, String> tags(String arn) {
+    return session
+        .kinesis()
+        .listTagsForResource(ListTagsForResourceRequest.newBuilder().setResourceArn(arn).build())
+        .getTagsList()
+        .stream()
+        .collect(Collectors.toMap(Tag::getKey, Tag::getValue));
+  }
+
+  /** The names of its registered consumers, which always fit on one page. */
+  public List<String> consumers(String arn) {
+    return session
+        .kinesis()
+        .listStreamConsumers(ListStreamConsumersRequest.newBuilder().setStreamArn(arn).build())
+        .getConsumersList()
+        .stream()
+        .map(StreamConsumer::getConsumerName)
+        .toList();
+  }
+
+  /**
+   * Changes the number of open shards. One call of the API can at most double or halve it.
+   *
+   * @return the number before the first step, and after each step
+   */
+  public List<Integer> reshard(int target) {
+    List<Integer> counts = new ArrayList<>(List.of(active().getOpenShardCount()));
+    while (counts.getLast() != target) {
+      int current = counts.getLast();
+      int next = Math.clamp(target, Math.ceilDiv(current, 2), 2 * current);
+      try {
+        session
+            .kinesis()
+            .updateShardCount(
+                UpdateShardCountRequest.newBuilder()
+                    .setStreamName(name)
+                    .setTargetShardCount(next)
+                    .setScalingType("UNIFORM_SCALING")
+                    .build());
+      } catch (StatusRuntimeException refusal) {
+        throw Failures.at("resharding from " + current + " to " + next + " shards", refusal);
+      }
+      if (active().getOpenShardCount() != next) {
+        throw CommandFailure.refused("another client is resharding stream \"" + name + "\"");
+      }
+      counts.add(next);
+    }
+    return counts;
+  }
+}

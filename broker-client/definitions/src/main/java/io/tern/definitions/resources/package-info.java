@@ -1,0 +1,5 @@
+/** The calls that create or change one resource, for definitions files and for commands. */
+@NullMarked
+package io.tern.definitions.resources;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,200 @@
+package io.tern.support.rpc;
+
+import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.console.ConsoleGrpc;
+import io.tern.proto.firehose.FirehoseGrpc;
+import io.tern.proto.kinesis.KinesisGrpc;
+import io.tern.proto.lambda.LambdaGrpc;
+import io.tern.proto.links.LinksGrpc;
+import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.sns.SnsGrpc;
+import io.tern.proto.sqs.SqsGrpc;
+import io.tern.proto.webhooks.WebhooksGrpc;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** One command's conversation with one node. Every request has its deadline. */
+public final class Session implements AutoCloseable {
+  /** A node ends its own calls sooner. */
+  private static final int IN_PROCESS_SECONDS = 60;
+
+  private final Channel channel;
+  private final Runnable disconnect;
+  private final ChannelCredentials transport;
+  private final List<ClientInterceptor> signers;
+  private final int timeoutSeconds;
+  private Channel forSecrets;
+
+  private Session(
+      Channel channel,
+      Runnable disconnect,
+      ChannelCredentials transport,
+      List<ClientInterceptor> signers,
+      int timeoutSeconds) {
+    this.transport = transport;
+    this.signers = signers;
+    this.channel = channel;
+    this.disconnect = disconnect;
+    this.forSecrets = channel;
+    this.timeoutSeconds = timeoutSeconds;
+  }
+
+  public static Session open(
+      List<Endpoint> endpoints,
+      ChannelCredentials transport,
+      List<ClientInterceptor> signers,
+      int timeoutSeconds) {
+    Connection connection = Connection.open(endpoints, transport, signers, timeoutSeconds);
+    return new Session(
+        connection.channel(), connection::close, transport, signers, Math.max(1, timeoutSeconds));
+  }
+
+  /** A node's conversation with itself. */
+  public static Session inProcess(Channel node) {
+    return new Session(
+        node, () -> {}, InsecureChannelCredentials.create(), List.of(), IN_PROCESS_SECONDS);
+  }
+
+  /** Warns there from now on when a secret crosses the network unencrypted. */
+  public void warnOfSecrets(PrintWriter errors) {
+    Endpoint node = Endpoint.parse(channel.authority());
+    if (SecretWarning.isExposed(new InetSocketAddress(node.host(), node.port()), transport)) {
+      forSecrets = ClientInterceptors.intercept(channel, new SecretWarning(errors));
+    }
+  }
+
+  public SqsGrpc.SqsBlockingStub sqs() {
+    return sqs(0);
+  }
+
+  /** For a request that may wait so many seconds by itself. */
+  public SqsGrpc.SqsBlockingStub sqs(int waitSeconds) {
+    return SqsGrpc.newBlockingStub(channel)
+        .withDeadlineAfter((long) timeoutSeconds + waitSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For requests that need not wait for each other. */
+  public SqsGrpc.SqsFutureStub sqsAtOnce() {
+    return SqsGrpc.newFutureStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public SnsGrpc.SnsBlockingStub sns() {
+    return SnsGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For requests that need not wait for each other. */
+  public SnsGrpc.SnsFutureStub snsAtOnce() {
+    return SnsGrpc.newFutureStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public KinesisGrpc.KinesisBlockingStub kinesis() {
+    return KinesisGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public FirehoseGrpc.FirehoseBlockingStub firehose() {
+    return FirehoseGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public LambdaGrpc.LambdaBlockingStub lambda() {
+    return LambdaGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public WebhooksGrpc.WebhooksBlockingStub webhooks() {
+    return WebhooksGrpc.newBlockingStub(forSecrets)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For what our API has beside SQS and SNS. */
+  public MessagingGrpc.MessagingBlockingStub messaging() {
+    return MessagingGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For who may do what. */
+  public AccessGrpc.AccessBlockingStub access() {
+    return AccessGrpc.newBlockingStub(forSecrets)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For remotes and links. */
+  public LinksGrpc.LinksBlockingStub links() {
+    return LinksGrpc.newBlockingStub(forSecrets)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public ClusterGrpc.ClusterBlockingStub cluster() {
+    return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For figures, and looks at messages and topics. */
+  public ConsoleGrpc.ConsoleBlockingStub console() {
+    return ConsoleGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For calls that last as long as they need. */
+  public ClusterGrpc.ClusterStub clusterCalls() {
+    return ClusterGrpc.newStub(channel);
+  }
+
+  /** The same conversation with another node, at the address that the cluster names. */
+  public Session with(String address) {
+    return open(List.of(Endpoint.parse(address)), transport, signers, timeoutSeconds);
+  }
+
+  /**
+   * Asks about each of them, several at the same time, and returns the answers in their order; what
+   * is gone meanwhile has none.
+   */
+  public <A, B> List<Optional<B>> each(List<A> subjects, Function<A, ListenableFuture<B>> request) {
+    List<Optional<B>> answers = new ArrayList<>(subjects.size());
+    ArrayDeque<ListenableFuture<B>> inFlight = new ArrayDeque<>();
+    for (A subject : subjects) {
+      if (inFlight.size() == RpcLimits.REQUESTS_IN_FLIGHT) {
+        answers.add(answer(inFlight.remove()));
+      }
+      inFlight.add(request.apply(subject));
+    }
+    while (!inFlight.isEmpty()) {
+      answers.add(answer(inFlight.remove()));
+    }
+    return answers;
+  }
+
+  private static <B> Optional<B> answer(ListenableFuture<B> future) {
+    try {
+      return Optional.of(future.get());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof StatusRuntimeException refusal) {
+        if (Failures.isMissing(refusal)) {
+          return Optional.empty();
+        }
+        throw refusal;
+      }
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    disconnect.run();
+  }
+}
