@@ -35,6 +35,19 @@
     <module>backup</module>
     <module>node</module>
   </modules>
+  <dependencies>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-recording-server</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
   <profiles>
     <!-- The modules of a node. Each packs its tests, for the modules above it. -->
     <profile>
@@ -44,19 +57,6 @@
           <exists>src/test/java/io/tern/node</exists>
         </file>
       </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.awaitility</groupId>
-          <artifactId>awaitility</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.tern</groupId>
-          <artifactId>tern-recording-server</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>
