@@ -2,7 +2,7 @@ package io.tern.definitions;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.tern.definitions.resources.DeliveryStreamSetup;
+import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.wire.WireProto;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.tern.definitions;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.definitions.resources.DeliveryStreamSetup;
-import io.tern.definitions.resources.MappingSetup;
-import io.tern.definitions.resources.RedrivePolicy;
-import io.tern.definitions.resources.StreamSettings;
-import io.tern.definitions.resources.StreamSetup;
+import io.tern.definitions.setup.DeliveryStreamSetup;
+import io.tern.definitions.setup.MappingSetup;
+import io.tern.definitions.setup.RedrivePolicy;
+import io.tern.definitions.setup.StreamSettings;
+import io.tern.definitions.setup.StreamSetup;
 import io.tern.proto.firehose.DeliveryStreamDescription;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SubscribeRequest;

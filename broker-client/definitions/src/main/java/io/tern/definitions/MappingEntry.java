@@ -1,10 +1,10 @@
 package io.tern.definitions;
 
-import static io.tern.definitions.resources.MappingSettings.ifGiven;
+import static io.tern.definitions.setup.MappingSettings.ifGiven;
 
-import io.tern.definitions.resources.MappingSettings;
-import io.tern.definitions.resources.MappingSetup;
-import io.tern.definitions.resources.Named;
+import io.tern.definitions.setup.MappingSettings;
+import io.tern.definitions.setup.MappingSetup;
+import io.tern.definitions.setup.Named;
 import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.tern.definitions;
 
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.StreamSettings;
 import io.tern.support.rpc.RpcLimits;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.tern.definitions;
 
-import io.tern.definitions.resources.DeliveryStreamSetup;
-import io.tern.definitions.resources.MappingSetup;
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.DeliveryStreamSetup;
+import io.tern.definitions.setup.MappingSetup;
+import io.tern.definitions.setup.StreamSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

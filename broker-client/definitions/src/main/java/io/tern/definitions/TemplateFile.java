@@ -1,7 +1,7 @@
 package io.tern.definitions;
 
 import io.tern.definitions.Element.UnknownValue;
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.StreamSettings;
 import io.tern.support.rpc.QueueNames;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.tern.definitions;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.tern.definitions.resources.DeliveryStreamSetup;
-import io.tern.definitions.resources.StreamMode;
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.DeliveryStreamSetup;
+import io.tern.definitions.setup.StreamMode;
+import io.tern.definitions.setup.StreamSettings;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.tern.definitions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.definitions.resources.StreamMode;
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.StreamMode;
+import io.tern.definitions.setup.StreamSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.DeliveryStreamSetup;
+import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.firehose.BufferingHints;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.definitions.resources.DeliveryStreamSetup;
+import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.console.ListDeliveryStreamStatsRequest;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Session;

@@ -1,10 +1,10 @@
 package io.tern.command.mapping;
 
-import static io.tern.definitions.resources.MappingSettings.ifGiven;
+import static io.tern.definitions.setup.MappingSettings.ifGiven;
 
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.MappingSettings;
-import io.tern.definitions.resources.Named;
+import io.tern.definitions.setup.MappingSettings;
+import io.tern.definitions.setup.Named;
 import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
 import io.tern.support.CommandFailure;
 import java.util.List;

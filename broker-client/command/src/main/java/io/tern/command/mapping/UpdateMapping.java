@@ -4,7 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.definitions.resources.MappingSettings;
+import io.tern.definitions.setup.MappingSettings;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.tern.command.queue;
 
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.RedrivePolicy;
+import io.tern.definitions.setup.RedrivePolicy;
 import io.tern.support.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.InputLines;
-import io.tern.definitions.resources.StreamLimits;
+import io.tern.definitions.setup.StreamLimits;
 import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.tern.command.stream;
 import com.google.protobuf.ByteString;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
-import io.tern.definitions.resources.StreamLimits;
+import io.tern.definitions.setup.StreamLimits;
 import io.tern.proto.kinesis.PutRecordsRequest;
 import io.tern.proto.kinesis.PutRecordsRequestEntry;
 import io.tern.proto.kinesis.PutRecordsResultEntry;

@@ -6,7 +6,7 @@ import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.RemoteStream;
+import io.tern.definitions.setup.RemoteStream;
 import io.tern.proto.console.ApplicationLag;
 import io.tern.proto.console.PreviewResetRequest;
 import io.tern.proto.console.PreviewResetResult;

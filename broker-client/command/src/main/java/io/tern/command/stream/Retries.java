@@ -1,7 +1,7 @@
 package io.tern.command.stream;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.definitions.resources.StreamLimits;
+import io.tern.definitions.setup.StreamLimits;
 import io.tern.support.Pause;
 import io.tern.support.rpc.Failures;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.tern.command.stream;
 
 import io.tern.command.output.Value;
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.StreamMode;
+import io.tern.definitions.setup.StreamMode;
 import io.tern.proto.console.StreamStats;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tern.command.stream;
 
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.RemoteStream;
+import io.tern.definitions.setup.RemoteStream;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import java.time.DateTimeException;

@@ -1,8 +1,8 @@
 package io.tern.command.stream;
 
 import io.tern.command.values.Seconds;
-import io.tern.definitions.resources.StreamMode;
-import io.tern.definitions.resources.StreamSettings;
+import io.tern.definitions.setup.StreamMode;
+import io.tern.definitions.setup.StreamSettings;
 import io.tern.support.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.List;

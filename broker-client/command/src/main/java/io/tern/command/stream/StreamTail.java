@@ -2,8 +2,8 @@ package io.tern.command.stream;
 
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
-import io.tern.definitions.resources.RemoteStream;
-import io.tern.definitions.resources.StreamLimits;
+import io.tern.definitions.setup.RemoteStream;
+import io.tern.definitions.setup.StreamLimits;
 import io.tern.proto.kinesis.GetRecordsResult;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.proto.kinesis.Shard;

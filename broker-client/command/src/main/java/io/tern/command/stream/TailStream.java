@@ -5,7 +5,7 @@ import io.tern.command.output.ItemStream;
 import io.tern.command.output.OutputFormat;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.definitions.resources.RemoteStream;
+import io.tern.definitions.setup.RemoteStream;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.support.CommandFailure;
 import java.io.IOException;

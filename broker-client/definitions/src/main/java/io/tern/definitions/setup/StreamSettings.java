@@ -1,4 +1,4 @@
-package io.tern.definitions.resources;
+package io.tern.definitions.setup;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.tern.definitions.resources;
+package io.tern.definitions.setup;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;

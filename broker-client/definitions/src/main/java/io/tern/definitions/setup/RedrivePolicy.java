@@ -1,4 +1,4 @@
-package io.tern.definitions.resources;
+package io.tern.definitions.setup;
 
 /** When messages go to a dead-letter queue, as the API writes it. For new queues and imports. */
 public final class RedrivePolicy {

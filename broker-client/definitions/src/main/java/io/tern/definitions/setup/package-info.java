@@ -1,5 +1,5 @@
 /** The calls that create or change one resource, for definitions files and for commands. */
 @NullMarked
-package io.tern.definitions.resources;
+package io.tern.definitions.setup;
 
 import org.jspecify.annotations.NullMarked;

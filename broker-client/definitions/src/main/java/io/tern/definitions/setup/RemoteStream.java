@@ -1,4 +1,4 @@
-package io.tern.definitions.resources;
+package io.tern.definitions.setup;
 
 import io.grpc.StatusRuntimeException;
 import io.tern.proto.console.GetStreamStatsRequest;
