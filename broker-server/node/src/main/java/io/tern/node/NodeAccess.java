@@ -111,6 +111,10 @@ final class NodeAccess {
             .count();
   }
 
+  DenialLog denials() {
+    return notes;
+  }
+
   AccessDirectory directory() {
     return directory;
   }

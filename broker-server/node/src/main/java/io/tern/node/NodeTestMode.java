@@ -82,10 +82,7 @@ final class NodeTestMode implements Tenant {
                 services.codec(),
                 apis.sqs().peeking(),
                 services.sns().captured(),
-                () -> {
-                  services.links().reset();
-                  definitions.run();
-                }));
+                definitions));
     apis.operations().behind(control.gate());
     return new ControlPages(config, apis.authenticator(), control);
   }

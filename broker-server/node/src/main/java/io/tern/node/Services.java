@@ -1,13 +1,14 @@
 package io.tern.node;
 
 import io.tern.disk.ServiceStorage;
+import io.tern.node.api.AuditLog;
 import io.tern.node.api.HttpRoute;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
 import io.tern.node.backup.ServiceLosses;
-import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.dynamodb.DynamoService;
@@ -25,6 +26,7 @@ import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.sns.SnsService;
@@ -33,17 +35,20 @@ import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
 import io.tern.node.webhooks.WebhookService;
 import io.tern.protocols.OperationTable;
+import io.tern.protocols.ServiceWire;
 import io.tern.protocols.WireCodec;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.catalogue.SigningKey;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,10 +67,9 @@ final class Services implements AutoCloseable {
 
   private final SqsService sqs;
   private final SnsService sns;
-  private final Applications applications;
   private final LambdaService lambda;
-  private final Links links;
   private final List<Service> all;
+  private final List<ResourceType<?>> resourceTypes;
 
   /**
    * What the first three services need beyond the context, because they are tied to each other, to
@@ -86,7 +90,7 @@ final class Services implements AutoCloseable {
     NodeAccess access = parts.access();
     KinesisService kinesis = new KinesisService(node);
     FirehoseService firehose = new FirehoseService(node, kinesis);
-    links = new Links(node);
+    Links links = new Links(node, () -> sqs().queues());
     sns =
         new SnsService(
             node,
@@ -108,17 +112,20 @@ final class Services implements AutoCloseable {
         new IamService(
             access.editor(node), node.mirror(), node.config().identity().account(), node.clock()));
     services.add(kinesis);
-    applications = new Applications(kinesis.streams());
     services.add(firehose);
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
     services.add(new WebhookService(node, access.webhooks(node)));
     services.add(new CloudWatchService());
+    services.add(new Applications(kinesis.streams()));
+    services.add(links);
     services.forEach(Services::requireListed);
     for (Service.Factory factory : additional) {
       services.add(factory.create(node));
     }
     all = List.copyOf(services);
+    resourceTypes = all.stream().flatMap(service -> service.resourceTypes().stream()).toList();
+    access.denials().typesFrom(this::typeOf);
     node.connectors().resolveWith(resolvers());
     all.forEach(Service::checkLimits);
     all.forEach(service -> service.registerMetrics(node.metrics()));
@@ -152,29 +159,37 @@ final class Services implements AutoCloseable {
     return sns;
   }
 
-  Links links() {
-    return links;
+  List<ResourceType<?>> resourceTypes() {
+    return resourceTypes;
+  }
+
+  /** The declared type of a resource, for the audit log. */
+  private Optional<String> typeOf(Arn arn) {
+    return resourceTypes.reversed().stream()
+        .map(ResourceType::names)
+        .filter(names -> names.covers(arn))
+        .map(ResourceType.Names::type)
+        .findFirst();
   }
 
   WireCodec codec() {
-    return new WireCodec(all.stream().map(Service::wire).toList());
+    return new WireCodec(all.stream().flatMap(Services::wire).toList());
   }
 
   List<OperationTable> tables() {
-    return all.stream().map(Services::table).toList();
+    return all.stream().flatMap(Services::wire).map(ServiceWire::table).toList();
   }
 
   List<OperationTable> grpcTables() {
-    return Stream.concat(
-            all.stream().filter(Service::servesGrpc).map(Services::table), Stream.of(Links.table()))
-        .toList();
+    return all.stream().flatMap(service -> service.grpcTables().stream()).toList();
   }
 
   ResourceResolvers resolvers() {
-    return new ResourceResolvers(
-        all.stream()
-            .collect(
-                Collectors.toUnmodifiableMap(each -> table(each).service(), Service::resolver)));
+    Map<String, ResourceResolver> byService = new HashMap<>();
+    for (Service service : all) {
+      wire(service).forEach(wire -> byService.put(wire.table().service(), service.resolver()));
+    }
+    return new ResourceResolvers(Map.copyOf(byService));
   }
 
   List<ServiceStorage<?, ?, ?, ?>> storages() {
@@ -183,7 +198,7 @@ final class Services implements AutoCloseable {
 
   /** Keeps what services store out of a log until every node can read it. */
   ServiceGate gate() {
-    Map<Integer, Logic> levels = new TreeMap<>(Map.of(LinkKeys.SERVICE, Logic.LINKS));
+    Map<Integer, Logic> levels = new TreeMap<>();
     all.forEach(service -> levels.putAll(service.definitionLevels()));
     return new ServiceGate(storages(), levels);
   }
@@ -193,20 +208,17 @@ final class Services implements AutoCloseable {
   }
 
   List<Tenant> tenants() {
-    return Stream.concat(
-            all.stream().flatMap(service -> service.tenants().stream()),
-            Stream.of(applications, links.tenant()))
-        .toList();
+    return all.stream().flatMap(service -> service.tenants().stream()).toList();
   }
 
   /** The handlers of all services, behind the permission check. */
   OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
-    handlers.and(applications.operations(authorizer));
-    handlers.and(links.start(sqs.queues(), clusterKey));
     lambda.sendWith(handlers);
-    return handlers.guarded(authorizer::admit).audited(authorizer::auditedArn);
+    return handlers
+        .guarded(authorizer::admit)
+        .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf));
   }
 
   void started() {
@@ -215,16 +227,14 @@ final class Services implements AutoCloseable {
 
   void stopping() {
     all.forEach(Service::stopping);
-    links.stop();
   }
 
   @Override
   public void close() {
-    links.close();
     all.reversed().forEach(Service::close);
   }
 
-  private static OperationTable table(Service service) {
-    return service.wire().table();
+  private static Stream<ServiceWire> wire(Service service) {
+    return Optional.ofNullable(service.wire()).stream();
   }
 }

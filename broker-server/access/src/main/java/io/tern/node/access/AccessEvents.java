@@ -52,7 +52,7 @@ final class AccessEvents {
       members.put("userIdentity", Map.of("type", "AWSService", "invokedBy", service));
       members.put("recipientAccountId", question.owner());
       members.put("requestParameters", Map.of("sourceArn", topic));
-      return AccessDeniedEvent.withRefusal(members, question, verdict);
+      return AccessDeniedEvent.withRefusal(members, question, verdict, AuditEvent.Types.NONE);
     };
   }
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLSession;
 
@@ -15,6 +16,14 @@ import javax.net.ssl.SSLSession;
  * log as an argument that lines of text do not show.
  */
 public interface AuditEvent {
+  /** Finds the type that a service has declared for a resource. */
+  @FunctionalInterface
+  interface Types {
+    Types NONE = _ -> Optional.empty();
+
+    Optional<String> of(Arn arn);
+  }
+
   /** Its members in CloudTrail's words: texts, and members of their own. */
   Map<String, Object> members();
 
@@ -53,16 +62,17 @@ public interface AuditEvent {
   }
 
   /** What a call is about; nothing for what has no ARN. */
-  static List<Map<String, String>> resources(String text) {
+  static List<Map<String, String>> resources(String text, Types types) {
     return Arn.split(DenialLog.word(text))
         // Those of an account as a whole name no queue, topic or application.
         .filter(arn -> !Set.of("", "*", "app/").contains(arn.resource()))
         .map(arn ->
-            List.of(Map.of("ARN", arn.text(), "accountId", arn.account(), "type", type(arn))))
+            List.of(
+                Map.of("ARN", arn.text(), "accountId", arn.account(), "type", type(arn, types))))
         .orElse(List.of());
   }
 
-  private static String type(Arn arn) {
+  private static String type(Arn arn, Types types) {
     return switch (arn.service()) {
       case "sqs" -> "AWS::SQS::Queue";
       case "sns" ->
@@ -71,13 +81,7 @@ public interface AuditEvent {
               : arn.resource().startsWith("endpoint/")
                   ? "AWS::SNS::PlatformEndpoint"
                   : "AWS::SNS::Topic";
-      case "dynamodb" -> "AWS::DynamoDB::Table";
-      case "lambda" -> "AWS::Lambda::EventSourceMapping";
-      case "firehose" -> "AWS::KinesisFirehose::DeliveryStream";
-      case "kinesis" ->
-          arn.resource().contains("/consumer/")
-              ? "AWS::Kinesis::StreamConsumer"
-              : "AWS::Kinesis::Stream";
+
       case "iam" ->
           switch (arn.resource().split("/", 2)[0]) {
             case "role" -> "AWS::IAM::Role";
@@ -87,11 +91,11 @@ public interface AuditEvent {
             default -> "AWS::IAM::User";
           };
       case "tern" -> "Tern::Cluster";
-      // As arn:aws:events:...:rule/orders is an AWS::Events::Rule.
+      // If undeclared, as arn:aws:events:...:rule/orders is an AWS::Events::Rule.
       default -> {
         String[] kindAndName = arn.resource().split("[/:]", 2);
         String kind = kindAndName.length == 2 ? kindAndName[0] : "resource";
-        yield "AWS::" + capitalized(arn.service()) + "::" + capitalized(kind);
+        yield types.of(arn).orElse("AWS::" + capitalized(arn.service()) + "::" + capitalized(kind));
       }
     };
   }

@@ -35,6 +35,7 @@ public final class DenialLog {
 
   private final WallClock clock;
   private final RecentDenials denials = new RecentDenials();
+  private volatile AuditEvent.Types types = AuditEvent.Types.NONE;
 
   /** When each was told, the oldest first. */
   private final Map<String, Told> told = new LinkedHashMap<>();
@@ -42,6 +43,11 @@ public final class DenialLog {
   /** Nothing was told yet. */
   public DenialLog(WallClock clock) {
     this.clock = clock;
+  }
+
+  /** Called once the services exist. */
+  public void typesFrom(AuditEvent.Types declared) {
+    types = declared;
   }
 
   /**
@@ -123,7 +129,7 @@ public final class DenialLog {
           who.isAuthenticated(),
           count,
           line(verdict.cause()),
-          new AccessDeniedEvent(who, question, verdict));
+          new AccessDeniedEvent(who, question, verdict, types));
     }
   }
 

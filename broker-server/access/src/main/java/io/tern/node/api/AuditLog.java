@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,11 +44,13 @@ public final class AuditLog {
   private static final String CALL_FOR_ROLE =
       CALL + " session={} issuedKey={} sourceIdentity={} subject={}";
 
-  /** Finds what a request is about; see {@link ResourceResolver#auditedArn}. */
-  @FunctionalInterface
-  public interface Arns {
-    Optional<String> of(Caller caller, Message request);
-  }
+  /**
+   * What the services say about resources.
+   *
+   * @param ofRequest see {@link ResourceResolver#auditedArn}
+   */
+  public record Arns(
+      BiFunction<Caller, Message, Optional<String>> ofRequest, AuditEvent.Types types) {}
 
   private AuditLog() {}
 
@@ -69,7 +72,7 @@ public final class AuditLog {
     if (!call.isChange() && !call.isOfIam() && !DATA.isInfoEnabled()) {
       return;
     }
-    String arn = arns.of(caller, request).orElse(null);
+    String arn = arns.ofRequest().apply(caller, request).orElse(null);
     AssumedRole role = AssumedRole.of(request, response).orElse(null);
     List<Object> values =
         new ArrayList<>(
@@ -91,7 +94,8 @@ public final class AuditLog {
       line.append(' ').append(name).append("={}");
       values.add(value);
     });
-    values.add(new AuditRecord(call, caller, request, arn, role, fields, requestId, error));
+    values.add(
+        new AuditRecord(call, caller, request, arn, arns.types(), role, fields, requestId, error));
     LOG.info(line.toString(), values.toArray());
   }
 
@@ -201,7 +205,16 @@ public final class AuditLog {
         node,
         inLine(caller.senderId()),
         "begun",
-        new AuditRecord(AuditedCall.of(request), caller, request, null, null, Map.of(), "", null));
+        new AuditRecord(
+            AuditedCall.of(request),
+            caller,
+            request,
+            null,
+            AuditEvent.Types.NONE,
+            null,
+            Map.of(),
+            "",
+            null));
   }
 
   /** The ARN that the service has found, if it has. */

@@ -23,6 +23,7 @@ record AuditRecord(
     Caller caller,
     Message request,
     @Nullable String arn,
+    AuditEvent.Types types,
     @Nullable AssumedRole role,
     Map<String, String> parameters,
     String requestId,
@@ -55,7 +56,7 @@ record AuditRecord(
     call.right(request)
         .ifPresent(right -> {
           members.put("action", right.action());
-          members.put("resources", AuditEvent.resources(resource(right)));
+          members.put("resources", AuditEvent.resources(resource(right), types));
         });
     members.put("readOnly", call.isReadOnly());
     members.put("managementEvent", !call.isData());

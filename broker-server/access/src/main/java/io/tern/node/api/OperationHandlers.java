@@ -1,6 +1,7 @@
 package io.tern.node.api;
 
 import com.google.protobuf.Message;
+import io.tern.node.access.AuditEvent;
 import io.tern.node.access.SourceIdentity;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Operation;
@@ -100,7 +101,8 @@ public final class OperationHandlers {
   private final Map<String, Row<?>> rows = new HashMap<>();
   private Guard guard = (_, _, _) -> RequestAuthorizer.PASSED;
   private @Nullable Gate gate;
-  private AuditLog.Arns auditedArns = (_, _) -> Optional.empty();
+  private AuditLog.Arns auditedArns =
+      new AuditLog.Arns((_, _) -> Optional.empty(), AuditEvent.Types.NONE);
 
   /**
    * A table without handlers.

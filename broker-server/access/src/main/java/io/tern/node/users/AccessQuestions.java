@@ -45,10 +45,7 @@ record AccessQuestions(
         known.isAboutAccount() && !action.startsWith("tern:")
             ? AccessRequest.ofAccount(action, caller.region(), account)
             : accessRequest(
-                caller,
-                action,
-                resource(action, request.getResource(), caller.region(), account),
-                account);
+                caller, action, resource(action, request.getResource(), caller, account), account);
     String name = request.getPrincipal();
     Authorizer.Answer answer =
         authorizer
@@ -77,8 +74,9 @@ record AccessQuestions(
     return new RoleSession(account, path, name, "").principal().namedArn();
   }
 
-  /** A name alone is that of a queue, topic, stream, table or role of the principal's account. */
-  private String resource(String action, String text, String region, String account) {
+  /** A name alone is that of a resource in the principal's account. */
+  private String resource(String action, String text, Caller caller, String account) {
+    String region = caller.region();
     if (text.isEmpty() || text.equals("*")) {
       return "*";
     }
@@ -88,17 +86,11 @@ record AccessQuestions(
     if (action.startsWith("sts:")) {
       return roleArn(account, text);
     }
-    if (action.startsWith("dynamodb:")) {
-      return Arn.of("dynamodb", region, account, "table/" + text);
-    }
-    if (action.startsWith("lambda:")) {
-      return Arn.of("lambda", region, account, "event-source-mapping:" + text);
-    }
-    if (action.startsWith("firehose:")) {
-      return Arn.of("firehose", region, account, "deliverystream/" + text);
-    }
-    if (action.startsWith("kinesis:")) {
-      return Arn.of("kinesis", region, account, "stream/" + text);
+    for (OperationTable table : services) {
+      if (action.startsWith(table.service() + ":") && !table.resourcePrefix().isEmpty()) {
+        String arn = Arn.of(table.service(), region, account, table.resourcePrefix() + text);
+        return resolvers.byArn(action, caller, arn).map(AccessRequest::resource).orElse(arn);
+      }
     }
     return action.startsWith("sns:")
         ? Arn.of(new TopicName(region, account, text))

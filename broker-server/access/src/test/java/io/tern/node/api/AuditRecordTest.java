@@ -10,6 +10,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.tern.node.access.AuditEvent;
 import io.tern.proto.access.AccessProto;
 import io.tern.proto.cluster.ClusterProto;
 import io.tern.proto.console.ConsoleProto;
@@ -72,6 +73,7 @@ class AuditRecordTest {
                     TestCaller.signed(),
                     request,
                     null,
+                    AuditEvent.Types.NONE,
                     null,
                     Map.of(),
                     "",

@@ -43,7 +43,7 @@ public final class ResourceMirror {
 
   ResourceMirror() {}
 
-  /** The listener gets each removed resource, on the apply thread. */
+  /** The listener gets each resource after its removal, on the apply thread. */
   public void onRemoval(Consumer<ResourceDefinition> listener) {
     removalListeners.add(listener);
   }
@@ -139,8 +139,11 @@ public final class ResourceMirror {
   }
 
   void undefine(ResourceKey key) {
-    find(key).ifPresent(removed -> removalListeners.forEach(each -> each.accept(removed)));
-    if (resources.remove(key) != null && isOfRights(key)) {
+    ResourceDefinition removed = resources.remove(key);
+    if (removed != null) {
+      removalListeners.forEach(each -> each.accept(removed));
+    }
+    if (removed != null && isOfRights(key)) {
       accessObjects.decrementAndGet();
       accessChanges.incrementAndGet();
     }

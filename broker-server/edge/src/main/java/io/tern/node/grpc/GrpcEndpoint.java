@@ -114,6 +114,7 @@ public final class GrpcEndpoint {
             loops,
             new GrpcCallers(config, apis.authenticator()),
             apis.authorizer(),
+            apis.operations().auditedArns(),
             streams,
             budget,
             new EventStreams(clock),

@@ -1,5 +1,6 @@
 package io.tern.node.grpc;
 
+import io.tern.node.api.AuditLog;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.BodyBudget;
@@ -12,6 +13,7 @@ record GrpcPorts(
     GrpcLoops loops,
     GrpcCallers callers,
     RequestAuthorizer authorizer,
+    AuditLog.Arns auditedArns,
     OpenStreams streams,
     BodyBudget budget,
     EventStreams events,

@@ -94,7 +94,7 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
               TernException error = failure == null ? null : Failures.told(failure);
               home.execute(() -> {
                 AuditLog.answered(
-                    ports.authorizer()::auditedArn,
+                    ports.auditedArns(),
                     caller,
                     asked,
                     result instanceof Message message ? message : null,

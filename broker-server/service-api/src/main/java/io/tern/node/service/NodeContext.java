@@ -10,10 +10,12 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.NodeMemory;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.Limits;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -49,5 +51,10 @@ public record NodeContext(
   /** The catalogue as this node knows it. */
   public CatalogueMirror mirror() {
     return directory.mirror();
+  }
+
+  /** Passes the barrier, or fails within the time of a call. */
+  public CompletableFuture<Void> upToDate() {
+    return barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

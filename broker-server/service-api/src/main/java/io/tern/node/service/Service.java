@@ -5,9 +5,11 @@ import io.tern.node.api.HttpRoute;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
+import io.tern.node.api.Resources;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Tenant;
 import io.tern.node.partition.TimedWork;
+import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
@@ -15,10 +17,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One AWS API that a node serves, such as SQS. The node creates each service once, before Raft
- * starts, and then calls these methods in the order in which they stand here.
+ * One API that a node serves, such as SQS. The node creates each service once, before Raft starts,
+ * and then calls these methods in the order in which they stand here.
  */
 public interface Service extends TimedWork, AutoCloseable {
   /** Creates a service. It may keep the context, but nothing in it runs yet. */
@@ -27,8 +30,15 @@ public interface Service extends TimedWork, AutoCloseable {
     Service create(NodeContext node) throws IOException;
   }
 
-  /** Its operations as its .proto file describes them, its wire protocols and its error names. */
-  ServiceWire wire();
+  /** Its operations, wire protocols and error names; null if it has no AWS API. */
+  default @Nullable ServiceWire wire() {
+    return null;
+  }
+
+  /** The kinds of resource that it has. A type that lives within another comes after that one. */
+  default List<ResourceType<?>> resourceTypes() {
+    return List.of();
+  }
 
   /** Its state machine and codec; empty if it has no replicated state of its own. */
   default Optional<ServiceStorage<?, ?, ?, ?>> storage() {
@@ -47,7 +57,9 @@ public interface Service extends TimedWork, AutoCloseable {
   default void checkLimits() {}
 
   /** Finds the resources that its actions are about, for permission checks. */
-  ResourceResolver resolver();
+  default ResourceResolver resolver() {
+    return (_, _, _) -> Resources.UNRECOGNIZED;
+  }
 
   /** What it does while this node leads a partition, and the calls that leaders answer. */
   default List<Tenant> tenants() {
@@ -75,9 +87,9 @@ public interface Service extends TimedWork, AutoCloseable {
     return List.of();
   }
 
-  /** Whether the gRPC port offers its operations too. */
-  default boolean servesGrpc() {
-    return true;
+  /** The operations that the gRPC port offers. */
+  default List<OperationTable> grpcTables() {
+    return Optional.ofNullable(wire()).stream().map(ServiceWire::table).toList();
   }
 
   /** The ports are open. */

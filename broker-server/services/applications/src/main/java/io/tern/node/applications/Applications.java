@@ -5,14 +5,17 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.dynamodb.LeaseTables;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.Service;
 import io.tern.node.streams.RepeatedTask;
 import io.tern.node.streams.Streams;
+import io.tern.state.Bytes;
+import java.util.List;
 
 /**
  * Consumer lag and resets, wired together. This stores nothing: it reads the checkpoints that
  * applications keep in lease tables, and compares them with the streams.
  */
-public final class Applications implements Tenant {
+public final class Applications implements Service, Tenant {
   private final ApplicationFinder finder;
   private final LagMeters meters;
 
@@ -22,8 +25,14 @@ public final class Applications implements Tenant {
   }
 
   /** The handlers of its operations, which belong to the console's API. */
-  public OperationHandlers operations(RequestAuthorizer authorizer) {
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     return new ApplicationApi(finder, authorizer).handlers();
+  }
+
+  @Override
+  public List<Tenant> tenants() {
+    return List.of(this);
   }
 
   @Override

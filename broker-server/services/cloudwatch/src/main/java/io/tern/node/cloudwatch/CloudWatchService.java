@@ -4,16 +4,16 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
-import io.tern.node.api.ResourceResolver;
-import io.tern.node.api.Resources;
 import io.tern.node.service.Service;
 import io.tern.proto.cloudwatch.PutMetricDataRequest;
 import io.tern.proto.cloudwatch.PutMetricDataResult;
 import io.tern.protocols.CloudWatchProtocol;
+import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.limits.ErrorCode;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** CloudWatch's PutMetricData: a call passes the permission check, and its metrics are dropped. */
@@ -27,12 +27,6 @@ public final class CloudWatchService implements Service {
     return wire;
   }
 
-  /** Metrics are no resources: the action is checked against {@code *}, as on AWS. */
-  @Override
-  public ResourceResolver resolver() {
-    return (_, _, _) -> Resources.UNRECOGNIZED;
-  }
-
   @Override
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(wire.table().service());
@@ -41,8 +35,8 @@ public final class CloudWatchService implements Service {
   }
 
   @Override
-  public boolean servesGrpc() {
-    return false;
+  public List<OperationTable> grpcTables() {
+    return List.of();
   }
 
   private static CompletableFuture<Message> drop(Caller caller, PutMetricDataRequest request) {

@@ -7,10 +7,13 @@ import io.tern.node.api.ResourceResolver;
 import io.tern.node.items.ItemMachine;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.tables.TableDirectory;
+import io.tern.node.tables.TableName;
 import io.tern.node.tables.TableTenant;
 import io.tern.protocols.DynamoProtocol;
+import io.tern.protocols.OperationTable;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
@@ -41,6 +44,11 @@ public final class DynamoService implements Service {
   }
 
   @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(TableName.TYPE, directory::list));
+  }
+
+  @Override
   public ResourceResolver resolver() {
     return new TableResolver(directory);
   }
@@ -66,7 +74,7 @@ public final class DynamoService implements Service {
 
   /** Its clients are AWS's SDKs, and gRPC has no place for the items in its errors. */
   @Override
-  public boolean servesGrpc() {
-    return false;
+  public List<OperationTable> grpcTables() {
+    return List.of();
   }
 }

@@ -22,6 +22,7 @@ import io.tern.proto.dynamodb.UpdateTableRequest;
 import io.tern.proto.tables.TableDefinition;
 import io.tern.proto.tables.TableQuestion;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,9 +45,9 @@ record TableApi(NodeContext node, TableDirectory directory) {
         TableDefinition.newBuilder().setId(id.getLeastSignificantBits());
     table.getDescriptionBuilder().setTableId(id.toString());
     new TableDraft(name, table.getDescriptionBuilder(), node.clock().wallMillis()).create(request);
-    TableSettingsApi.addTags(table, request.getTagsList());
+    table.putAllTags(TableSettingsApi.TAGS.after(Map.of(), request));
     return directory
-        .create(caller, new Table(table.build()))
+        .create(caller, name, new Table(table.build()))
         .thenApply(created -> result(created.description()));
   }
 
@@ -63,7 +64,7 @@ record TableApi(NodeContext node, TableDirectory directory) {
   private CompletableFuture<TableResult> update(Caller caller, UpdateTableRequest request) {
     TableName name = TableName.of(caller, request.getTableName());
     return directory
-        .edit(
+        .change(
             caller,
             name,
             table ->
@@ -92,11 +93,15 @@ record TableApi(NodeContext node, TableDirectory directory) {
         .upToDate(caller.home())
         .thenApply(_ -> {
           List<String> names =
-              directory.names(
-                  caller.region(),
-                  caller.account(),
-                  request.getExclusiveStartTableName(),
-                  limit + 1);
+              directory
+                  .list(
+                      caller.region(),
+                      caller.account(),
+                      request.getExclusiveStartTableName(),
+                      limit + 1)
+                  .stream()
+                  .map(Table::displayName)
+                  .toList();
           ListTablesResult.Builder result = ListTablesResult.newBuilder();
           if (names.size() > limit) {
             result.setLastEvaluatedTableName(names.get(limit - 1));

@@ -1,11 +1,12 @@
 package io.tern.node.dynamodb;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Tags;
 import io.tern.node.expressions.DynamoError;
 import io.tern.node.tables.Table;
 import io.tern.node.tables.TableDirectory;
-import io.tern.node.tables.TableLimits;
 import io.tern.node.tables.TableName;
 import io.tern.proto.dynamodb.ContinuousBackupsDescription;
 import io.tern.proto.dynamodb.ContinuousBackupsResult;
@@ -16,7 +17,6 @@ import io.tern.proto.dynamodb.ListTagsOfResourceRequest;
 import io.tern.proto.dynamodb.ListTagsOfResourceResult;
 import io.tern.proto.dynamodb.NoResult;
 import io.tern.proto.dynamodb.PointInTimeRecoveryDescription;
-import io.tern.proto.dynamodb.Tag;
 import io.tern.proto.dynamodb.TagResourceRequest;
 import io.tern.proto.dynamodb.TimeToLiveDescription;
 import io.tern.proto.dynamodb.TimeToLiveSpecification;
@@ -24,17 +24,22 @@ import io.tern.proto.dynamodb.UntagResourceRequest;
 import io.tern.proto.dynamodb.UpdateContinuousBackupsRequest;
 import io.tern.proto.dynamodb.UpdateTimeToLiveRequest;
 import io.tern.proto.dynamodb.UpdateTimeToLiveResult;
-import io.tern.proto.tables.TableDefinition;
-import java.util.List;
-import java.util.Locale;
-import java.util.TreeMap;
+import io.tern.state.limits.Limits;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** Time to live, continuous backups and tags. */
 record TableSettingsApi(TableDirectory directory) {
 
   private static final int DEFAULT_RECOVERY_DAYS = 35;
+
+  static final Tags TAGS =
+      new Tags(
+          key -> DynamoError.invalidParameter("Tag Key cannot be prefixed with aws:, Key: " + key),
+          () ->
+              DynamoError.invalidParameter(
+                  "Number of Tags exceed the current limit of %d for the provided ResourceArn"
+                      .formatted(Limits.TAGS)));
 
   void addTo(OperationHandlers handlers) {
     handlers.add("UpdateTimeToLive", UpdateTimeToLiveRequest.class, this::updateTimeToLive);
@@ -48,17 +53,11 @@ record TableSettingsApi(TableDirectory directory) {
     handlers.add(
         "TagResource",
         TagResourceRequest.class,
-        (caller, request) ->
-            editTags(
-                caller, request.getResourceArn(), table -> addTags(table, request.getTagsList())));
+        (caller, request) -> editTags(caller, request.getResourceArn(), request));
     handlers.add(
         "UntagResource",
         UntagResourceRequest.class,
-        (caller, request) ->
-            editTags(
-                caller,
-                request.getResourceArn(),
-                table -> request.getTagKeysList().forEach(table::removeTags)));
+        (caller, request) -> editTags(caller, request.getResourceArn(), request));
     handlers.add("ListTagsOfResource", ListTagsOfResourceRequest.class, this::listTags);
   }
 
@@ -66,7 +65,7 @@ record TableSettingsApi(TableDirectory directory) {
       Caller caller, UpdateTimeToLiveRequest request) {
     TimeToLiveSpecification wanted = request.getTimeToLiveSpecification();
     return directory
-        .edit(
+        .change(
             caller,
             TableName.of(caller, request.getTableName()),
             table -> {
@@ -110,7 +109,7 @@ record TableSettingsApi(TableDirectory directory) {
         wanted.hasRecoveryPeriodInDays() ? wanted.getRecoveryPeriodInDays() : DEFAULT_RECOVERY_DAYS;
     return backups(caller, request.getTableName())
         .thenCompose(_ ->
-            directory.edit(
+            directory.change(
                 caller,
                 TableName.of(caller, request.getTableName()),
                 table -> table.setRecoveryDays(wanted.getPointInTimeRecoveryEnabled() ? days : 0)))
@@ -145,44 +144,27 @@ record TableSettingsApi(TableDirectory directory) {
                     () -> DynamoError.TABLE_NOT_FOUND.with("Table not found: " + name.name())));
   }
 
-  private CompletableFuture<NoResult> editTags(
-      Caller caller, String arn, Consumer<TableDefinition.Builder> change) {
+  private CompletableFuture<NoResult> editTags(Caller caller, String arn, Message request) {
     return directory
-        .edit(caller, tagged(arn), change)
+        .change(
+            caller,
+            tagged(arn),
+            table -> {
+              Map<String, String> tags = TAGS.after(table.getTagsMap(), request);
+              table.clearTags().putAllTags(tags);
+            })
         .thenApply(_ -> NoResult.getDefaultInstance());
   }
 
-  private CompletableFuture<ListTagsOfResourceResult> listTags(
-      Caller caller, ListTagsOfResourceRequest request) {
+  private CompletableFuture<Message> listTags(Caller caller, ListTagsOfResourceRequest request) {
     return directory
         .fresh(tagged(request.getResourceArn()), caller.home())
-        .thenApply(table -> {
-          ListTagsOfResourceResult.Builder result = ListTagsOfResourceResult.newBuilder();
-          new TreeMap<>(table.tags())
-              .forEach(
-                  (key, value) -> result.addTags(Tag.newBuilder().setKey(key).setValue(value)));
-          return result.build();
-        });
+        .thenApply(table -> Tags.list(ListTagsOfResourceResult.newBuilder(), table.tags()));
   }
 
   private static TableName tagged(String arn) {
     return TableName.ofArn(arn)
         .orElseThrow(() ->
             DynamoError.invalid("Invalid TableArn: Invalid ResourceArn provided as input " + arn));
-  }
-
-  static void addTags(TableDefinition.Builder table, List<Tag> tags) {
-    for (Tag tag : tags) {
-      if (tag.getKey().toLowerCase(Locale.ROOT).startsWith("aws:")) {
-        throw DynamoError.invalidParameter(
-            "Tag Key cannot be prefixed with aws:, Key: " + tag.getKey());
-      }
-      table.putTags(tag.getKey(), tag.getValue());
-    }
-    if (table.getTagsCount() > TableLimits.TAGS) {
-      throw DynamoError.invalidParameter(
-          "Number of Tags exceed the current limit of %d for the provided ResourceArn"
-              .formatted(TableLimits.TAGS));
-    }
   }
 }

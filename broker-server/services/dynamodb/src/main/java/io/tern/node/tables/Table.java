@@ -5,6 +5,8 @@ import io.tern.node.expressions.DynamoError;
 import io.tern.node.expressions.PathTree;
 import io.tern.node.expressions.ValueType;
 import io.tern.node.items.ItemMachine;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.service.Definition;
 import io.tern.proto.dynamodb.AttributeValue;
 import io.tern.proto.dynamodb.GlobalSecondaryIndex;
 import io.tern.proto.dynamodb.TableDescription;
@@ -16,10 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** One revision of a table's definition, prepared for requests. It never changes. */
-public final class Table {
+public final class Table implements Definition {
   /**
    * A global secondary index.
    *
@@ -68,6 +71,17 @@ public final class Table {
     return TableName.ofArn(description().getTableArn()).orElseThrow();
   }
 
+  @Override
+  public String arn() {
+    return description().getTableArn();
+  }
+
+  @Override
+  public SortedMap<String, String> attributes(Keyring keyring) {
+    return Definition.attributesOf(definition, id());
+  }
+
+  @Override
   public long id() {
     return definition.getId();
   }
@@ -81,6 +95,7 @@ public final class Table {
     return schema.names().getFirst();
   }
 
+  @Override
   public Map<String, String> tags() {
     return definition.getTagsMap();
   }

@@ -10,8 +10,6 @@ public final class TableLimits {
   /** Global secondary indexes of a table. */
   public static final int INDEXES = 5;
 
-  public static final int TAGS = 50;
-
   /** Names in an answer of ListTables. */
   public static final int LISTED_TABLES = 100;
 

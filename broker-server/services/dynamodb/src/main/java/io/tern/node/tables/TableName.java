@@ -3,16 +3,25 @@ package io.tern.node.tables;
 import io.tern.node.api.Caller;
 import io.tern.node.expressions.DynamoError;
 import io.tern.node.items.ItemMachine;
+import io.tern.node.service.DefinitionName;
+import io.tern.node.service.ResourceType;
 import io.tern.protocols.TernException;
-import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What a table is called. Each account has its own tables in each region. */
-public record TableName(String region, String account, String name) {
-  private static final String PREFIX = "table/";
+public record TableName(String region, String account, String name) implements DefinitionName {
+  public static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::DynamoDB::Table",
+          "table",
+          "dynamodb",
+          "table/",
+          "dynamodb:ListTables",
+          "dynamodb:DescribeTable");
+
   private static final Pattern VALID = Pattern.compile("[a-zA-Z0-9_.-]+");
   private static final int SHORTEST = 3;
   private static final int LONGEST = 255;
@@ -42,18 +51,17 @@ public record TableName(String region, String account, String name) {
 
   /** The table that has exactly this ARN. */
   public static Optional<TableName> ofArn(String text) {
-    return Arn.parse("dynamodb", text)
-        .filter(arn -> arn.resource().startsWith(PREFIX))
-        .map(arn ->
-            new TableName(arn.region(), arn.account(), arn.resource().substring(PREFIX.length())));
+    return TYPE.parse(text, (arn, name) -> new TableName(arn.region(), arn.account(), name));
   }
 
-  ResourceKey key() {
+  @Override
+  public ResourceKey key() {
     return ServiceDefinitions.key(ItemMachine.STORAGE.number(), region, account, name);
   }
 
+  @Override
   public String arn() {
-    return Arn.of("dynamodb", region, account, PREFIX + name);
+    return TYPE.arn(region, account, name);
   }
 
   public String indexArn(String index) {
@@ -61,8 +69,14 @@ public record TableName(String region, String account, String name) {
   }
 
   /** The error of the operations on tables. Those on items do not name the table. */
+  @Override
   public TernException notFound() {
     return DynamoError.NOT_FOUND.with(
         "Requested resource not found: Table: " + name + " not found");
+  }
+
+  @Override
+  public TernException alreadyExists() {
+    return DynamoError.IN_USE.with("Table already exists: " + name);
   }
 }

@@ -1,6 +1,9 @@
 package io.tern.node.deliverystreams;
 
 import io.tern.node.readers.Buffering;
+import io.tern.node.secrets.EncryptedDefinitions;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.service.Definition;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.proto.deliverystreams.Destination;
@@ -12,7 +15,9 @@ import io.tern.proto.firehose.ProcessorParameter;
 import io.tern.proto.firehose.SearchBufferingHints;
 import io.tern.topics.policy.Endpoints;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,7 +27,8 @@ import java.util.stream.Stream;
  * @param decrypted gives the destination, which is stored encrypted
  */
 public record DeliveryStream(
-    DeliveryStreamName name, DeliveryStreamDefinition definition, Supplier<Destination> decrypted) {
+    DeliveryStreamName name, DeliveryStreamDefinition definition, Supplier<Destination> decrypted)
+    implements Definition {
   /** Begins the names of the hidden streams that hold directly put records. */
   public static final String BUFFER_PREFIX = StreamName.HIDDEN + "firehose.";
 
@@ -44,6 +50,31 @@ public record DeliveryStream(
     return new DeliveryStream(name, next.build(), decrypted);
   }
 
+  @Override
+  public String arn() {
+    return name.arn();
+  }
+
+  @Override
+  public Map<String, String> tags() {
+    return definition.getTagsMap();
+  }
+
+  @Override
+  public SortedMap<String, String> attributes(Keyring keyring) {
+    if (destination().getSerializedSize() > FirehoseLimits.DESTINATION_BYTES) {
+      throw FirehoseError.LIMIT_EXCEEDED.with(
+          "The configuration of a destination can have at most %d KiB."
+              .formatted(FirehoseLimits.DESTINATION_BYTES / 1_024));
+    }
+    SortedMap<String, String> attributes = Definition.attributesOf(definition, id());
+    attributes.put(
+        EncryptedDefinitions.SERVICE_SECRET,
+        keyring.definitions().encryptSecret(name.key(), Definition.encode(destination())));
+    return attributes;
+  }
+
+  @Override
   public long id() {
     return definition.getId();
   }

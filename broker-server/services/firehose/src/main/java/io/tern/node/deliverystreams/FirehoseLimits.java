@@ -8,9 +8,6 @@ public final class FirehoseLimits {
   /** The whole configuration of a destination. */
   static final int DESTINATION_BYTES = 100 * 1_024;
 
-  /** Tags of one delivery stream. */
-  public static final int TAGS = 50;
-
   /** The data of one PutRecordBatch. */
   public static final int CALL_BYTES = 4 << 20;
 

@@ -59,7 +59,7 @@ final class DeliveryStreamApi {
         .upToDate(caller.home())
         .thenCompose(_ -> checked(caller, request, draft, null))
         .thenCompose(stream -> withStart(caller, stream))
-        .thenCompose(stream -> directory.create(caller, stream))
+        .thenCompose(stream -> directory.create(caller, stream.name(), stream))
         .thenApply(
             _ -> CreateDeliveryStreamResult.newBuilder().setDeliveryStreamArn(name.arn()).build());
   }
@@ -90,7 +90,7 @@ final class DeliveryStreamApi {
     if (request.hasDeliveryStreamEncryptionConfigurationInput()) {
       SettingsApi.encrypt(definition, request.getDeliveryStreamEncryptionConfigurationInput());
     }
-    SettingsApi.addTags(definition, request.getTagsList());
+    SettingsApi.retag(definition, request);
     return definition;
   }
 
@@ -210,7 +210,7 @@ final class DeliveryStreamApi {
   private CompletableFuture<EmptyResult> delete(
       Caller caller, DeleteDeliveryStreamRequest request) {
     return directory
-        .delete(caller, DeliveryStreamName.of(caller, request.getDeliveryStreamName()))
+        .delete(caller, DeliveryStreamName.of(caller, request.getDeliveryStreamName()), _ -> {})
         .thenCompose(stream ->
             stream.sourceArn().isPresent()
                 ? CompletableFuture.<Void>completedFuture(null)

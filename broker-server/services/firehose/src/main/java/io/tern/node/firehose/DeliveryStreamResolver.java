@@ -12,7 +12,6 @@ import io.tern.proto.sns.SubscribeRequest;
 import io.tern.protocols.Needs.Right;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,14 +33,15 @@ record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGate
     DeliveryStreamName name = DeliveryStreamName.of(caller, right.named(request));
     // Puts use the mirror as it is. All others wait for it, and so must their permission check.
     if (right.action().startsWith("firehose:PutRecord") && directory.known(name).isPresent()) {
-      return Resources.found(about(right.action(), name));
+      return Resources.found(directory.about(right.action(), name));
     }
     return directory
         .upToDate(caller.home())
         .thenApply(_ -> {
-          List<AccessRequest> needed = new ArrayList<>(List.of(about(right.action(), name)));
+          List<AccessRequest> needed =
+              new ArrayList<>(List.of(directory.about(right.action(), name)));
           if (request instanceof CreateDeliveryStreamRequest create && create.getTagsCount() > 0) {
-            needed.add(about("firehose:TagDeliveryStream", name));
+            needed.add(directory.about("firehose:TagDeliveryStream", name));
           }
           return Resources.of(needed);
         });
@@ -49,7 +49,7 @@ record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGate
 
   @Override
   public Optional<AccessRequest> byArn(String action, Caller caller, String arn) {
-    return DeliveryStreamName.ofArn(arn).map(name -> about(action, name));
+    return DeliveryStreamName.ofArn(arn).map(name -> directory.about(action, name));
   }
 
   /** Where the node's options stand in for a missing delivery stream, no permission is needed. */
@@ -61,16 +61,6 @@ record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGate
             Resources.of(
                 hasGateway && directory.known(name).isEmpty()
                     ? List.of()
-                    : List.of(about(action, name))));
-  }
-
-  private AccessRequest about(String action, DeliveryStreamName name) {
-    return new AccessRequest(
-        action,
-        name.arn(),
-        name.account(),
-        null,
-        directory.known(name).map(stream -> stream.definition().getTagsMap()).orElse(Map.of()),
-        Map.of());
+                    : List.of(directory.about(action, name))));
   }
 }

@@ -5,11 +5,13 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
+import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.node.destinations.Destinations;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.protocols.OperationTable;
@@ -50,6 +52,11 @@ public final class FirehoseService implements Service {
   @Override
   public Optional<ServiceStorage<?, ?, ?, ?>> storage() {
     return Optional.of(DeliveryStreamDirectory.STORAGE);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(DeliveryStreamName.TYPE, deliveryStreams.directory()::list));
   }
 
   @Override

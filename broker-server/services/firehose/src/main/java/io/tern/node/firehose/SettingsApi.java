@@ -1,11 +1,12 @@
 package io.tern.node.firehose;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Tags;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseError;
-import io.tern.node.deliverystreams.FirehoseLimits;
 import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.proto.firehose.DeliveryStreamEncryptionConfigurationInput;
 import io.tern.proto.firehose.EmptyResult;
@@ -13,11 +14,10 @@ import io.tern.proto.firehose.ListTagsForDeliveryStreamRequest;
 import io.tern.proto.firehose.ListTagsForDeliveryStreamResult;
 import io.tern.proto.firehose.StartDeliveryStreamEncryptionRequest;
 import io.tern.proto.firehose.StopDeliveryStreamEncryptionRequest;
-import io.tern.proto.firehose.Tag;
 import io.tern.proto.firehose.TagDeliveryStreamRequest;
 import io.tern.proto.firehose.UntagDeliveryStreamRequest;
-import java.util.List;
-import java.util.TreeMap;
+import io.tern.state.limits.Limits;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -25,23 +25,24 @@ import java.util.function.Consumer;
 record SettingsApi(DeliveryStreamDirectory directory) {
   private static final String AWS_KEY = "AWS_OWNED_CMK";
 
+  private static final Tags TAGS =
+      new Tags(
+          _ -> FirehoseError.INVALID_ARGUMENT.with("Tag keys that begin with aws: are reserved."),
+          () ->
+              FirehoseError.LIMIT_EXCEEDED.with(
+                  "A Firehose stream can have at most " + Limits.TAGS + " tags."));
+
   void addTo(OperationHandlers handlers) {
     handlers.add(
         "TagDeliveryStream",
         TagDeliveryStreamRequest.class,
         (caller, request) ->
-            edit(
-                caller,
-                request.getDeliveryStreamName(),
-                next -> addTags(next, request.getTagsList())));
+            edit(caller, request.getDeliveryStreamName(), next -> retag(next, request)));
     handlers.add(
         "UntagDeliveryStream",
         UntagDeliveryStreamRequest.class,
         (caller, request) ->
-            edit(
-                caller,
-                request.getDeliveryStreamName(),
-                next -> request.getTagKeysList().forEach(next::removeTags)));
+            edit(caller, request.getDeliveryStreamName(), next -> retag(next, request)));
     handlers.add(
         "ListTagsForDeliveryStream", ListTagsForDeliveryStreamRequest.class, this::listTags);
     handlers.add(
@@ -85,12 +86,9 @@ record SettingsApi(DeliveryStreamDirectory directory) {
         "Firehose under accountId " + caller.account() + " not found", edit(caller, name, change));
   }
 
-  static void addTags(DeliveryStreamDefinition.Builder stream, List<Tag> tags) {
-    tags.forEach(tag -> stream.putTags(tag.getKey(), tag.getValue()));
-    if (stream.getTagsCount() > FirehoseLimits.TAGS) {
-      throw FirehoseError.LIMIT_EXCEEDED.with(
-          "A Firehose stream can have at most " + FirehoseLimits.TAGS + " tags.");
-    }
+  static void retag(DeliveryStreamDefinition.Builder stream, Message request) {
+    Map<String, String> tags = TAGS.after(stream.getTagsMap(), request);
+    stream.clearTags().putAllTags(tags);
   }
 
   /** The setting is only reported. With a master key, all records are encrypted anyway. */
@@ -109,23 +107,17 @@ record SettingsApi(DeliveryStreamDirectory directory) {
     stream.setEncryption(key.toBuilder().setKeyType(type));
   }
 
-  private CompletableFuture<ListTagsForDeliveryStreamResult> listTags(
+  private CompletableFuture<Message> listTags(
       Caller caller, ListTagsForDeliveryStreamRequest request) {
-    int most = request.hasLimit() ? request.getLimit() : FirehoseLimits.TAGS;
+    int most = request.hasLimit() ? request.getLimit() : Limits.TAGS;
     return directory
         .fresh(DeliveryStreamName.of(caller, request.getDeliveryStreamName()), caller.home())
-        .thenApply(stream -> {
-          List<Tag> tags =
-              new TreeMap<>(stream.definition().getTagsMap())
-                  .tailMap(request.getExclusiveStartTagKey(), false).entrySet().stream()
-                      .map(tag ->
-                          Tag.newBuilder().setKey(tag.getKey()).setValue(tag.getValue()).build())
-                      .toList();
-          return ListTagsForDeliveryStreamResult.newBuilder()
-              .addAllTags(tags.subList(0, Math.min(most, tags.size())))
-              .setHasMoreTags(tags.size() > most)
-              .build();
-        });
+        .thenApply(stream ->
+            Tags.page(
+                ListTagsForDeliveryStreamResult.newBuilder(),
+                stream.tags(),
+                request.getExclusiveStartTagKey(),
+                most));
   }
 
   private CompletableFuture<EmptyResult> edit(

@@ -55,8 +55,7 @@ class GoldenDeliveryStreamsTest {
     assertThat(stream.destination().getHttp().getEndpointConfiguration().getAccessKey())
         .isEqualTo("key");
     assertThat(stream.buffering()).isEqualTo(new Buffering(10_000, 2 << 20, 60_000));
-    assertThat(DeliveryStreamDirectory.attributes(stream, new Keyring()))
-        .isEqualTo(stored.attributes());
+    assertThat(stream.attributes(new Keyring())).isEqualTo(stored.attributes());
   }
 
   @Test

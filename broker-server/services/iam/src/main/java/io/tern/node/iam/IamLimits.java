@@ -14,7 +14,6 @@ final class IamLimits {
   static final int GROUPS_PER_USER = 10;
   static final int ATTACHED_POLICIES = 10;
   static final int POLICY_VERSIONS = 5;
-  static final int TAGS = 50;
   static final int CLIENT_IDS = 100;
   static final int THUMBPRINTS = 5;
 

@@ -7,13 +7,11 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
 import io.tern.node.users.AccessEditor;
-import io.tern.proto.iam.Tag;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Needs.Right;
 import io.tern.protocols.Operation;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -157,12 +155,6 @@ record IamResolver(AccessEditor editor, String ownAccount) implements ResourceRe
 
   private static Map<String, List<String>> requestFacts(Parameters request) {
     Map<String, List<String>> facts = new HashMap<>();
-    List<String> tagKeys = new ArrayList<>(request.list("tag_keys", String.class));
-    for (Tag tag : request.list("tags", Tag.class)) {
-      tagKeys.add(tag.getKey());
-      facts.put("aws:requesttag/" + tag.getKey().toLowerCase(Locale.ROOT), List.of(tag.getValue()));
-    }
-    facts.put("aws:tagkeys", tagKeys);
     Map.of("policy_arn", "iam:policyarn", "permissions_boundary", "iam:permissionsboundary")
         .forEach((field, key) -> {
           if (request.has(field)) {

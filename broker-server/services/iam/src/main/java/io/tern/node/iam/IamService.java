@@ -14,6 +14,7 @@ import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -68,7 +69,7 @@ public record IamService(
   }
 
   @Override
-  public boolean servesGrpc() {
-    return false;
+  public List<OperationTable> grpcTables() {
+    return List.of();
   }
 }

@@ -1,19 +1,26 @@
 package io.tern.node.iam;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.api.Tags;
 import io.tern.proto.iam.Tag;
 import io.tern.proto.iam.TagsResult;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The operations on tags. Keys ignore case, as the conditions that compare them do: a second key
  * that differs only in case would give one tag two values.
  */
 final class TagApi {
+
+  private static final Tags TAGS =
+      new Tags(
+          _ ->
+              IamError.INVALID_INPUT.with(
+                  "Tag keys beginning with aws: are reserved for system use."),
+          () -> IamError.LIMIT_EXCEEDED.with("The number of tags has reached the maximum limit."));
 
   private TagApi() {}
 
@@ -40,26 +47,17 @@ final class TagApi {
   /** The entity with the request's tags added. */
   static Entity tagged(Entity entity, Parameters request) {
     List<Tag> tags = request.list("tags", Tag.class);
-    Set<String> keys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    Map<String, String> given = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (Tag tag : tags) {
-      if (!keys.add(tag.getKey())) {
+      if (given.put(tag.getKey(), tag.getValue()) != null) {
         throw IamError.INVALID_INPUT.with(
             "Duplicate tag keys found. Please note that Tag keys are case insensitive.");
       }
-      if (tag.getKey().toLowerCase(Locale.ROOT).startsWith("aws:")) {
-        throw IamError.INVALID_INPUT.with(
-            "Tag keys beginning with aws: are reserved for system use.");
-      }
     }
-    Entity tagged =
-        without(entity, keys)
-            .edited(attributes ->
-                tags.forEach(
-                    tag -> attributes.put(AccessNames.TAG + tag.getKey(), tag.getValue())));
-    if (tagged.under(AccessNames.TAG).size() > IamLimits.TAGS) {
-      throw IamError.LIMIT_EXCEEDED.with("The number of tags has reached the maximum limit.");
-    }
-    return tagged;
+    Entity kept = without(entity, given.keySet());
+    Map<String, String> all = TAGS.added(kept.under(AccessNames.TAG), given);
+    return kept.edited(
+        attributes -> all.forEach((key, value) -> attributes.put(AccessNames.TAG + key, value)));
   }
 
   private static Entity without(Entity entity, Collection<String> keys) {

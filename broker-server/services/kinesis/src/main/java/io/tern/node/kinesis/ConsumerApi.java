@@ -49,7 +49,7 @@ final class ConsumerApi {
         ConsumerDefinition.newBuilder()
             .setName(request.getConsumerName())
             .setCreatedMillis(streams.node().clock().wallMillis())
-            .putAllTags(TagRules.added(name, Map.of(), request.getTagsMap()))
+            .putAllTags(TagRules.after(name, Map.of(), request))
             .build();
     return streams
         .edits()

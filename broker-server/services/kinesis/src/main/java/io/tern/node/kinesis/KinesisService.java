@@ -1,15 +1,19 @@
 package io.tern.node.kinesis;
 
 import io.tern.disk.ServiceStorage;
+import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.streams.StreamMetric;
+import io.tern.node.streams.StreamName;
 import io.tern.node.streams.Streams;
 import io.tern.node.streams.SubscriptionClaims;
 import io.tern.node.streams.Throughput;
@@ -17,10 +21,23 @@ import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Kinesis Data Streams: ordered, retained records that clients read from a position they keep. */
 public final class KinesisService implements Service {
+  private static final ResourceType.Names CONSUMER =
+      new ResourceType.Names(
+          "AWS::Kinesis::StreamConsumer",
+          "stream consumer",
+          "kinesis",
+          "stream/*/consumer/",
+          "kinesis:ListStreamConsumers",
+          "kinesis:DescribeStreamConsumer");
+
+  private record Registered(String arn, String displayName, Map<String, String> tags)
+      implements Resource {}
+
   private final ServiceWire wire = ServiceWire.kinesis();
   private final Streams streams;
   private final FanOutApi fanOut;
@@ -43,6 +60,23 @@ public final class KinesisService implements Service {
   @Override
   public Optional<ServiceStorage<?, ?, ?, ?>> storage() {
     return Optional.of(ShardMachine.STORAGE);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(
+        new ResourceType<>(StreamName.TYPE, streams.directory()::list),
+        new ResourceType<>(CONSUMER, this::consumers));
+  }
+
+  private List<Registered> consumers(Caller caller) {
+    return streams.directory().list(caller).stream()
+        .flatMap(stream ->
+            stream.definition().getConsumersList().stream()
+                .map(each ->
+                    new Registered(
+                        ConsumerName.of(stream, each).arn(), each.getName(), each.getTagsMap())))
+        .toList();
   }
 
   @Override

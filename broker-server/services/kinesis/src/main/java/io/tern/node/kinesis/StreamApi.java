@@ -72,7 +72,7 @@ final class StreamApi {
             .setRetentionHours(StreamLimits.LEAST_RETENTION_HOURS)
             .setOnDemand(isOnDemand)
             .setAutoDistribution(request.getRecordDistributionStrategy().equals(Descriptions.AUTO))
-            .putAllTags(TagRules.added(name, Map.of(), request.getTagsMap()))
+            .putAllTags(TagRules.after(name, Map.of(), request))
             .setMaxRecordKib(
                 request.hasMaxRecordSizeInKib()
                     ? request.getMaxRecordSizeInKib()

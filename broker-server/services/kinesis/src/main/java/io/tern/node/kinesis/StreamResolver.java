@@ -65,7 +65,7 @@ record StreamResolver(StreamDirectory directory, WallClock clock) implements Res
   }
 
   /** Uses the same methods as the operations, so that both mean the same resource. */
-  private static StreamResource resourceOf(Caller caller, Message request) {
+  static StreamResource resourceOf(Caller caller, Message request) {
     if (StreamNames.has(request, "resource_arn")) {
       return StreamResource.ofArn(StreamNames.text(request, "resource_arn"));
     }

@@ -1,13 +1,13 @@
 package io.tern.node.kinesis;
 
+import com.google.protobuf.Message;
+import io.tern.node.api.Tags;
 import io.tern.node.streams.KinesisError;
 import io.tern.node.streams.StreamLimits;
 import io.tern.node.streams.StreamName;
+import io.tern.state.limits.Limits;
 import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Which tags a stream or a consumer may have. */
@@ -17,44 +17,35 @@ final class TagRules {
   private TagRules() {}
 
   /**
-   * The tags after some have been added or replaced.
+   * The tags after a request that sets or removes some.
    *
    * @param stream the stream itself, or the consumer's
    */
-  static Map<String, String> added(
-      StreamName stream, Map<String, String> present, Map<String, String> given) {
-    String failed = "Failed to add tags to stream " + stream.underAccount();
-    checkKeys(given.keySet(), failed);
+  static Map<String, String> after(
+      StreamName stream, Map<String, String> present, Message request) {
+    Map<String, String> given = Tags.given(request);
+    String failed =
+        "Failed to %s stream %s"
+            .formatted(given.isEmpty() ? "remove tags from" : "add tags to", stream.underAccount());
+    Tags rules =
+        new Tags(
+            _ ->
+                KinesisError.INVALID_ARGUMENT.with(
+                    "Some tag keys in the request started with 'aws:'. System tags cannot be modified."),
+            () ->
+                KinesisError.INVALID_ARGUMENT.with(
+                    "%s because a given stream cannot have more than %d tags associated with it."
+                        .formatted(failed, Limits.TAGS)));
+    Collection<String> keys = given.isEmpty() ? Tags.removed(request) : given.keySet();
+    keys.forEach(rules::checkKey);
+    checkCharacters(keys, failed);
     checkCharacters(given.values(), failed);
     String limits = given.get(StreamLimits.THROUGHPUT_TAG);
     if (limits != null && !limits.equals("true") && !limits.equals("false")) {
       throw KinesisError.INVALID_ARGUMENT.with(
           "The value of the tag " + StreamLimits.THROUGHPUT_TAG + " must be true or false.");
     }
-    Map<String, String> tags = new TreeMap<>(present);
-    tags.putAll(given);
-    if (tags.size() > StreamLimits.TAGS) {
-      throw KinesisError.INVALID_ARGUMENT.with(
-          "%s because a given stream cannot have more than %d tags associated with it."
-              .formatted(failed, StreamLimits.TAGS));
-    }
-    return tags;
-  }
-
-  static Map<String, String> removed(
-      StreamName stream, Map<String, String> present, List<String> keys) {
-    checkKeys(keys, "Failed to remove tags from stream " + stream.underAccount());
-    Map<String, String> tags = new TreeMap<>(present);
-    keys.forEach(tags::remove);
-    return tags;
-  }
-
-  private static void checkKeys(Collection<String> keys, String failed) {
-    if (keys.stream().anyMatch(key -> key.toLowerCase(Locale.ROOT).startsWith("aws:"))) {
-      throw KinesisError.INVALID_ARGUMENT.with(
-          "Some tag keys in the request started with 'aws:'. System tags cannot be modified.");
-    }
-    checkCharacters(keys, failed);
+    return rules.after(present, request);
   }
 
   /** The two messages contradict each other about the percent sign, as on AWS. */

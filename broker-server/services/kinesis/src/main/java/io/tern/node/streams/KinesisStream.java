@@ -1,15 +1,13 @@
 package io.tern.node.streams;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.tern.disk.UnreadableBytes;
+import io.tern.node.service.Definition;
+import io.tern.node.service.Resource;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.StreamDefinition;
 import io.tern.proto.streams.StreamState;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
-import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One revision of a stream's definition, prepared for requests. It never changes. */
-public final class KinesisStream {
-  private static final String ATTRIBUTE = "definition";
+public final class KinesisStream implements Resource {
 
   private final ResourceDefinition source;
   private final StreamName name;
@@ -34,7 +31,7 @@ public final class KinesisStream {
   KinesisStream(ResourceDefinition source) {
     this.source = source;
     this.name = StreamName.of(source.key());
-    this.definition = parse(source.attributes().getOrDefault(ATTRIBUTE, ""));
+    this.definition = Definition.parse(StreamDefinition.parser(), source);
     definition.getShardsList().forEach(shard -> shards.put(shard.getIndex(), shard));
     this.open =
         shards.values().stream()
@@ -45,20 +42,9 @@ public final class KinesisStream {
         open.stream().map(shard -> HashKey.of(shard.getFirstHash())).toArray(HashKey[]::new);
   }
 
-  private static StreamDefinition parse(String text) {
-    try {
-      return StreamDefinition.parseFrom(Base64.getDecoder().decode(text));
-    } catch (InvalidProtocolBufferException damaged) {
-      throw new UnreadableBytes("The definition of a stream cannot be parsed.", damaged);
-    }
-  }
-
   /** A definition as the catalogue stores it. */
   static SortedMap<String, String> attributes(StreamDefinition definition) {
-    return ServiceDefinitions.identified(
-        new TreeMap<>(
-            Map.of(ATTRIBUTE, Base64.getEncoder().encodeToString(definition.toByteArray()))),
-        definition.getId());
+    return Definition.attributesOf(definition, definition.getId());
   }
 
   public static boolean isOpen(ShardDefinition shard) {
@@ -75,6 +61,16 @@ public final class KinesisStream {
 
   public StreamDefinition definition() {
     return definition;
+  }
+
+  @Override
+  public String arn() {
+    return name.arn();
+  }
+
+  @Override
+  public Map<String, String> tags() {
+    return definition.getTagsMap();
   }
 
   public long id() {

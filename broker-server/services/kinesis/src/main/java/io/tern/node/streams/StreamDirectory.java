@@ -2,6 +2,7 @@ package io.tern.node.streams;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.service.DefinitionReader;
 import io.tern.node.shards.ShardLimits;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.ShardDefinition;
@@ -12,24 +13,16 @@ import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Finds streams in this node's mirror of the catalogue. Any thread may ask. */
-public final class StreamDirectory {
+public final class StreamDirectory extends DefinitionReader<KinesisStream> {
   private static final String PREFIX =
       ServiceDefinitions.prefix(ShardMachine.STORAGE.number()) + StreamName.PREFIX;
-
-  private final CatalogueMirror mirror;
-  private final Supplier<CompletableFuture<Void>> barrier;
-
-  /** So that each revision is parsed once. {@link #all} removes deleted streams. */
-  private final Map<ResourceKey, KinesisStream> parsed = new ConcurrentHashMap<>();
 
   /** The highest epoch of the streams that were deleted last. Guarded by itself. */
   private final LinkedHashMap<ResourceKey, Long> deletedEpochs = new LinkedHashMap<>();
@@ -38,8 +31,7 @@ public final class StreamDirectory {
    * @param barrier completes when the mirror has everything acknowledged before, or fails in time
    */
   public StreamDirectory(CatalogueMirror mirror, Supplier<CompletableFuture<Void>> barrier) {
-    this.mirror = mirror;
-    this.barrier = barrier;
+    super(mirror, barrier, PREFIX, KinesisStream::new);
     mirror.resources().onRemoval(this::removed);
   }
 
@@ -47,9 +39,10 @@ public final class StreamDirectory {
     if (resource.key().kind() == ResourceKind.SERVICE_DEFINITION
         && resource.key().name().startsWith(PREFIX)) {
       long epochSeconds =
-          parse(resource).openShards().stream()
-              .mapToLong(ShardDefinition::getEpochSeconds)
-              .reduce(0, Math::max);
+          new KinesisStream(resource)
+              .openShards().stream()
+                  .mapToLong(ShardDefinition::getEpochSeconds)
+                  .reduce(0, Math::max);
       synchronized (deletedEpochs) {
         deletedEpochs.putLast(resource.key(), epochSeconds);
         if (deletedEpochs.size() > ShardLimits.DELETED_STREAMS) {
@@ -66,19 +59,9 @@ public final class StreamDirectory {
     }
   }
 
-  /** The stream as far as the mirror knows it, which may be a moment behind. */
-  public Optional<KinesisStream> known(StreamName name) {
-    return mirror.resource(name.key()).map(this::parse);
-  }
-
   /** The stream for reading or writing records. Only a miss waits for the mirror. */
   public CompletableFuture<KinesisStream> find(StreamName name, Executor home) {
     return known(name).map(CompletableFuture::completedFuture).orElseGet(() -> fresh(name, home));
-  }
-
-  /** The stream with every change that was acknowledged before now. */
-  public CompletableFuture<KinesisStream> fresh(StreamName name, Executor home) {
-    return upToDate(home).thenApply(_ -> known(name).orElseThrow(name::notFound));
   }
 
   /** The newest revision of this very stream, and not of a later one with its name. */
@@ -109,40 +92,11 @@ public final class StreamDirectory {
                 : CompletableFuture.failedFuture(failure));
   }
 
-  /** Completes, on that executor, when the mirror has everything acknowledged before now. */
-  public CompletableFuture<Void> upToDate(Executor home) {
-    return barrier.get().whenCompleteAsync((_, _) -> {}, home);
-  }
-
-  /** The streams of an account in a region, by name, after that name. None is hidden. */
+  /** Leaves out hidden streams. */
+  @Override
   public List<KinesisStream> list(String region, String account, String after, int most) {
-    return mirror
-        .resources(ResourceKind.SERVICE_DEFINITION, region, account, PREFIX, PREFIX + after, most)
-        .stream()
-        .map(this::parse)
+    return super.list(region, account, after, most).stream()
         .filter(stream -> !stream.name().name().startsWith(StreamName.HIDDEN))
         .toList();
-  }
-
-  /** The streams of all accounts and regions. */
-  public List<KinesisStream> all() {
-    parsed.keySet().removeIf(key -> mirror.resource(key).isEmpty());
-    return mirror
-        .resources()
-        .all(ResourceKind.SERVICE_DEFINITION)
-        .filter(resource -> resource.key().name().startsWith(PREFIX))
-        .map(this::parse)
-        .toList();
-  }
-
-  // The mirror replaces the object with each change, and comparing the content would be slow.
-  @SuppressWarnings("ReferenceEquality")
-  private KinesisStream parse(ResourceDefinition resource) {
-    KinesisStream stream = parsed.get(resource.key());
-    if (stream == null || stream.source() != resource) {
-      stream = new KinesisStream(resource);
-      parsed.put(resource.key(), stream);
-    }
-    return stream;
   }
 }

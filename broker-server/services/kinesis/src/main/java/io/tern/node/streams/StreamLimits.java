@@ -28,9 +28,6 @@ public final class StreamLimits {
   /** The highest warm throughput of a stream. */
   public static final int WARM_THROUGHPUT_MIBPS = 10_240;
 
-  /** Tags of one stream or consumer. */
-  public static final int TAGS = 50;
-
   /** The tag that, with the value {@code true}, gives a stream's shards AWS's throughput limits. */
   public static final String THROUGHPUT_TAG = "tern:throughput-limits";
 

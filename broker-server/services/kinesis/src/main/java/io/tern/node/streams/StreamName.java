@@ -1,5 +1,7 @@
 package io.tern.node.streams;
 
+import io.tern.node.service.DefinitionName;
+import io.tern.node.service.ResourceType;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamState;
 import io.tern.protocols.TernException;
@@ -10,9 +12,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What a stream is called. Each account has its own streams in each region. */
-public record StreamName(String region, String account, String name) {
+public record StreamName(String region, String account, String name) implements DefinitionName {
   /** Begins the resource part of a stream's ARN, and the name of its definition. */
   public static final String PREFIX = "stream/";
+
+  public static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::Kinesis::Stream",
+          "stream",
+          "kinesis",
+          PREFIX,
+          "kinesis:ListStreams",
+          "kinesis:DescribeStreamSummary");
 
   /** Begins the names of streams that other services keep for themselves. They sort last. */
   public static final String HIDDEN = "~";
@@ -36,10 +47,12 @@ public record StreamName(String region, String account, String name) {
     return new StreamName(state.getRegion(), state.getAccount(), state.getName());
   }
 
-  ResourceKey key() {
+  @Override
+  public ResourceKey key() {
     return ServiceDefinitions.key(ShardMachine.STORAGE.number(), region, account, PREFIX + name);
   }
 
+  @Override
   public String arn() {
     return Arn.of("kinesis", region, account, PREFIX + name);
   }
@@ -49,10 +62,12 @@ public record StreamName(String region, String account, String name) {
     return name + " under account " + account;
   }
 
+  @Override
   public TernException alreadyExists() {
     return KinesisError.IN_USE.with("Stream " + underAccount() + " already exists.");
   }
 
+  @Override
   public TernException notFound() {
     return KinesisError.NOT_FOUND.with("Stream " + underAccount() + " not found.");
   }

@@ -5,10 +5,8 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.streams.StreamDefinition;
-import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The parts of a node that serve streams, wired together. As a tenant, it adds their tasks to the
@@ -26,10 +24,7 @@ public record Streams(
     implements Tenant {
 
   public static Streams of(NodeContext node) {
-    StreamDirectory directory =
-        new StreamDirectory(
-            node.mirror(),
-            () -> node.barrier().get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
+    StreamDirectory directory = new StreamDirectory(node.mirror(), node::upToDate);
     StreamCommands commands = new StreamCommands(node.mirror(), node.router());
     StreamEdits edits = new StreamEdits(node.mirror(), node.clock(), directory, commands);
     Chunks chunks = new Chunks(node.mirror().keyring());

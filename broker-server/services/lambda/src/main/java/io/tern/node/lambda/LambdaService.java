@@ -4,10 +4,12 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
+import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.streams.Streams;
@@ -42,6 +44,11 @@ public final class LambdaService implements Service {
   @Override
   public Optional<ServiceStorage<?, ?, ?, ?>> storage() {
     return Optional.of(StreamMappings.STORAGE);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(Mapping.TYPE, mappings.directory()::list));
   }
 
   @Override

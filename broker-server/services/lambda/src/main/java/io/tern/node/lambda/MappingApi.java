@@ -29,6 +29,7 @@ import io.tern.proto.readers.ReaderStart;
 import io.tern.state.Arn;
 import io.tern.state.Logic;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -72,17 +73,17 @@ final class MappingApi {
             .setLastModified(node.clock().wallMillis());
     MappingSettings.apply(request, settings);
     checkFilters(settings);
-    MappingSettings.checkTags(request.getTagsMap());
+    Map<String, String> tags = MappingSettings.tags(Map.of(), request);
     settings.setFunctionArn(function(caller, request.getFunctionName()));
     MappingDefinition.Builder definition =
         MappingDefinition.newBuilder()
             .setId(uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits())
             .setConfiguration(settings)
-            .putAllTags(request.getTagsMap())
+            .putAllTags(tags)
             .setCreatedMillis(settings.getLastModified());
     Mapping draft = new Mapping(definition.build());
     return directory
-        .upToDate(caller)
+        .upToDate(caller.home())
         .thenRun(() -> authorize(caller, request, definition))
         .thenRun(() -> mappings.destinations().check(draft))
         .thenCompose(_ -> start(caller, draft))
@@ -225,7 +226,7 @@ final class MappingApi {
             MappingLimits.PAGE_MAPPINGS,
             request.hasMaxItems() ? request.getMaxItems() : Integer.MAX_VALUE);
     return directory
-        .upToDate(caller)
+        .upToDate(caller.home())
         .thenCompose(_ -> {
           List<Mapping> found =
               directory.list(caller).stream()

@@ -48,7 +48,7 @@ record MappingResolver(MappingDirectory directory, ConnectorAccess connectors)
     }
     String arn = right.field().equals("uuid") ? MappingDirectory.arn(caller, named) : named;
     return directory
-        .upToDate(caller)
+        .upToDate(caller.home())
         .thenApply(_ ->
             Resources.of(
                 switch (request) {
@@ -84,9 +84,7 @@ record MappingResolver(MappingDirectory directory, ConnectorAccess connectors)
 
   @Override
   public Optional<AccessRequest> byArn(String action, Caller caller, String arn) {
-    return Arn.parse("lambda", arn)
-        .filter(parsed -> parsed.resource().startsWith(Mapping.PREFIX))
-        .map(_ -> about(action, caller, arn));
+    return Mapping.TYPE.parse(arn, (_, _) -> about(action, caller, arn));
   }
 
   private AccessRequest about(String action, Caller caller, String arn) {

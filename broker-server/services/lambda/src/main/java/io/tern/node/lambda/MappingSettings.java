@@ -5,6 +5,7 @@ import static io.tern.node.mappings.LambdaError.require;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
+import io.tern.node.api.Tags;
 import io.tern.node.mappings.LambdaError;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingLimits;
@@ -47,6 +48,13 @@ final class MappingSettings {
           "maximum_retry_attempts",
           "bisect_batch_on_function_error",
           "starting_position_timestamp");
+
+  private static final Tags TAGS =
+      new Tags(
+          _ -> LambdaError.INVALID_PARAMETER.with("Tag keys that begin with aws: are reserved."),
+          () ->
+              LambdaError.INVALID_PARAMETER.with(
+                  "Number of tags exceeds resource tag limit of " + Limits.TAGS + "."));
 
   private MappingSettings() {}
 
@@ -199,19 +207,15 @@ final class MappingSettings {
   }
 
   /** Checks all tags that a mapping is to have. */
-  static void checkTags(Map<String, String> tags) {
-    require(
-        tags.size() <= MappingLimits.TAGS,
-        "Number of tags exceeds resource tag limit of " + MappingLimits.TAGS + ".");
-    require(
-        tags.keySet().stream().noneMatch(key -> key.regionMatches(true, 0, "aws:", 0, 4)),
-        "Tag keys that begin with aws: are reserved.");
+  static Map<String, String> tags(Map<String, String> present, Message request) {
+    Map<String, String> tags = TAGS.after(present, request);
     String timeout = tags.getOrDefault(Mapping.TIMEOUT_TAG, "1");
     if (!timeout.matches("[1-9][0-9]{0,2}")
         || 1_000 * Long.parseLong(timeout) > FunctionClient.MAX_TIMEOUT_MILLIS) {
       throw LambdaError.INVALID_PARAMETER.with(
           "The tag " + Mapping.TIMEOUT_TAG + " must be a number from 1 to 900.");
     }
+    return tags;
   }
 
   private static String unsupported(String parameter) {

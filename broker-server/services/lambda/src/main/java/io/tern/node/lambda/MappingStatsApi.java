@@ -35,7 +35,7 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
         .bringHome(
             mappings
                 .directory()
-                .upToDate(caller)
+                .upToDate(caller.home())
                 .orTimeout(MappingLimits.ASK_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> null))
         .thenCompose(_ -> page(caller, request));

@@ -1,5 +1,6 @@
 package io.tern.node.lambda;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.mappings.LambdaError;
@@ -11,9 +12,8 @@ import io.tern.proto.lambda.ListTagsResult;
 import io.tern.proto.lambda.NoResult;
 import io.tern.proto.lambda.TagResourceRequest;
 import io.tern.proto.lambda.UntagResourceRequest;
-import io.tern.proto.mappings.MappingDefinition;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** The tags of mappings. */
 record TagApi(Mappings mappings) {
@@ -22,29 +22,19 @@ record TagApi(Mappings mappings) {
     handlers.add(
         "TagResource",
         TagResourceRequest.class,
-        (caller, request) ->
-            edit(
-                caller,
-                request.getResource(),
-                mapping -> mapping.putAllTags(request.getTagsMap())));
+        (caller, request) -> edit(caller, request.getResource(), request));
     handlers.add(
         "UntagResource",
         UntagResourceRequest.class,
-        (caller, request) ->
-            edit(
-                caller,
-                request.getResource(),
-                mapping -> request.getTagKeysList().forEach(mapping::removeTags)));
+        (caller, request) -> edit(caller, request.getResource(), request));
   }
 
   private CompletableFuture<ListTagsResult> list(Caller caller, ListTagsRequest request) {
     return find(caller, request.getResource())
-        .thenApply(mapping ->
-            ListTagsResult.newBuilder().putAllTags(mapping.definition().getTagsMap()).build());
+        .thenApply(mapping -> ListTagsResult.newBuilder().putAllTags(mapping.tags()).build());
   }
 
-  private CompletableFuture<NoResult> edit(
-      Caller caller, String arn, Consumer<MappingDefinition.Builder> change) {
+  private CompletableFuture<NoResult> edit(Caller caller, String arn, Message request) {
     return find(caller, arn)
         .thenCompose(_ ->
             mappings
@@ -52,7 +42,11 @@ record TagApi(Mappings mappings) {
                 .edit(
                     caller,
                     arn,
-                    change.andThen(mapping -> MappingSettings.checkTags(mapping.getTagsMap()))))
+                    mapping -> {
+                      Map<String, String> tags =
+                          MappingSettings.tags(mapping.getTagsMap(), request);
+                      mapping.clearTags().putAllTags(tags);
+                    }))
         .thenCompose(mapping -> caller.bringHome(mappings.awaitLeaders(mapping)))
         .thenApply(_ -> NoResult.getDefaultInstance());
   }
@@ -64,7 +58,7 @@ record TagApi(Mappings mappings) {
     }
     MappingDirectory directory = mappings.directory();
     return directory
-        .upToDate(caller)
+        .upToDate(caller.home())
         .thenApply(_ ->
             directory
                 .known(arn)

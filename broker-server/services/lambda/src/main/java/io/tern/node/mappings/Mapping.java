@@ -4,6 +4,9 @@ import io.tern.node.api.ConnectorNeeds;
 import io.tern.node.api.Permission;
 import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.metrics.Connector;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.service.Definition;
+import io.tern.node.service.ResourceType;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
@@ -11,28 +14,42 @@ import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** One revision of an event source mapping. */
-public record Mapping(MappingDefinition definition) {
+public record Mapping(MappingDefinition definition) implements Definition {
   public static final String ENABLED = "Enabled";
   public static final String DISABLED = "Disabled";
 
-  /** Begins the resource part of its ARN. */
-  public static final String PREFIX = "event-source-mapping:";
+  public static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::Lambda::EventSourceMapping",
+          "event source mapping",
+          "lambda",
+          "event-source-mapping:",
+          "lambda:ListEventSourceMappings",
+          "lambda:GetEventSourceMapping");
 
   /** The tag that says how long a call may take. On AWS this is a setting of the function. */
   public static final String TIMEOUT_TAG = "tern:timeout-seconds";
-
-  /** The ARN that a mapping with this UUID has or would have. */
-  public static String arn(String region, String account, String uuid) {
-    return Arn.of("lambda", region, account, PREFIX + uuid);
-  }
 
   public EventSourceMappingConfiguration configuration() {
     return definition.getConfiguration();
   }
 
+  @Override
+  public Map<String, String> tags() {
+    return definition.getTagsMap();
+  }
+
+  @Override
+  public SortedMap<String, String> attributes(Keyring keyring) {
+    return Definition.attributesOf(definition, id());
+  }
+
+  @Override
   public long id() {
     return definition.getId();
   }
@@ -41,6 +58,7 @@ public record Mapping(MappingDefinition definition) {
     return configuration().getUuid();
   }
 
+  @Override
   public String arn() {
     return configuration().getEventSourceMappingArn();
   }

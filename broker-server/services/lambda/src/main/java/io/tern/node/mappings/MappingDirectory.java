@@ -2,115 +2,74 @@ package io.tern.node.mappings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.tern.disk.UnreadableBytes;
 import io.tern.node.api.Caller;
-import io.tern.node.api.CatalogueEdits;
-import io.tern.node.api.CatalogueEdits.Edit;
-import io.tern.node.api.Replies;
-import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.partition.RetryingBarrier;
+import io.tern.node.service.Definition;
+import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.protocols.TernException;
 import io.tern.state.Logic;
-import io.tern.state.Rejections;
-import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
-import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.ServiceDefinitions;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
-/** Finds mappings in this node's mirror of the catalogue, and changes their definitions. */
-public final class MappingDirectory {
+/** The definitions of mappings. They are found by ARN, because their keys are not their UUIDs. */
+public final class MappingDirectory extends Definitions<Mapping> {
   private static final int SERVICE = StreamMappings.STORAGE.number();
-  private static final String ATTRIBUTE = "definition";
-
-  private record Stored(ResourceDefinition resource, Mapping mapping) {}
-
-  /** All mappings by ARN, as they were after that many changes of the mirror. */
-  private record Snapshot(long changes, SortedMap<String, Stored> byArn) {}
-
-  private final NodeContext node;
-  private final CatalogueMirror mirror;
-  private final CatalogueEdits edits;
-  private volatile Snapshot snapshot = new Snapshot(-1, new TreeMap<>());
 
   public MappingDirectory(NodeContext node) {
-    this.node = node;
-    this.mirror = node.mirror();
-    this.edits = new CatalogueEdits(node.router(), mirror, _ -> {}, "this mapping");
-  }
-
-  /** The mappings of all accounts and regions, by ARN. */
-  public List<Mapping> all() {
-    return stored().values().stream().map(Stored::mapping).toList();
+    super(
+        node,
+        new Storage(
+            ServiceDefinitions.prefix(SERVICE),
+            Logic.MAPPINGS,
+            "this mapping",
+            new Quota(
+                MappingLimits.MAPPINGS,
+                true,
+                LambdaError.INVALID_PARAMETER,
+                "A cluster can have at most %d event source mappings.")),
+        MappingDirectory::parse);
   }
 
   /** The mappings of the caller's account and region, by UUID. */
+  @Override
   public List<Mapping> list(Caller caller) {
     String prefix = arn(caller, "");
-    return stored().subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
-        .map(Stored::mapping)
+    return byArn().subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
+        .map(Stored::definition)
         .toList();
   }
 
   /** The ARN that the UUID means for this caller. */
   public static String arn(Caller caller, String uuid) {
-    return Mapping.arn(caller.region(), caller.account(), uuid);
+    return Mapping.TYPE.arn(caller.region(), caller.account(), uuid);
   }
 
   /** The mapping as far as the mirror knows it, which may be a moment behind. */
   public Optional<Mapping> known(String arn) {
-    return Optional.ofNullable(stored().get(arn)).map(Stored::mapping);
+    return Optional.ofNullable(byArn().get(arn)).map(Stored::definition);
   }
 
   /** The mapping with every change that was acknowledged before now. */
   public CompletableFuture<Mapping> fresh(Caller caller, String arn) {
-    return upToDate(caller).thenApply(_ -> existing(arn).mapping());
+    return upToDate(caller.home()).thenApply(_ -> existing(arn).definition());
   }
 
-  /** Completes when the mirror has everything acknowledged before now. */
-  public CompletableFuture<Void> upToDate(Caller caller) {
-    return node.directory().upToDate(caller);
-  }
-
-  /** Creates a mapping. A new cluster reaches the level in a moment, so it waits for that. */
   public CompletableFuture<Mapping> create(Caller caller, Mapping mapping) {
-    RetryingBarrier level =
-        new RetryingBarrier(() -> upToDate(caller).thenRun(this::requireLevel), node.clock());
-    return edits.edit(
+    return decide(
         caller,
-        () ->
-            caller
-                .bringHome(level.get())
-                .thenApply(_ -> {
-                  // In this order: a twin that arrives in between either takes the key or is seen.
-                  ResourceKey key = freeKey(mapping);
-                  refuseTwin(caller, mapping);
-                  LambdaError.require(
-                      stored().size() < MappingLimits.MAPPINGS,
-                      "A cluster can have at most %d event source mappings."
-                          .formatted(MappingLimits.MAPPINGS));
-                  return new Edit<>(new PutResource(key, 0, attributes(mapping)), mapping);
-                }));
-  }
-
-  /** An older leader must not be sent the definition. */
-  private void requireLevel() {
-    if (!Logic.MAPPINGS.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.MAPPINGS));
-    }
+        () -> {
+          // In this order: a twin that arrives in between either takes the key or is seen.
+          ResourceKey key = freeKey(mapping);
+          refuseTwin(caller, mapping);
+          return creation(key, mapping);
+        });
   }
 
   /**
@@ -123,7 +82,7 @@ public final class MappingDirectory {
       String pair = mapping.sourceArn() + " " + mapping.function() + " " + taken;
       String name = UUID.nameUUIDFromBytes(pair.getBytes(UTF_8)).toString();
       ResourceKey key = ServiceDefinitions.key(SERVICE, mapping.region(), mapping.account(), name);
-      if (mirror.resource(key).filter(other -> !isTwin(parse(other), mapping)).isEmpty()) {
+      if (stored(key).filter(other -> !isTwin(other.definition(), mapping)).isEmpty()) {
         return key;
       }
     }
@@ -160,75 +119,29 @@ public final class MappingDirectory {
       Caller caller, String arn, Consumer<MappingDefinition.Builder> change) {
     return replace(
         caller,
-        arn,
-        current -> {
-          MappingDefinition.Builder definition = current.mapping().definition().toBuilder();
+        () -> {
+          Stored<Mapping> current = existing(arn);
+          MappingDefinition.Builder definition = current.definition().definition().toBuilder();
           change.accept(definition);
           Mapping next = new Mapping(definition.build());
-          if (!next.function().equals(current.mapping().function())) {
+          if (!next.function().equals(current.definition().function())) {
             refuseTwin(caller, next);
           }
-          return new Edit<>(put(current, attributes(next)), next);
+          return update(current, next);
         });
   }
 
   /** Deletes a mapping, and returns it as it was. */
   public CompletableFuture<Mapping> delete(Caller caller, String arn) {
-    return replace(
-        caller,
-        arn,
-        current ->
-            new Edit<>(
-                put(current, ServiceDefinitions.removal(current.mapping().id())),
-                current.mapping()));
+    return replace(caller, () -> removal(existing(arn)));
   }
 
-  private CompletableFuture<Mapping> replace(
-      Caller caller, String arn, Function<Stored, Edit<Mapping>> edit) {
-    return edits.edit(caller, () -> upToDate(caller).thenApply(_ -> edit.apply(existing(arn))));
-  }
-
-  private static PutResource put(Stored current, SortedMap<String, String> attributes) {
-    return new PutResource(current.resource().key(), current.resource().revision(), attributes);
-  }
-
-  private Stored existing(String arn) {
-    Stored found = stored().get(arn);
-    if (found == null) {
-      throw new TernException(LambdaError.NOT_FOUND);
-    }
-    return found;
-  }
-
-  private SortedMap<String, Stored> stored() {
-    Snapshot known = snapshot;
-    long changes = mirror.resources().serviceChanges();
-    if (known.changes() != changes) {
-      SortedMap<String, Stored> byArn = new TreeMap<>();
-      mirror
-          .resources()
-          .all(ResourceKind.SERVICE_DEFINITION)
-          .filter(resource -> ServiceDefinitions.service(resource.key()) == SERVICE)
-          .map(resource -> new Stored(resource, parse(resource)))
-          .forEach(each -> byArn.put(each.mapping().arn(), each));
-      known = new Snapshot(changes, byArn);
-      snapshot = known;
-    }
-    return known.byArn();
-  }
-
-  /** A definition as the catalogue stores it. */
-  static SortedMap<String, String> attributes(Mapping mapping) {
-    String text = Base64.getEncoder().encodeToString(mapping.definition().toByteArray());
-    return ServiceDefinitions.identified(new TreeMap<>(Map.of(ATTRIBUTE, text)), mapping.id());
+  private Stored<Mapping> existing(String arn) {
+    return Optional.ofNullable(byArn().get(arn))
+        .orElseThrow(() -> new TernException(LambdaError.NOT_FOUND));
   }
 
   static Mapping parse(ResourceDefinition resource) {
-    byte[] bytes = Base64.getDecoder().decode(resource.attributes().getOrDefault(ATTRIBUTE, ""));
-    try {
-      return new Mapping(MappingDefinition.parseFrom(bytes));
-    } catch (InvalidProtocolBufferException damaged) {
-      throw new UnreadableBytes("The definition of a mapping cannot be parsed.", damaged);
-    }
+    return new Mapping(Definition.parse(MappingDefinition.parser(), resource));
   }
 }

@@ -8,9 +8,6 @@ public final class MappingLimits {
   /** Filters of one mapping, as on AWS. */
   public static final int FILTERS = 5;
 
-  /** Tags of one mapping, as on AWS. */
-  public static final int TAGS = 50;
-
   /** Mappings in one page of a list, as on AWS. */
   public static final int PAGE_MAPPINGS = 100;
 

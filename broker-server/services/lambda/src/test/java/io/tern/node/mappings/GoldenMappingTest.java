@@ -2,6 +2,7 @@ package io.tern.node.mappings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
 import io.tern.proto.mappings.MappingDefinition;
@@ -64,7 +65,7 @@ class GoldenMappingTest {
                 .setCreatedMillis(1)
                 .build());
 
-    assertThat(MappingDirectory.attributes(mapping)).isEqualTo(STORED);
+    assertThat(mapping.attributes(new Keyring())).isEqualTo(STORED);
     assertThat(
             MappingDirectory.parse(
                 new ResourceDefinition(

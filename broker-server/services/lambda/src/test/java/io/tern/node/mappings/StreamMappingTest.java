@@ -48,7 +48,7 @@ class StreamMappingTest {
     EventSourceMappingConfiguration.Builder settings =
         EventSourceMappingConfiguration.newBuilder()
             .setUuid("u")
-            .setEventSourceMappingArn(Mapping.arn("us-east-1", "000000000000", "u"))
+            .setEventSourceMappingArn(Mapping.TYPE.arn("us-east-1", "000000000000", "u"))
             .setEventSourceArn("arn:aws:kinesis:us-east-1:000000000000:stream/s")
             .setFunctionArn("http://function/")
             .setBatchSize(100)

@@ -73,7 +73,7 @@ record LinkApi(
       var _ =
           node.connectors().grant(caller, request, connector, ErrorCode.INVALID_PARAMETER_VALUE);
     }
-    directory.edit(caller, () -> Optional.of(find(request.getName()).in(epoch).put()));
+    directory.setEpoch(caller, request.getName(), epoch);
     settle(find(request.getName()));
     return UpdateLinkResult.getDefaultInstance();
   }
@@ -87,7 +87,7 @@ record LinkApi(
           LinkChecks.require(
               !topics.isSubscribed(link.name()),
               "A topic still delivers to this queue. Delete the subscription first.");
-          return Optional.of(find(link.name()).removal());
+          return directory.removal(link.name());
         });
     settle(link);
     if (link.link().getKind() == Link.Kind.TOPIC) {

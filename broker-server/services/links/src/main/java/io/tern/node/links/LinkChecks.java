@@ -76,7 +76,10 @@ final class LinkChecks {
   static void amongRemotes(Remote remote, List<Remote> all) {
     List<Remote> others =
         all.stream().filter(other -> !other.getName().equals(remote.getName())).toList();
-    limit(others.size(), LinkLimits.REMOTES, "remotes");
+    if (others.size() >= LinkLimits.REMOTES) {
+      throw new TernException(
+          ErrorCode.OVER_LIMIT, "A cluster has at most " + LinkLimits.REMOTES + " remotes.");
+    }
     for (Remote other : others) {
       for (String ours : remote.getQueueArnsList()) {
         require(
@@ -116,7 +119,6 @@ final class LinkChecks {
 
   /** Checks that a new link shares its source with no other, and closes no loop. */
   static void amongLinks(Link link, List<Link> others) {
-    limit(others.size(), LinkLimits.LINKS, "links");
     Map<String, Link> bySource = new HashMap<>();
     others.forEach(other -> bySource.put(source(other), other));
     Link rival = bySource.get(source(link));
@@ -152,13 +154,6 @@ final class LinkChecks {
     require(
         NAME.matcher(name).matches(),
         "The name of a " + of + " has 1 to 80 letters, digits, hyphens, underscores and dots.");
-  }
-
-  private static void limit(int others, int most, String of) {
-    if (others >= most) {
-      throw new TernException(
-          ErrorCode.OVER_LIMIT, "A cluster has at most " + most + " " + of + ".");
-    }
   }
 
   /** The error for a remote or a link that is not there. */

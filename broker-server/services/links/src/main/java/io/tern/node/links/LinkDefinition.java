@@ -5,11 +5,13 @@ import io.tern.node.api.Permission;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.RandomIds;
 import io.tern.node.metrics.Connector;
+import io.tern.node.secrets.Keyring;
+import io.tern.node.service.Definition;
+import io.tern.node.service.ResourceType;
 import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
-import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.List;
@@ -26,7 +28,13 @@ import java.util.TreeMap;
  * @param revision 0 until it is stored
  */
 record LinkDefinition(
-    Link link, String account, String epoch, long id, long revision, ConnectorGrant grant) {
+    Link link, String account, String epoch, long id, long revision, ConnectorGrant grant)
+    implements Definition {
+
+  static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "Tern::Links::Link", "link", "tern", "link/", "tern:DescribeLinks", "tern:DescribeLinks");
+
   private static final String KIND = "kind";
   private static final String REMOTE = "remote";
   private static final String REMOTE_QUEUE = "remoteQueue";
@@ -66,8 +74,8 @@ record LinkDefinition(
     return new LinkDefinition(link, queue.account(), epoch, id, resource.revision(), grant);
   }
 
-  /** The command that stores it, unless the stored link has changed since it was read. */
-  PutResource put() {
+  @Override
+  public SortedMap<String, String> attributes(Keyring keyring) {
     SortedMap<String, String> attributes = new TreeMap<>();
     attributes.put(ID, Long.toString(id));
     attributes.put(KIND, link.getKind().name());
@@ -80,13 +88,17 @@ record LinkDefinition(
       attributes.put(AUTHOR, grant.getAuthorArn());
       attributes.put(AUTHOR_ID, grant.getAuthorId());
     }
-    return new PutResource(
-        LinkKeys.link(name()), revision, ServiceDefinitions.identified(attributes, id));
+    return ServiceDefinitions.identified(attributes, id);
   }
 
-  /** The command that removes it, on the same condition. */
-  PutResource removal() {
-    return new PutResource(LinkKeys.link(name()), revision, ServiceDefinitions.removal(id));
+  @Override
+  public String arn() {
+    return TYPE.arn("", account, name());
+  }
+
+  @Override
+  public String displayName() {
+    return name();
   }
 
   LinkDefinition in(String newEpoch) {
@@ -114,7 +126,7 @@ record LinkDefinition(
           default -> List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
         };
     return new ConnectorNeeds(
-        Arn.of("tern", region, account, "link/" + name()),
+        TYPE.arn(region, account, name()),
         grant,
         List.of(),
         actions.stream().map(action -> Permission.of(action, Arn.of(region, queue()))).toList());

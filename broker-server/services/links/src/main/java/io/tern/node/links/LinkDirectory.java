@@ -1,12 +1,12 @@
 package io.tern.node.links;
 
 import io.tern.node.api.Caller;
-import io.tern.node.api.CatalogueEdits;
-import io.tern.node.api.Replies;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.RandomIds;
-import io.tern.node.partition.RetryingBarrier;
+import io.tern.node.service.DefinitionReader.Stored;
+import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
@@ -14,19 +14,17 @@ import io.tern.proto.links.Remote;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
-import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
-import io.tern.state.limits.Limits;
+import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,12 +34,26 @@ final class LinkDirectory {
 
   private final NodeContext node;
   private final CatalogueMirror mirror;
-  private final CatalogueEdits edits;
+
+  /** Whether a link is paused also depends on the epoch, so links are read with {@link #parse}. */
+  private final Definitions<LinkDefinition> store;
 
   LinkDirectory(NodeContext node) {
     this.node = node;
     this.mirror = node.mirror();
-    this.edits = new CatalogueEdits(node.router(), mirror, _ -> {}, "remotes and links");
+    this.store =
+        new Definitions<>(
+            node,
+            new Definitions.Storage(
+                LinkKeys.link("").name(),
+                Logic.LINKS,
+                "remotes and links",
+                new Definitions.Quota(
+                    LinkLimits.LINKS,
+                    true,
+                    ErrorCode.OVER_LIMIT,
+                    "A cluster has at most %d links.")),
+            link -> LinkDefinition.of(link, ""));
   }
 
   /** By name. */
@@ -62,6 +74,7 @@ final class LinkDirectory {
     if (remote(link.getRemote()).isEmpty()) {
       throw LinkChecks.missing("remote", link.getRemote());
     }
+    store.requireRoom(LinkKeys.link(link.getName()));
     LinkChecks.amongLinks(
         link,
         links().stream()
@@ -79,14 +92,36 @@ final class LinkDirectory {
           Optional<LinkDefinition> existing = link(link.getName());
           if (existing.isEmpty()) {
             checkNew(link);
-            return Optional.of(
-                LinkDefinition.create(link, node.directory().ownAccount(), epoch, grant).put());
+            LinkDefinition created =
+                LinkDefinition.create(link, node.directory().ownAccount(), epoch, grant);
+            return Optional.ofNullable(
+                store.creation(LinkKeys.link(link.getName()), created).command());
           }
           LinkChecks.require(
               existing.get().link().toBuilder().clearPaused().build().equals(link),
               "A link named " + link.getName() + " already exists with other settings.");
           return Optional.empty();
         });
+  }
+
+  /** Pauses a link with an empty epoch, and resumes it with the current one. Blocks. */
+  void setEpoch(Caller caller, String name, String epoch) {
+    edit(
+        caller,
+        () -> {
+          Stored<LinkDefinition> current = existing(name);
+          return Optional.ofNullable(
+              store.update(current, current.definition().in(epoch)).command());
+        });
+  }
+
+  /** For {@link #edit}. */
+  Optional<Command.CatalogueCommand> removal(String name) {
+    return Optional.ofNullable(store.removal(existing(name)).command());
+  }
+
+  private Stored<LinkDefinition> existing(String name) {
+    return store.stored(LinkKeys.link(name)).orElseThrow(() -> LinkChecks.missing("link", name));
   }
 
   /** The epoch in which links run, which is begun if there is none. Blocks. */
@@ -128,7 +163,7 @@ final class LinkDirectory {
 
   /** Completes when the mirror has everything acknowledged before now. */
   CompletableFuture<Void> upToDate() {
-    return node.barrier().get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
+    return node.upToDate();
   }
 
   /**
@@ -138,24 +173,8 @@ final class LinkDirectory {
    *     between; it is empty if there is nothing to do, and throws to refuse
    */
   void edit(Caller caller, Supplier<Optional<Command.CatalogueCommand>> decision) {
-    RetryingBarrier level =
-        new RetryingBarrier(() -> upToDate().thenRun(this::requireLevel), node.clock().real());
-    edits
-        .edit(
-            caller,
-            () ->
-                caller
-                    .bringHome(level.get())
-                    .thenApply(_ -> new CatalogueEdits.Edit<>(decision.get().orElse(null), true)))
-        .join();
+    store.decide(caller, () -> new Edit<>(decision.get().orElse(null), true)).join();
     upToDate().join();
-  }
-
-  /** An older node would not run links, nor deliver to them. */
-  private void requireLevel() {
-    if (!Logic.LINKS.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.LINKS));
-    }
   }
 
   private Stream<ResourceDefinition> all(ResourceKey prefix) {

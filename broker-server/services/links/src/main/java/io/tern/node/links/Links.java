@@ -3,9 +3,14 @@ package io.tern.node.links;
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
+import io.tern.node.service.Service;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.links.CreateLinkRequest;
 import io.tern.proto.links.DeleteLinkRequest;
@@ -18,23 +23,43 @@ import io.tern.proto.links.PutRemoteRequest;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
+import io.tern.state.Logic;
 import io.tern.state.TopicName;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Remotes and links, wired together. They have definitions in the catalogue and no other state: a
  * message is in its source until its target has it.
  */
-public final class Links implements AutoCloseable {
+public final class Links implements Service {
+
+  private static final ResourceType.Names REMOTE =
+      new ResourceType.Names(
+          "Tern::Links::Remote",
+          "remote",
+          "tern",
+          "remote/",
+          "tern:DescribeLinks",
+          "tern:DescribeLinks");
+
   private final NodeContext node;
   private final LinkDirectory directory;
   private final RemoteClients remotes;
   private final LinkRunner runner;
   private final TopicLinks topics;
 
-  public Links(NodeContext node) {
+  private final Supplier<QueueRouter> router;
+
+  /**
+   * @param router asked for once the cluster exists
+   */
+  public Links(NodeContext node, Supplier<QueueRouter> router) {
+    this.router = router;
     this.node = node;
     this.directory = new LinkDirectory(node);
     this.remotes = new RemoteClients(node, directory);
@@ -42,20 +67,43 @@ public final class Links implements AutoCloseable {
     this.topics = new TopicLinks(node, directory);
   }
 
-  /** The operations, which the gRPC port and the console offer. */
-  public static OperationTable table() {
-    return OperationTable.of(LinksGrpc.getServiceDescriptor());
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(
+        new ResourceType<>(REMOTE, caller -> visible(caller, remotes(caller))),
+        new ResourceType<>(LinkDefinition.TYPE, caller -> visible(caller, directory.links())));
   }
 
-  public Tenant tenant() {
-    return runner;
+  private List<Resource.Plain> remotes(Caller caller) {
+    return directory.remotes().stream()
+        .map(each -> new Resource.Plain(REMOTE.arn("", caller.account(), each.getName()), Map.of()))
+        .toList();
   }
 
-  /**
-   * Starts the links, and returns the handlers of the operations. Called once the cluster exists.
-   */
-  public OperationHandlers start(QueueRouter router, Bytes clusterKey) {
-    LinkedQueues queues = new LinkedQueues(router, node.directory(), clusterKey);
+  /** Remotes and links belong to the cluster's own account. */
+  private <D> List<D> visible(Caller caller, List<D> all) {
+    return caller.account().equals(node.directory().ownAccount()) ? all : List.of();
+  }
+
+  @Override
+  public Map<Integer, Logic> definitionLevels() {
+    return Map.of(LinkKeys.SERVICE, Logic.LINKS);
+  }
+
+  @Override
+  public List<OperationTable> grpcTables() {
+    return List.of(OperationTable.of(LinksGrpc.getServiceDescriptor()));
+  }
+
+  @Override
+  public List<Tenant> tenants() {
+    return List.of(runner);
+  }
+
+  /** Also starts the links. */
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
+    LinkedQueues queues = new LinkedQueues(router.get(), node.directory(), clusterKey);
     runner.start(queues);
     RemoteApi remoteApi = new RemoteApi(node, directory, topics);
     LinkApi linkApi = new LinkApi(node, directory, remotes, runner, topics, queues);
@@ -84,12 +132,14 @@ public final class Links implements AutoCloseable {
   }
 
   /** For the test mode: the links that it has deleted must not use the queues that come next. */
+  @Override
   public void reset() {
     var _ = runner.check();
   }
 
   /** Stops the links, and gives them a moment to delete what they have moved. */
-  public void stop() {
+  @Override
+  public void stopping() {
     runner.stop().completeOnTimeout(null, LinkLimits.STOP_MILLIS, TimeUnit.MILLISECONDS).join();
   }
 

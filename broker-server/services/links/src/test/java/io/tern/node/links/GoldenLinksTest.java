@@ -2,6 +2,7 @@ package io.tern.node.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
@@ -62,8 +63,7 @@ class GoldenLinksTest {
     ResourceDefinition stored =
         stored(
             new LinkDefinition(
-                    link, "000000000000", "one", 70, 0, ConnectorGrant.getDefaultInstance())
-                .put());
+                link, "000000000000", "one", 70, 0, ConnectorGrant.getDefaultInstance()));
 
     assertThat(stored.key().name()).isEqualTo("6/link/" + ARN);
     assertThat(stored.attributes())
@@ -83,7 +83,7 @@ class GoldenLinksTest {
     Link link = Link.newBuilder().setName("l").setKind(Link.Kind.PUSH).setQueue("q").build();
 
     ResourceDefinition stored =
-        stored(new LinkDefinition(link, "000000000000", "one", 70, 0, grant).put());
+        stored(new LinkDefinition(link, "000000000000", "one", 70, 0, grant));
 
     assertThat(stored.attributes()).containsEntry("author", "a").containsEntry("authorId", "i");
     assertThat(LinkDefinition.of(stored, "one").grant()).isEqualTo(grant);
@@ -98,5 +98,9 @@ class GoldenLinksTest {
 
   private static ResourceDefinition stored(TopicDefinitionCommand.PutResource put) {
     return new ResourceDefinition(put.key(), 1, put.attributes());
+  }
+
+  private static ResourceDefinition stored(LinkDefinition link) {
+    return new ResourceDefinition(LinkKeys.link(link.name()), 1, link.attributes(new Keyring()));
   }
 }

@@ -79,10 +79,8 @@ class LinkChecksTest {
   }
 
   @Test
-  void thereAreLimits() {
-    Link one = link(Link.Kind.PUSH, "a", "x");
-    assertThatThrownBy(() -> LinkChecks.amongLinks(one, Collections.nCopies(LinkLimits.LINKS, one)))
-        .hasMessage("A cluster has at most 500 links.");
+  void remotesHaveALimit() {
+
     assertThatThrownBy(() ->
             LinkChecks.amongRemotes(
                 remote("new"), Collections.nCopies(LinkLimits.REMOTES, remote("old"))))

@@ -1,6 +1,7 @@
 package io.tern.node.sns;
 
 import io.tern.node.access.QueuePermissions;
+import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
@@ -14,12 +15,15 @@ import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.TopicMatcher;
 import io.tern.node.topics.TopicTenant;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.SubscriptionId;
@@ -48,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnsService implements Service {
   private static final int MATCHERS = 2;
+  private static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::SNS::Topic", "topic", "sns", "", "sns:ListTopics", "sns:GetTopicAttributes");
 
   private final ServiceWire wire = ServiceWire.sns();
   private final NodeContext node;
@@ -129,6 +136,17 @@ public final class SnsService implements Service {
   @Override
   public ServiceWire wire() {
     return wire;
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(TYPE, this::list));
+  }
+
+  private List<Resource.Plain> list(Caller caller) {
+    return mirror.topics().list(caller.region(), caller.account(), "", Integer.MAX_VALUE).stream()
+        .map(topic -> new Resource.Plain(Arn.of(topic.name()), topic.tags()))
+        .toList();
   }
 
   @Override

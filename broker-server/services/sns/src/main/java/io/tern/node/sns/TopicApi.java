@@ -30,6 +30,7 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.DataProtectionPolicies;
 import io.tern.topics.policy.TopicAttributeChecks;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,7 +75,7 @@ final class TopicApi {
           TopicViews.DATA_PROTECTION_POLICY,
           good(DataProtectionPolicies.check(request.getDataProtectionPolicy())));
     }
-    SortedMap<String, String> tags = TopicTags.checked(request.getTagsList());
+    SortedMap<String, String> tags = TopicTags.added(Map.of(), request.getTagsList());
     Optional<TopicDefinition> existing = directory.mirror().topic(name);
     SortedMap<String, String> alike =
         existing.map(known -> TopicViews.alike(known, attributes)).orElse(attributes);

@@ -3,13 +3,14 @@ package io.tern.node.sns;
 import static io.tern.node.sns.SnsErrors.good;
 import static io.tern.node.sns.SnsErrors.require;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Tags;
 import io.tern.proto.sns.ListTagsForResourceRequest;
 import io.tern.proto.sns.ListTagsForResourceResult;
-import io.tern.proto.sns.Tag;
 import io.tern.proto.sns.TagResourceRequest;
 import io.tern.proto.sns.TagResourceResult;
 import io.tern.proto.sns.UntagResourceRequest;
@@ -47,10 +48,7 @@ final class TopicTagApi {
     return edit(
         caller,
         name,
-        tags -> {
-          tags.putAll(TopicTags.checked(request.getTagsList()));
-          TopicTags.checkCount(tags.size());
-        },
+        tags -> tags.putAll(TopicTags.added(tags, request.getTagsList())),
         TagResourceResult.getDefaultInstance());
   }
 
@@ -64,18 +62,10 @@ final class TopicTagApi {
         UntagResourceResult.getDefaultInstance());
   }
 
-  CompletableFuture<ListTagsForResourceResult> listTags(
-      Caller caller, ListTagsForResourceRequest request) {
+  CompletableFuture<Message> listTags(Caller caller, ListTagsForResourceRequest request) {
     require(request.hasResourceArn(), "resourceArn");
     return topic(caller, named(caller, request.getResourceArn()))
-        .thenApply(topic -> {
-          ListTagsForResourceResult.Builder result = ListTagsForResourceResult.newBuilder();
-          topic
-              .tags()
-              .forEach(
-                  (key, value) -> result.addTags(Tag.newBuilder().setKey(key).setValue(value)));
-          return result.build();
-        });
+        .thenApply(topic -> Tags.list(ListTagsForResourceResult.newBuilder(), topic.tags()));
   }
 
   private <T> CompletableFuture<T> edit(

@@ -1,5 +1,6 @@
 package io.tern.node.sqs;
 
+import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
@@ -11,8 +12,11 @@ import io.tern.node.queues.QueueRouter;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.QueueTenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.protocols.ServiceWire;
+import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * fills queues in the same log entry. {@link SqsApi} lists the classes that handle its operations.
  */
 public final class SqsService implements Service {
+  private static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::SQS::Queue", "queue", "sqs", "", "sqs:ListQueues", "sqs:GetQueueAttributes");
+
   private final ServiceWire wire = ServiceWire.sqs();
   private final NodeContext node;
   private final QueueRouter queues;
@@ -49,6 +57,17 @@ public final class SqsService implements Service {
   @Override
   public ServiceWire wire() {
     return wire;
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(TYPE, this::list));
+  }
+
+  private List<Resource.Plain> list(Caller caller) {
+    return node.mirror().ofAccount(caller.account()).values().stream()
+        .map(queue -> new Resource.Plain(Arn.of(caller.region(), queue.name()), queue.tags()))
+        .toList();
   }
 
   @Override

@@ -2,16 +2,15 @@ package io.tern.node.sqs;
 
 import static io.tern.node.api.Replies.invalid;
 
+import io.tern.node.api.Tags;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.Limits;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What tags of queues may be. */
 final class TagChecks {
   private static final Pattern ALPHABET = Pattern.compile("[\\p{L}\\p{N}\\p{Z}\\s_.:/=+@-]*");
-  private static final String RESERVED = "aws:";
 
   private TagChecks() {}
 
@@ -21,19 +20,17 @@ final class TagChecks {
    * @throws TernException INVALID_PARAMETER_VALUE
    */
   static void check(String queueName, Map<String, String> tags) {
-    if (tags.size() > Limits.TAGS) {
-      throw invalid("Too many tags added for queue " + queueName + ".");
-    }
-    for (Map.Entry<String, String> tag : tags.entrySet()) {
+    Tags rules =
+        new Tags(
+            _ -> invalid("Tag keys that start with aws: are reserved."),
+            () -> invalid("Too many tags added for queue " + queueName + "."));
+    for (Map.Entry<String, String> tag : rules.added(Map.of(), tags).entrySet()) {
       checkKey(tag.getKey());
       if (!ALPHABET.matcher(tag.getKey()).matches()
           || !ALPHABET.matcher(tag.getValue()).matches()) {
         throw invalid(
             "Tag keys and values can only include letters, digits, whitespace and _ . : / = + -"
                 + " @.");
-      }
-      if (tag.getKey().toLowerCase(Locale.ROOT).startsWith(RESERVED)) {
-        throw invalid("Tag keys that start with aws: are reserved.");
       }
       if (characters(tag.getValue()) > 2 * Limits.TAG_KEY_CHARACTERS) {
         throw invalid("Tag values must be between 0 and 256 characters in length.");

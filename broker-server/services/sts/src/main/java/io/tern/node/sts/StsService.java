@@ -7,8 +7,10 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
+import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
+import java.util.List;
 
 /** STS: temporary credentials for roles. It stores nothing; sessions are signed tokens. */
 public record StsService(NodeContext node, AccessDirectory access, WebIdentities identities)
@@ -30,7 +32,7 @@ public record StsService(NodeContext node, AccessDirectory access, WebIdentities
   }
 
   @Override
-  public boolean servesGrpc() {
-    return false;
+  public List<OperationTable> grpcTables() {
+    return List.of();
   }
 }

@@ -6,6 +6,7 @@ import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.config.RandomIds;
+import io.tern.node.service.DefinitionReader.Stored;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.webhooks.CreateWebhookRequest;
 import io.tern.proto.webhooks.CreateWebhookResult;
@@ -21,8 +22,6 @@ import io.tern.proto.webhooks.Webhook;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.proto.webhooks.WebhookStats;
 import io.tern.state.Arn;
-import io.tern.state.TopicDefinitionCommand.PutResource;
-import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -126,7 +125,7 @@ record WebhookApi(
             request.getSettings(),
             request.getToken());
     return directory
-        .create(caller, webhook)
+        .create(caller, webhook.name(), webhook)
         .thenApply(made -> CreateWebhookResult.newBuilder().setWebhook(shown(made)).build());
   }
 
@@ -136,19 +135,19 @@ record WebhookApi(
     WebhookName name = new WebhookName(caller.account(), request.getName());
     return directory.replace(
         caller,
-        name,
-        (current, revision) -> {
-          WebhookDefinition next = current.with(request.getSettings());
+        () -> {
+          Stored<WebhookDefinition> current = directory.existing(name);
+          WebhookDefinition next = current.definition().with(request.getSettings());
           directory.requireTarget(next);
           if (!request.getToken().isEmpty()) {
             long graceMillis = TimeUnit.SECONDS.toMillis(request.getGraceSeconds());
             next = next.withToken(request.getToken(), node.clock().wallMillis(), graceMillis);
           }
-          boolean changes = !next.attributes().equals(current.attributes());
+          boolean changes = !next.equals(current.definition());
           UpdateWebhookResult result =
               UpdateWebhookResult.newBuilder().setWebhook(shown(next)).setChanged(changes).build();
           return changes && !request.getDryRun()
-              ? new Edit<>(new PutResource(name.key(), revision, next.attributes()), result)
+              ? new Edit<>(directory.update(current, next).command(), result)
               : Edit.none(result);
         });
   }
@@ -156,37 +155,30 @@ record WebhookApi(
   private CompletableFuture<DeleteWebhookResult> delete(
       Caller caller, DeleteWebhookRequest request) {
     WebhookName name = new WebhookName(caller.account(), request.getName());
-    return directory.replace(
-        caller,
-        name,
-        (current, revision) ->
-            new Edit<>(
-                new PutResource(name.key(), revision, ServiceDefinitions.removal(current.id())),
-                DeleteWebhookResult.getDefaultInstance()));
+    return directory
+        .delete(caller, name, _ -> {})
+        .thenApply(_ -> DeleteWebhookResult.getDefaultInstance());
   }
 
   private CompletableFuture<DescribeWebhookResult> describe(
       Caller caller, DescribeWebhookRequest request) {
     WebhookName name = new WebhookName(caller.account(), request.getName());
     return directory
-        .upToDate(caller)
-        .thenCompose(_ -> {
-          WebhookDefinition webhook = directory.known(name).orElseThrow(name::notFound);
-          return caller
-              .bringHome(traffic.totals(List.of(webhook)))
-              .thenApply(totals ->
-                  DescribeWebhookResult.newBuilder().setWebhook(shown(webhook, totals)).build());
-        });
+        .fresh(name, caller.home())
+        .thenCompose(webhook ->
+            caller
+                .bringHome(traffic.totals(List.of(webhook)))
+                .thenApply(totals ->
+                    DescribeWebhookResult.newBuilder().setWebhook(shown(webhook, totals)).build()));
   }
 
   private CompletableFuture<ListWebhooksResult> list(Caller caller, ListWebhooksRequest request) {
     String part = request.getContains().toLowerCase(Locale.ROOT);
     return directory
-        .upToDate(caller)
+        .upToDate(caller.home())
         .thenCompose(_ -> {
           List<WebhookDefinition> matching =
-              directory.all().stream()
-                  .filter(each -> each.name().account().equals(caller.account()))
+              directory.list(caller).stream()
                   .filter(each -> each.name().name().toLowerCase(Locale.ROOT).contains(part))
                   .filter(each ->
                       request.getName().isEmpty() || each.name().name().equals(request.getName()))

@@ -1,5 +1,7 @@
 package io.tern.node.webhooks;
 
+import io.tern.node.secrets.Keyring;
+import io.tern.node.service.Definition;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -20,7 +22,8 @@ record WebhookDefinition(
     WebhookSettings settings,
     TokenHash token,
     TokenHash oldToken,
-    long oldUntilMillis) {
+    long oldUntilMillis)
+    implements Definition {
   static WebhookDefinition create(
       WebhookName name, long id, long nowMillis, WebhookSettings settings, String token) {
     return new WebhookDefinition(
@@ -44,7 +47,13 @@ record WebhookDefinition(
         Long.parseLong(stored.getOrDefault("oldUntil", "")));
   }
 
-  SortedMap<String, String> attributes() {
+  @Override
+  public String arn() {
+    return name.arn();
+  }
+
+  @Override
+  public SortedMap<String, String> attributes(Keyring keyring) {
     return ServiceDefinitions.identified(
         new TreeMap<>(
             Map.of(

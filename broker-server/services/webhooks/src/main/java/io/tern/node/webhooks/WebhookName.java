@@ -1,7 +1,8 @@
 package io.tern.node.webhooks;
 
+import io.tern.node.service.DefinitionName;
+import io.tern.node.service.ResourceType;
 import io.tern.protocols.TernException;
-import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Optional;
@@ -9,10 +10,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Names a webhook. It has no region, because senders name none. */
-record WebhookName(String account, String name) {
+record WebhookName(String account, String name) implements DefinitionName {
   static final String PATH_PREFIX = "/hooks/";
 
-  private static final String ARN_PREFIX = "webhook/";
+  static final ResourceType.Names TYPE =
+      new ResourceType.Names(
+          "AWS::Webhooks::Webhook",
+          "webhook",
+          "webhooks",
+          "webhook/",
+          "webhooks:ListWebhooks",
+          "webhooks:DescribeWebhook");
+
   private static final Pattern NAME =
       Pattern.compile("[A-Za-z0-9_-]{1," + WebhookLimits.NAME_CHARACTERS + "}");
   private static final Pattern PATH =
@@ -28,10 +37,7 @@ record WebhookName(String account, String name) {
   }
 
   static Optional<WebhookName> ofArn(String text) {
-    return Arn.split(text)
-        .filter(arn -> arn.service().equals(WebhookService.NAME))
-        .filter(arn -> arn.resource().startsWith(ARN_PREFIX))
-        .map(arn -> new WebhookName(arn.account(), arn.resource().substring(ARN_PREFIX.length())));
+    return TYPE.parse(text, (arn, name) -> new WebhookName(arn.account(), name));
   }
 
   static void check(String name) {
@@ -46,15 +52,23 @@ record WebhookName(String account, String name) {
     return PATH_PREFIX + (account.equals(ownAccount) ? name : account + "/" + name);
   }
 
-  String arn() {
-    return Arn.of(WebhookService.NAME, "", account, ARN_PREFIX + name);
+  @Override
+  public String arn() {
+    return TYPE.arn("", account, name);
   }
 
-  ResourceKey key() {
+  @Override
+  public ResourceKey key() {
     return ServiceDefinitions.key(WebhookService.NUMBER, "", account, name);
   }
 
-  TernException notFound() {
+  @Override
+  public TernException notFound() {
     return WebhookError.NOT_FOUND.with("The webhook " + name + " does not exist.");
+  }
+
+  @Override
+  public TernException alreadyExists() {
+    return WebhookError.EXISTS.with("The webhook " + name + " already exists.");
   }
 }

@@ -7,6 +7,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.OperationTable;
@@ -43,6 +44,11 @@ public final class WebhookService implements Service {
   @Override
   public Map<Integer, Logic> definitionLevels() {
     return Map.of(NUMBER, Logic.WEBHOOKS);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(new ResourceType<>(WebhookName.TYPE, directory::list));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tern.node.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.secrets.Keyring;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -47,7 +48,7 @@ class WebhookDefinitionTest {
     WebhookDefinition rotated = CREATED.withToken(SECOND, 2_000, 500);
 
     assertThat(WebhookDefinition.parse(stored)).isEqualTo(rotated);
-    assertThat(rotated.attributes()).isEqualTo(stored.attributes());
+    assertThat(rotated.attributes(new Keyring())).isEqualTo(stored.attributes());
     assertThat(rotated.name().key()).isEqualTo(stored.key());
   }
 

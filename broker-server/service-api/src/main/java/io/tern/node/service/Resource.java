@@ -1,0 +1,21 @@
+package io.tern.node.service;
+
+import java.util.Map;
+
+/** One resource of a {@link ResourceType}, as lists and permission checks see it. */
+public interface Resource {
+  /** For a type that keeps its own storage and has no background work. */
+  record Plain(String arn, Map<String, String> tags) implements Resource {}
+
+  String arn();
+
+  default Map<String, String> tags() {
+    return Map.of();
+  }
+
+  /** What people call it: usually the last part of its ARN. */
+  default String displayName() {
+    String arn = arn();
+    return arn.substring(Math.max(arn.lastIndexOf('/'), arn.lastIndexOf(':')) + 1);
+  }
+}
