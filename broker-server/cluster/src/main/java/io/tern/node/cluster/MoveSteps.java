@@ -1,5 +1,6 @@
 package io.tern.node.cluster;
 
+import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MoveSteps {
   private static final Logger LOG = LoggerFactory.getLogger(MoveSteps.class);
-  private static final long FIRST_PAUSE_MILLIS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, ClusterLimits.STEP_PAUSE_MILLIS);
 
   private final ReplicaWork work;
   private final CommandSender sender;
@@ -60,7 +61,7 @@ final class MoveSteps {
     }
   }
 
-  private record Pause(long millis, long untilNanos) {}
+  private record Pause(int failures, long untilNanos) {}
 
   /** Goes on with the plan. Returns at once. */
   void carryOut(List<PlacementStep> plan) {
@@ -148,11 +149,9 @@ final class MoveSteps {
       return;
     }
     Pause last = pauses.get(partition);
-    long pause =
-        last == null
-            ? FIRST_PAUSE_MILLIS
-            : Math.min(ClusterLimits.STEP_PAUSE_MILLIS, 2 * last.millis());
-    pauses.put(partition, new Pause(pause, now + TimeUnit.MILLISECONDS.toNanos(pause)));
+    int failures = last == null ? 1 : last.failures() + 1;
+    long pause = BACKOFF.millis(failures, partition.number());
+    pauses.put(partition, new Pause(failures, now + TimeUnit.MILLISECONDS.toNanos(pause)));
     LOG.warn(
         "step failed {} millis={} pause={} reason={}", fields(step.step()), millis, pause, failure);
   }

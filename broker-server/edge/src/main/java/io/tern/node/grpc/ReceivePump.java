@@ -2,6 +2,7 @@ package io.tern.node.grpc;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
+import io.tern.node.config.Backoff;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReceivePump {
   private static final String METRIC = "Consume";
-  private static final long FIRST_PAUSE_MILLIS = 50;
+  private static final Backoff BACKOFF = new Backoff(50, GrpcLimits.CONSUME_PAUSE_MILLIS);
 
   /** The stream, as the pump needs it. */
   interface Sink {
@@ -60,7 +61,7 @@ final class ReceivePump {
   private int asked;
   private int atOnce = 1;
   private int bytesOfOne = GrpcLimits.CONSUME_RECEIVE_BYTES / Limits.BATCH_ENTRIES;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private int failures;
   private boolean longPolls;
   private boolean pausing;
   private boolean stopped;
@@ -192,7 +193,7 @@ final class ReceivePump {
       sink.failed(refusal);
       return;
     }
-    pauseMillis = FIRST_PAUSE_MILLIS;
+    failures = 0;
     atOnce = count == most ? Math.min(2 * atOnce, GrpcLimits.CONSUME_RECEIVES) : 1;
     List<Consuming.Received> rendered = consuming.render(caller, from, options, messages);
     ports.metrics().done(METRIC, null, nanos, caller.trace());
@@ -222,8 +223,9 @@ final class ReceivePump {
           ports
               .timer()
               .schedule(
-                  () -> caller.home().execute(this::resume), pauseMillis, TimeUnit.MILLISECONDS);
-      pauseMillis = Math.min(2 * pauseMillis, GrpcLimits.CONSUME_PAUSE_MILLIS);
+                  () -> caller.home().execute(this::resume),
+                  BACKOFF.millis(++failures),
+                  TimeUnit.MILLISECONDS);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.tern.node.grpc;
 
 import io.tern.node.api.Failures;
+import io.tern.node.config.Backoff;
 import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;
 import io.tern.state.Command.QueueCommand;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettleLane {
   private static final String METRIC = "Settle";
-  private static final long FIRST_PAUSE_MILLIS = 100;
+  private static final Backoff BACKOFF = new Backoff(100, Limits.ROUTE_MILLIS);
 
   /** Learns what became of one command. */
   @FunctionalInterface
@@ -130,7 +131,7 @@ final class SettleLane {
               .timer()
               .schedule(
                   () -> home.execute(() -> send(queue, again, tries + 1)),
-                  FIRST_PAUSE_MILLIS << tries,
+                  BACKOFF.millis(tries + 1),
                   TimeUnit.MILLISECONDS);
     }
     afterwards.run();

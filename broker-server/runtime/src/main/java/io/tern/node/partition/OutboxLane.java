@@ -1,5 +1,6 @@
 package io.tern.node.partition;
 
+import io.tern.node.config.Backoff;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.limits.Limits;
 import java.util.ArrayDeque;
@@ -10,14 +11,13 @@ import java.util.List;
  * outbox's limit; bodies are not held here.
  */
 final class OutboxLane {
-  private static final long FIRST_PAUSE_MILLIS = 50;
-  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
 
   private final ArrayDeque<OutboxEntry> waiting = new ArrayDeque<>();
   private long lastNumber;
   private boolean busy;
   private boolean complained;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private int failures;
 
   /** The newest crossing that somebody waits for. */
   private long urgentNumber;
@@ -85,7 +85,7 @@ final class OutboxLane {
     forget(upTo);
     busy = false;
     complained = false;
-    pauseMillis = FIRST_PAUSE_MILLIS;
+    failures = 0;
   }
 
   /**
@@ -104,9 +104,7 @@ final class OutboxLane {
 
   /** How long to wait this time; longer at each failure in a row. */
   long nextPauseMillis() {
-    long millis = pauseMillis;
-    pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * millis);
-    return millis;
+    return BACKOFF.millis(++failures, lastNumber);
   }
 
   /**
@@ -114,8 +112,7 @@ final class OutboxLane {
    * while it was under way.
    */
   boolean mayComplain() {
-    boolean first = pauseMillis == FIRST_PAUSE_MILLIS;
-    boolean may = !first && !complained;
+    boolean may = failures > 0 && !complained;
     complained |= may;
     return may;
   }

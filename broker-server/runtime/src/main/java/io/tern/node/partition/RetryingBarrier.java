@@ -1,5 +1,6 @@
 package io.tern.node.partition;
 
+import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.state.limits.Limits;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +12,7 @@ import java.util.function.Supplier;
  * nothing, so it may be tried again whatever failed. Requests that must miss no queue pass it.
  */
 public final class RetryingBarrier implements Supplier<CompletableFuture<Void>> {
-  private static final long FIRST_PAUSE_MILLIS = 5;
-  private static final long LONGEST_PAUSE_MILLIS = 100;
+  private static final Backoff BACKOFF = new Backoff(5, 100);
 
   private final Supplier<CompletableFuture<Void>> barrier;
   private final WallClock clock;
@@ -25,18 +25,17 @@ public final class RetryingBarrier implements Supplier<CompletableFuture<Void>> 
   @Override
   public CompletableFuture<Void> get() {
     long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(Limits.ROUTE_MILLIS);
-    return attempt(deadline, FIRST_PAUSE_MILLIS);
+    return attempt(deadline, 1);
   }
 
-  private CompletableFuture<Void> attempt(long deadlineNanos, long pauseMillis) {
+  private CompletableFuture<Void> attempt(long deadlineNanos, int number) {
     return barrier
         .get()
         .exceptionallyCompose(failure ->
             clock.monotonicNanos() - deadlineNanos >= 0
                 ? CompletableFuture.failedFuture(failure)
-                : pause(pauseMillis)
-                    .thenCompose(done ->
-                        attempt(deadlineNanos, Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis))));
+                : pause(BACKOFF.millis(number))
+                    .thenCompose(done -> attempt(deadlineNanos, number + 1)));
   }
 
   private static CompletableFuture<Void> pause(long millis) {

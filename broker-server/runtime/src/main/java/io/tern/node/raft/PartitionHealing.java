@@ -2,6 +2,7 @@ package io.tern.node.raft;
 
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.Checkpoints;
+import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.PartitionMarks.Mark;
 import io.tern.state.Bytes;
@@ -32,8 +33,7 @@ final class PartitionHealing {
   /** A leader makes a checkpoint in that time, or is asked again. */
   private static final long ASK_MILLIS = 70_000;
 
-  private static final long FIRST_PAUSE_MILLIS = 500;
-  private static final long LONGEST_PAUSE_MILLIS = 10_000;
+  private static final Backoff BACKOFF = new Backoff(500, 10_000);
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** A node that has proven, after it was asked, that it leads. */
@@ -122,9 +122,8 @@ final class PartitionHealing {
 
   private Optional<AppliedIndex> fetch() throws IOException, InterruptedException {
     long toldNanos = clock.monotonicNanos();
-    long pauseMillis = FIRST_PAUSE_MILLIS;
     Optional<AppliedIndex> fetched = Optional.empty();
-    while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+    for (int round = 1; !closing.await(BACKOFF.millis(round), TimeUnit.MILLISECONDS); round++) {
       Optional<Leader> leader = findLeader();
       if (leader.isPresent()) {
         fetched = fetched.isPresent() ? fetched : fetchFrom(leader.get());
@@ -134,7 +133,6 @@ final class PartitionHealing {
           return fetched;
         }
       }
-      pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
       if (leader.isEmpty() && clock.monotonicNanos() - toldNanos > TELL_NANOS) {
         toldNanos = clock.monotonicNanos();
         LOG.warn(

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * that is repeated. The error output is written last, because every step may add to it.
  */
 final class BatchDelivery implements RecordOutput {
-  private static final double JITTER = 0.15;
 
   private final DeliveryStream stream;
   private final Batch batch;
@@ -164,8 +163,6 @@ final class BatchDelivery implements RecordOutput {
   public void backOff(String problem, int failures, long longestMillis)
       throws IOException, DeliveryFailure, InterruptedException {
     spool.spill();
-    double jitter = 1 + JITTER * batch.id().hashCode() / Integer.MAX_VALUE;
-    double doubled = DestinationLimits.FIRST_PAUSE_MILLIS * Math.pow(2, failures - 1);
-    batch.failed(problem, Math.min(longestMillis, (long) (doubled * jitter)));
+    batch.failed(problem, Math.min(longestMillis, DestinationLimits.BACKOFF.millis(failures)));
   }
 }

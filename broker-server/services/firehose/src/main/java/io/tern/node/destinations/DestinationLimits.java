@@ -1,5 +1,6 @@
 package io.tern.node.destinations;
 
+import io.tern.node.config.Backoff;
 import java.time.Duration;
 
 /** The limits of Firehose's destinations. */
@@ -30,10 +31,8 @@ final class DestinationLimits {
   /** A bulk response describes every document, and may quote it. */
   static final int BULK_RESPONSE_BYTES = 8 << 20;
 
-  /** The pause doubles from the first to the longest. */
-  static final long FIRST_PAUSE_MILLIS = 1_000;
-
-  static final long LONGEST_PAUSE_MILLIS = 120_000;
+  /** As AWS specifies for HTTP endpoints. */
+  static final Backoff BACKOFF = new Backoff(1_000, 120_000);
 
   /** Shorter, because all of a shard's later records wait for the store. */
   static final long LONGEST_STORE_PAUSE_MILLIS = 15_000;

@@ -97,7 +97,7 @@ final class EndpointDelivery {
       output.backOff(
           Quotes.added(left.failure().code(), left.failure().message()),
           attempts,
-          Math.clamp(deadlineMillis - nowMillis(), 0, DestinationLimits.LONGEST_PAUSE_MILLIS));
+          Math.max(0, deadlineMillis - nowMillis()));
     }
   }
 

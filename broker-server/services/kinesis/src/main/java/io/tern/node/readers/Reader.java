@@ -16,6 +16,11 @@ public interface Reader {
   /** What logs and metrics call it. */
   Connector connector();
 
+  /** What a log line says about it besides its name. A stream of its own is hidden from users. */
+  default String logFields() {
+    return deletesDelivered() ? "source=direct-put" : "source=" + stream().arn();
+  }
+
   /** Stored with each batch that this revision forms. */
   default long version() {
     return 0;
@@ -59,9 +64,7 @@ public interface Reader {
 
   /** The pause after {@link #deliver} has thrown, with that many failures of the batch so far. */
   default long retryMillis(int failures) {
-    return Math.min(
-        ReaderLimits.RETRY_MILLIS,
-        ReaderLimits.FIRST_RETRY_MILLIS << Math.clamp(failures - 1L, 0, 16));
+    return ReaderLimits.BACKOFF.millis(failures);
   }
 
   /**

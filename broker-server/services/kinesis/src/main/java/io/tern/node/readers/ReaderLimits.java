@@ -1,5 +1,7 @@
 package io.tern.node.readers;
 
+import io.tern.node.config.Backoff;
+
 /** The limits of the readers that Tern runs itself. */
 public final class ReaderLimits {
   /** Shards that the readers of one service read in one partition; each reader counts anew. */
@@ -11,13 +13,8 @@ public final class ReaderLimits {
   /** A reader's note in a batch. */
   public static final int NOTE_BYTES = 4_096;
 
-  /** An error that is shown. */
-  static final int ERROR_CHARACTERS = 1_000;
-
-  /** The pause after the first failure of a batch. It doubles with each further one. */
-  static final long FIRST_RETRY_MILLIS = 500;
-
-  static final long RETRY_MILLIS = 30_000;
+  /** The pauses between attempts at a batch. */
+  static final Backoff BACKOFF = new Backoff(500, 30_000);
 
   /** How long a read of an idle shard waits for records. */
   static final long IDLE_MILLIS = 20_000;

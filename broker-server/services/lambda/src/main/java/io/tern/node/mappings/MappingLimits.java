@@ -1,5 +1,7 @@
 package io.tern.node.mappings;
 
+import io.tern.node.config.Backoff;
+
 /** The limits of event source mappings. */
 public final class MappingLimits {
   /** Mappings in the cluster. */
@@ -41,12 +43,7 @@ public final class MappingLimits {
   static final long DELETE_MILLIS = 1_000;
 
   /** The pauses before a function that could not be reached is called again. */
-  static final long FIRST_PAUSE_MILLIS = 100;
-
-  static final long LONGEST_PAUSE_MILLIS = 5_000;
-
-  /** A mapping of a queue logs one failure in this time. */
-  static final long LOG_MILLIS = 60_000;
+  static final Backoff BACKOFF = new Backoff(100, 5_000);
 
   /** Records and bytes that are read from a shard at once, for all its parallel calls. */
   static final int SHARD_RECORDS = 10_000;

@@ -3,6 +3,7 @@ package io.tern.node.mappings;
 import io.tern.node.api.Failures;
 import io.tern.node.config.RandomIds;
 import io.tern.node.memory.Reservation;
+import io.tern.node.metrics.Metric;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.ReceivedMessages;
@@ -237,6 +238,7 @@ final class QueueBatch {
    */
   private void run() throws InterruptedException {
     long pausedMillis = 0;
+    int failures = 0;
     while (hasWork()) {
       if (!events.containsKey(waiting.getFirst())) {
         loadNextCall();
@@ -247,9 +249,7 @@ final class QueueBatch {
           return;
         }
         long pauseMillis =
-            Math.clamp(
-                pausedMillis, MappingLimits.FIRST_PAUSE_MILLIS, MappingLimits.LONGEST_PAUSE_MILLIS);
-        pauseMillis = Math.min(pauseMillis, timeoutMillis - pausedMillis);
+            Math.min(MappingLimits.BACKOFF.millis(++failures), timeoutMillis - pausedMillis);
         Thread.sleep(pauseMillis);
         pausedMillis += pauseMillis;
       }
@@ -354,7 +354,7 @@ final class QueueBatch {
     return replies;
   }
 
-  private void count(MappingMetric metric, int messages) {
+  private void count(Metric metric, int messages) {
     ports.functions().counts().add(mapping, metric, messages);
   }
 }

@@ -5,6 +5,7 @@ import io.tern.node.api.Failures;
 import io.tern.node.config.WallClock;
 import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.memory.MemoryShare;
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.QueueCounts;
@@ -55,7 +56,7 @@ final class QueuePoller {
   record Shared(
       Concurrency concurrency,
       DeliveryHealth health,
-      QueueStatus status,
+      ConnectorHealth status,
       AtomicReference<String> function) {}
 
   private final Mapping mapping;
@@ -98,7 +99,9 @@ final class QueuePoller {
   void start() {
     boolean mayRun = mapping.isEnabled() && refusal.isEmpty();
     shared.function().set(mayRun ? mapping.function() : "");
-    shared.status().refused(mapping.isEnabled() ? refusal : "");
+    if (shared.status().refused(mapping.isEnabled() ? refusal : "")) {
+      mapping.connector().warn("a mapping waits for access", mapping.logFields(), refusal);
+    }
     if (mayRun) {
       // Receiving for a function that cannot be called would only dead-letter the messages.
       ports
@@ -166,7 +169,7 @@ final class QueuePoller {
           left > 0 && batch.room() > 0 && !isStopped;
           left = endMillis - nowMillis()) {
         if (!receive(batch, Math.min(left, WINDOW_POLL_MILLIS), left)) {
-          Thread.sleep(Math.clamp(endMillis - nowMillis(), 0, MappingLimits.FIRST_PAUSE_MILLIS));
+          Thread.sleep(Math.clamp(endMillis - nowMillis(), 0, MappingLimits.BACKOFF.firstMillis()));
         }
       }
       return true;
@@ -211,7 +214,7 @@ final class QueuePoller {
       shared.status().recovered();
     }
     // A node that is about to stop answers polls at once.
-    Thread.sleep(Math.max(0, MappingLimits.FIRST_PAUSE_MILLIS - polledMillis));
+    Thread.sleep(Math.max(0, MappingLimits.BACKOFF.firstMillis() - polledMillis));
   }
 
   static long waiting(QueueCounts counts) {

@@ -1,5 +1,7 @@
 package io.tern.node.links;
 
+import io.tern.node.config.Backoff;
+
 /** The limits of remotes and links; docs/links.md lists those that operators meet. */
 final class LinkLimits {
   static final int REMOTES = 32;
@@ -41,8 +43,7 @@ final class LinkLimits {
   static final int BUSY_POLL_SECONDS = 1;
 
   static final long REQUEST_MILLIS = 15_000;
-  static final long FIRST_PAUSE_MILLIS = 100;
-  static final long LONGEST_PAUSE_MILLIS = 5_000;
+  static final Backoff BACKOFF = new Backoff(100, 5_000);
 
   /** Messages that a link holds are hidden again when this time has passed. */
   static final long RENEWAL_MILLIS = 5_000;

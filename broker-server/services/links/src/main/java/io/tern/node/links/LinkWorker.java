@@ -84,10 +84,12 @@ final class LinkWorker {
   }
 
   private void firstLane() {
-    Backoff backoff = backoff();
+    int failures = 0;
     int most = 1;
     while (!isStopped()) {
-      most = Math.max(1, round(most, backoff));
+      Round round = round(most, failures);
+      failures = round.next() == 0 && round.needsPause() ? failures + 1 : 0;
+      most = Math.max(1, round.next());
     }
   }
 
@@ -106,7 +108,7 @@ final class LinkWorker {
           try {
             int most = firstBatch;
             while (most > 1 && !isStopped()) {
-              most = round(most, backoff());
+              most = round(most, 0).next();
             }
           } finally {
             health.recovered();
@@ -116,14 +118,14 @@ final class LinkWorker {
         });
   }
 
-  /** Receives and moves once. Returns how many messages to ask for next, or 0 if none came. */
-  private int round(int most, Backoff backoff) {
+  /** Receives and moves once. It pauses if that fails. */
+  private Round round(int most, int failures) {
     String destination =
         definition.isPull() ? "local queues" : "remote " + definition.link().getRemote();
     Round round = new Round(0, true);
     try (Reservation memory =
         share.reservation("link " + definition.name(), destination, deliveries)) {
-      round = move(most, memory, backoff);
+      round = move(most, memory);
     } catch (LinkFailure failure) {
       health.failed(failure.reason());
     } catch (InterruptedException _) {
@@ -133,15 +135,15 @@ final class LinkWorker {
       health.failed("an internal error; see the node's log");
     }
     if (round.needsPause()) {
-      backoff.pause();
+      pause(round.next() == 0 ? failures + 1 : 1);
     }
-    return round.next();
+    return round;
   }
 
+  /** How many messages to ask for next; 0 if none came. */
   private record Round(int next, boolean needsPause) {}
 
-  private Round move(int most, Reservation memory, Backoff backoff)
-      throws LinkFailure, InterruptedException {
+  private Round move(int most, Reservation memory) throws LinkFailure, InterruptedException {
     if (refusal().isPresent()) {
       health.recovered();
       return new Round(0, true);
@@ -154,13 +156,12 @@ final class LinkWorker {
       return new Round(
           0,
           clock.monotonicNanos() - beganNanos
-              < TimeUnit.MILLISECONDS.toNanos(LinkLimits.FIRST_PAUSE_MILLIS));
+              < TimeUnit.MILLISECONDS.toNanos(LinkLimits.BACKOFF.firstMillis()));
     }
     int next = batchSize(received);
     if (most > 1 && received.size() >= most) {
       addLane(next);
     }
-    backoff.reset();
     return new Round(next, !transfer(received, memory));
   }
 
@@ -255,8 +256,14 @@ final class LinkWorker {
         message, definition.isFifo(), definition.mark(), OutgoingMessage.Form.WHOLE);
   }
 
-  Backoff backoff() {
-    return new Backoff(stopped);
+  /** Waits before a retry, or until the link stops. */
+  void pause(int failures) {
+    try {
+      var _ = stopped.await(LinkLimits.BACKOFF.millis(failures), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException _) {
+      stopped.countDown();
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Why the link may not use its local queue now. */

@@ -28,7 +28,7 @@ final class Transfer {
   private final List<OutgoingMessage> waiting = new ArrayList<>();
 
   private final List<Message> arrived = new ArrayList<>();
-  private final Backoff backoff;
+  private int failures;
   private long hiddenNanos;
   private int mostInSend = Limits.BATCH_ENTRIES;
   private boolean hasMoved;
@@ -37,7 +37,6 @@ final class Transfer {
     this.link = link;
     this.memory = memory;
     this.received = received;
-    this.backoff = link.backoff();
     this.hiddenNanos = link.clock().monotonicNanos();
     received.forEach(message -> unsent.put(message.receipt().getReceiptHandle(), message));
   }
@@ -79,7 +78,7 @@ final class Transfer {
     if (failure.isEmpty()) {
       link.deliveries().succeeded();
       link.health().recovered();
-      backoff.reset();
+      failures = 0;
       return;
     }
     link.health().failed(failure.get());
@@ -93,7 +92,7 @@ final class Transfer {
         throw new LinkFailure(failure.get());
       }
     }
-    backoff.pause();
+    link.pause(++failures);
   }
 
   /** Waits for memory, and reads the next messages into it. False if the transfer is to end. */
@@ -260,7 +259,7 @@ final class Transfer {
           return;
         }
         link.health().failed(failure.reason());
-        backoff.pause();
+        link.pause(++failures);
       }
     }
   }

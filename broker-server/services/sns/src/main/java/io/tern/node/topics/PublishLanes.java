@@ -1,5 +1,6 @@
 package io.tern.node.topics;
 
+import io.tern.node.config.Backoff;
 import io.tern.node.partition.Scheduler;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Command;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class PublishLanes {
   private static final int SAME_VERSION_TRIES = 3;
 
-  private static final long FIRST_PAUSE_MILLIS = 50;
+  private static final Backoff BACKOFF = new Backoff(50, Limits.ROUTE_MILLIS);
 
   private final PublishMatcher matcher;
   private final Executor pool;
@@ -143,7 +144,7 @@ final class PublishLanes {
     private final CompletableFuture<Void> entered = new CompletableFuture<>();
     private final CompletableFuture<List<Reply>> answer = new CompletableFuture<>();
     private boolean isCaughtUp;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private int failures;
 
     Call(List<Command> commands, long deadlineMillis, long bytes) {
       this.commands = List.copyOf(commands);
@@ -307,10 +308,8 @@ final class PublishLanes {
         full |= replies[i] == null && refusals[i] != null;
       }
       if (full) {
-        long pause = pauseMillis;
-        pauseMillis = 2 * pause;
         try {
-          alarm.after(pause, this::catchUp);
+          alarm.after(BACKOFF.millis(++failures, deadlineMillis), this::catchUp);
         } catch (RejectedExecutionException stopping) {
           fail(RaftFailure.notLeader(null));
         }

@@ -1,19 +1,19 @@
 package io.tern.node.topics;
 
+import io.tern.node.config.Backoff;
 import io.tern.state.TopicChange.ReplayChanged;
 import io.tern.state.TopicId;
 import io.tern.state.topic.Replay;
 
 /** One replay under way: how it stands, and where its topic ends. Kept by {@link ReplayDriver}. */
 final class ReplayRun {
-  private static final long FIRST_PAUSE_MILLIS = 20;
-  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(20, 2_000);
 
   private final TopicId topic;
   private volatile Replay replay;
   private volatile long nextBody;
   private volatile boolean chasing;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private int failures;
 
   ReplayRun(ReplayChanged began, long nextBody) {
     this.topic = began.topic();
@@ -50,12 +50,10 @@ final class ReplayRun {
   /** A step was taken. */
   void advanced(boolean reachedTheEnd) {
     chasing = reachedTheEnd;
-    pauseMillis = FIRST_PAUSE_MILLIS;
+    failures = 0;
   }
 
   long nextPauseMillis() {
-    long now = pauseMillis;
-    pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
-    return now;
+    return BACKOFF.millis(++failures, topic.number());
   }
 }

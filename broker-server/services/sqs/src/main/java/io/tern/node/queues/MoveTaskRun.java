@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import io.tern.node.config.Backoff;
 import io.tern.state.EntryTime;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;
@@ -22,8 +23,7 @@ final class MoveTaskRun {
   /** Between two steps of a task of a given rate; an entry costs the same for one as for many. */
   private static final long STEP_MILLIS = 100;
 
-  private static final long FIRST_PAUSE_MILLIS = 20;
-  private static final long LONGEST_PAUSE_MILLIS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
   /** What moving one message takes from the credit: a rate of one earns one in a millisecond. */
   private static final long MESSAGE_CREDIT = 1_000;
@@ -34,7 +34,7 @@ final class MoveTaskRun {
   private long moved;
   private long credit = MESSAGE_CREDIT;
   private long creditedAtMillis;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private int failures;
   private boolean complained;
 
   MoveTaskRun(QueueId queue, MoveTask begun, long queueMillis) {
@@ -95,16 +95,14 @@ final class MoveTaskRun {
     if (more == 0 && !learned) {
       return nextPauseMillis();
     }
-    pauseMillis = FIRST_PAUSE_MILLIS;
+    failures = 0;
     complained = false;
     return more == 0 ? 0 : paceMillis();
   }
 
   /** How long to wait when nothing could be moved; longer each time in a row. */
   long nextPauseMillis() {
-    long millis = pauseMillis;
-    pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * millis);
-    return millis;
+    return BACKOFF.millis(++failures, queue.number());
   }
 
   /** True once in a row of steps that were refused. */
