@@ -18,4 +18,9 @@ public record Connector(String kind, String region, String account, String name)
         source,
         records);
   }
+
+  /** Logs a problem. The place is more fields, such as the source. */
+  public void warn(String event, String place, String problem) {
+    LOG.warn("{} {}={} {}: {}", event, kind, name, place, problem);
+  }
 }

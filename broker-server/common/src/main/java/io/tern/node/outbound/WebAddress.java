@@ -101,4 +101,9 @@ public record WebAddress(boolean secure, String host, int port, String target, S
     }
     return text.toString();
   }
+
+  /** Ends a text after the host of its first URL. */
+  public static String withoutPath(String text) {
+    return text.replaceFirst("(?is)(https?://)(?:[^/?#]*@)?([^/?#]*).*", "$1$2");
+  }
 }

@@ -85,5 +85,20 @@ public final class StatsLimits {
   /** Connectors that have metrics of their own on a node. */
   public static final int METERED_CONNECTORS = 200;
 
+  /** Characters that are kept of a connector's last error. */
+  public static final int ERROR_CHARACTERS = 1_000;
+
+  /** A connector logs one failure in this time. */
+  public static final long ERROR_LOG_MILLIS = 60_000;
+
+  /** Connectors of each type that the overview and the topology show. */
+  public static final int SURVEYED_CONNECTORS = 1_000;
+
+  /** Each of them adds this to the time for which viewers share their statuses. */
+  public static final long SHARED_CONNECTOR_MILLIS = 15;
+
+  /** Lists of connectors whose statuses are kept. */
+  public static final int CONNECTOR_SURVEYS = 16;
+
   private StatsLimits() {}
 }

@@ -153,7 +153,8 @@ final class Attempt implements Batch {
 
   @Override
   public void report(String problem) {
-    lane.status().show(problem, false);
+    lane.status().recovered();
+    lane.status().report(problem);
   }
 
   @Override

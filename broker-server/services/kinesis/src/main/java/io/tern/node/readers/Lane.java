@@ -4,6 +4,7 @@ import io.tern.node.api.Failures;
 import io.tern.node.config.RandomIds;
 import io.tern.node.kinesis.ShardIds;
 import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.RecordReader;
@@ -30,7 +31,8 @@ final class Lane {
   private final LanePorts ports;
   private final ShardDefinition shard;
   private final ReaderPosition initial;
-  private final LaneStatus status;
+  private final LaneBacklog backlog;
+  private final ConnectorHealth status;
   private final DeliveryHealth health = new DeliveryHealth();
   private final Thread thread =
       Thread.ofVirtual()
@@ -44,8 +46,6 @@ final class Lane {
 
   /** The oldest waiting record by the retention clock, as {@link #skipExpired} last found it. */
   private long oldestMillis = Long.MIN_VALUE;
-
-  private String refusal = "";
 
   /** An earlier lane's command has come between. This one continues from what is stored. */
   static final class Superseded extends RuntimeException {
@@ -66,11 +66,12 @@ final class Lane {
     this.reader = reader;
     this.shard = shard;
     this.initial = initial;
-    this.status = new LaneStatus(ports);
+    this.backlog = new LaneBacklog(ports);
+    this.status = new ConnectorHealth(ports.clock(), _ -> {});
     this.position = stored == null ? initial : stored;
     if (position.getBatch().getFailures() > 0) {
       health.failed();
-      status.show("An earlier attempt at the current batch has failed.", true);
+      status.failed("An earlier attempt at the current batch has failed.");
     }
   }
 
@@ -100,7 +101,7 @@ final class Lane {
     return position;
   }
 
-  LaneStatus status() {
+  ConnectorHealth status() {
     return status;
   }
 
@@ -115,7 +116,15 @@ final class Lane {
   }
 
   private String source() {
-    return reader.stream().arn() + "/" + ShardIds.of(shard.getIndex());
+    return (reader.deletesDelivered() ? "direct-put" : reader.stream().arn())
+        + "/"
+        + ShardIds.of(shard.getIndex());
+  }
+
+  private void warn(String event, String problem) {
+    reader
+        .connector()
+        .warn(event, reader.logFields() + " shard=" + ShardIds.of(shard.getIndex()), problem);
   }
 
   /** The records below this number are done. */
@@ -124,20 +133,19 @@ final class Lane {
   }
 
   void measureGap(ShardState end) throws InterruptedException {
-    if (status.mayHaveGap(position, end)) {
-      status.measureGap(position, end);
+    if (backlog.mayHaveGap(position, end)) {
+      backlog.measureGap(position, end);
     }
   }
 
   ReaderStats stats(ShardState end) {
-    return status.stats(position, end);
+    return backlog.stats(status.stats(), position, end);
   }
 
   /** A record may be the cause, so ending the process would end one node after the other. */
   private void crashed(Throwable fault) {
-    LOG.error("a reader has stopped stream={}", reader.stream().arn(), fault);
-    status.show(
-        "The reader of a shard has stopped after an internal error. See the node's log.", true);
+    LOG.error("a reader has stopped connector={}", reader.connector().name(), fault);
+    status.failed("The reader of a shard has stopped after an internal error. See the node's log.");
   }
 
   private void run() {
@@ -175,7 +183,7 @@ final class Lane {
     } catch (Superseded _) {
       LOG.debug("a reader of stream {} has found a newer position", reader.stream().arn());
     } catch (RuntimeException failure) {
-      status.show(problemOf(failure), true);
+      status.failed(problemOf(failure));
       Thread.sleep(ReaderLimits.ASK_MILLIS);
     }
   }
@@ -183,15 +191,9 @@ final class Lane {
   /** Whether the reader is enabled and has access. A refusal is shown, and logged once. */
   boolean mayDeliver() {
     String now = reader.isEnabled() ? reader.refusal().orElse("") : "";
-    if (!now.isEmpty() && !now.equals(refusal)) {
-      LOG.warn(
-          "a connector waits for access connector={} source={}: {}",
-          reader.connector().name(),
-          source(),
-          now);
-      status.show(now, true);
+    if (status.refused(now)) {
+      warn("a connector waits for access", now);
     }
-    refusal = now;
     return reader.isEnabled() && now.isEmpty();
   }
 
@@ -218,7 +220,7 @@ final class Lane {
     Gathering batch = new Gathering(position.getNext());
     while (mayDeliver()) {
       // Taken before the read, so that the batch has all that arrived within its interval.
-      long ageMillis = batch.isEmpty() ? 0 : status.ageMillis(batch.range());
+      long ageMillis = batch.isEmpty() ? 0 : backlog.ageMillis(batch.range());
       boolean isIdle = read(batch);
       // The reader may have changed while the read waited.
       Reader revision = reader;
@@ -235,7 +237,7 @@ final class Lane {
         finishShard();
         return;
       }
-      if (isIdle && !batch.isDue(revision.buffering(), status.ageMillis(batch.range()))) {
+      if (isIdle && !batch.isDue(revision.buffering(), backlog.ageMillis(batch.range()))) {
         Thread.sleep(ReaderLimits.FILL_MILLIS);
       }
     }
@@ -244,14 +246,14 @@ final class Lane {
   /** Adds the next page to the batch, and returns whether there is nothing more to read for now. */
   private boolean read(Gathering batch) throws InterruptedException {
     RecordPage page =
-        ports.read(batch.end(), batch.amount(reader.buffering(), status.ageMillis(batch.range())));
+        ports.read(batch.end(), batch.amount(reader.buffering(), backlog.ageMillis(batch.range())));
     batch.add(page, reader.buffering());
     return page.caughtUp() || page.records().isEmpty();
   }
 
   /** Moves to the start of a batch. Every record on the way has expired, and is counted. */
   private void skipTo(Gathering batch) throws InterruptedException {
-    status.gathered(batch.range());
+    backlog.gathered(batch.range());
     long from = doneNumber();
     long to = Math.max(1, batch.start().getNumber());
     // A reader that starts at a time is owed nothing until it has found its first record.
@@ -295,14 +297,11 @@ final class Lane {
 
   /** Counts a failed attempt, and pauses unless the reader has changed since that revision. */
   void failed(Reader revision, String problem, long pauseMillis) throws InterruptedException {
-    if (!status.isFailing() && !isStopped) {
-      LOG.warn(
-          "a batch of records could not be delivered and will be retried stream={} shard={}: {}",
-          revision.stream().arn(),
-          ShardIds.of(shard.getIndex()),
-          Quotes.removed(problem));
+    if (!status.stats().getFailing() && !isStopped) {
+      warn(
+          "a batch of records could not be delivered and will be retried", Quotes.removed(problem));
     }
-    status.show(problem, true);
+    status.failed(problem);
     BatchRange range = position.getBatch();
     commit(
         position.toBuilder().setBatch(range.toBuilder().setFailures(range.getFailures() + 1)),
@@ -333,7 +332,7 @@ final class Lane {
       try {
         stored = ports.save(wanted);
       } catch (RuntimeException failure) {
-        status.show(problemOf(failure), true);
+        status.failed(problemOf(failure));
         Thread.sleep(ReaderLimits.ASK_MILLIS);
       }
     }

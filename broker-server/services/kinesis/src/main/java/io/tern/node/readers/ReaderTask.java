@@ -1,5 +1,6 @@
 package io.tern.node.readers;
 
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.service.NodeContext;
@@ -255,7 +256,7 @@ final class ReaderTask implements LeaderTask, ShardLeader.Readers {
         String problem =
             "Some shards are not read, because partition %d has reached the limit of %d shard readers."
                 .formatted(term.partition().number(), ReaderLimits.LANES);
-        stats.merge(reader, Stats.failing(problem, node.clock().wallMillis()), Stats::sum);
+        stats.merge(reader, ConnectorHealth.failing(problem, node.clock()), Stats::sum);
       }
     }
     return stats;

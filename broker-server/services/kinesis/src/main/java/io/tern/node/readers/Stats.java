@@ -41,13 +41,4 @@ final class Stats {
         .setFailedRecords(position.getFailedRecords() + counts.getFailedRecords())
         .setAbandonedRecords(position.getAbandonedRecords() + counts.getAbandonedRecords());
   }
-
-  static ReaderStats failing(String problem, long nowMillis) {
-    return ReaderStats.newBuilder()
-        .setFailing(true)
-        .setLastError(
-            problem.substring(0, Math.min(problem.length(), ReaderLimits.ERROR_CHARACTERS)))
-        .setLastErrorMillis(nowMillis)
-        .build();
-  }
 }

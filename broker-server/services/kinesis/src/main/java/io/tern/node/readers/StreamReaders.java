@@ -4,6 +4,7 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
@@ -177,13 +178,13 @@ public final class StreamReaders implements Tenant {
   private ReaderStats ofSource(Reader reader) {
     Optional<String> refusal = reader.refusal();
     if (refusal.isPresent()) {
-      return Stats.failing(refusal.get(), streams.node().clock().wallMillis());
+      return ConnectorHealth.failing(refusal.get(), streams.node().clock());
     }
     return reader.deletesDelivered() || Starts.source(streams.directory(), reader).isPresent()
         ? ReaderStats.getDefaultInstance()
-        : Stats.failing(
+        : ConnectorHealth.failing(
             "The source stream " + reader.stream().arn() + " has been deleted.",
-            streams.node().clock().wallMillis());
+            streams.node().clock());
   }
 
   /**

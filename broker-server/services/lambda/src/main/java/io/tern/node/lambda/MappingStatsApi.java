@@ -8,6 +8,7 @@ import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingLimits;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.outbound.Quotes;
+import io.tern.node.outbound.WebAddress;
 import io.tern.proto.console.ListMappingStatsRequest;
 import io.tern.proto.console.ListMappingStatsResult;
 import io.tern.proto.console.MappingStats;
@@ -48,7 +49,8 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
         mappings.directory().list(caller).stream()
             .filter(each -> request.getUuid().isEmpty() || each.uuid().equals(request.getUuid()))
             .filter(each ->
-                String.join(" ", each.uuid(), each.sourceArn(), withoutPath(each.function()))
+                String.join(
+                        " ", each.uuid(), each.sourceArn(), WebAddress.withoutPath(each.function()))
                     .toLowerCase(Locale.ROOT)
                     .contains(contains))
             .sorted(Comparator.comparing(Mapping::sourceArn).thenComparing(Mapping::function))
@@ -72,11 +74,6 @@ record MappingStatsApi(Mappings mappings, RequestAuthorizer authorizer, WallCloc
           page.forEach(each -> result.addMappings(shown(caller, each, stats.get(each.id()))));
           return result.build();
         });
-  }
-
-  /** The console's mode "metrics" hides the path and query of a URL, so a search must too. */
-  private static String withoutPath(String function) {
-    return function.replaceFirst("(?s)^(https?://[^/?#]*).*", "$1");
   }
 
   private MappingStats.Builder shown(Caller caller, Mapping mapping, @Nullable ReaderStats reader) {

@@ -4,6 +4,7 @@ import io.tern.node.api.ConnectorNeeds;
 import io.tern.node.api.Permission;
 import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.metrics.Connector;
+import io.tern.node.outbound.WebAddress;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.service.Definition;
 import io.tern.node.service.ResourceType;
@@ -153,5 +154,10 @@ public record Mapping(MappingDefinition definition) implements Definition {
 
   Connector connector() {
     return new Connector("mapping", region(), account(), uuid());
+  }
+
+  /** For log lines. The path of a URL may be a secret. */
+  String logFields() {
+    return "source=" + sourceArn() + " function=" + WebAddress.withoutPath(function());
   }
 }

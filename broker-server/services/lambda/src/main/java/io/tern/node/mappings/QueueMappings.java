@@ -1,6 +1,7 @@
 package io.tern.node.mappings;
 
 import io.tern.disk.PeekedRows;
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
@@ -136,10 +137,7 @@ final class QueueMappings implements Tenant {
   }
 
   private ReaderStats withoutQueue(Mapping mapping) {
-    return ReaderStats.newBuilder()
-        .setFailing(true)
-        .setLastError("The source queue " + mapping.sourceArn() + " has been deleted.")
-        .setLastErrorMillis(node.clock().wallMillis())
-        .build();
+    return ConnectorHealth.failing(
+        "The source queue " + mapping.sourceArn() + " has been deleted.", node.clock());
   }
 }

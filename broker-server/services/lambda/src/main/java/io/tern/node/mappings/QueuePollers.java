@@ -2,6 +2,7 @@ package io.tern.node.mappings;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.LeaderTask;
 import io.tern.proto.console.ReaderStats;
 import io.tern.state.PartitionId;
@@ -67,7 +68,15 @@ final class QueuePollers implements LeaderTask {
     return new QueuePoller.Shared(
         new Concurrency(node.calls(), node.clock()),
         new DeliveryHealth(),
-        new QueueStatus(mapping.uuid(), node.clock()),
+        new ConnectorHealth(
+            node.clock(),
+            problem ->
+                mapping
+                    .connector()
+                    .warn(
+                        "a mapping could not process messages, which stay in their queue",
+                        "source=" + mapping.sourceArn(),
+                        problem)),
         new AtomicReference<>(""));
   }
 

@@ -71,6 +71,11 @@ final class StreamMapping implements Reader {
   }
 
   @Override
+  public String logFields() {
+    return mapping.logFields();
+  }
+
+  @Override
   public Connector connector() {
     return mapping.connector();
   }

@@ -6,41 +6,25 @@ import io.tern.proto.readers.ReaderPosition;
 import io.tern.proto.streams.ShardState;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Lane} knows beyond its position. The lane writes it, and any thread reads it. */
-final class LaneStatus {
+/**
+ * What waits beyond the position of a {@link Lane}. The lane writes it, and any thread reads it.
+ */
+final class LaneBacklog {
   private final LanePorts ports;
   private volatile BatchRange gathered = BatchRange.getDefaultInstance();
-  private volatile ReaderStats error = ReaderStats.getDefaultInstance();
 
   private volatile @Nullable Gap gap;
 
   /** How many of the numbers after that one belong to no record, because a restore skipped them. */
   private record Gap(long after, long numbers) {}
 
-  LaneStatus(LanePorts ports) {
+  LaneBacklog(LanePorts ports) {
     this.ports = ports;
   }
 
   /** The batch that is filling up. */
   void gathered(BatchRange range) {
     gathered = range;
-  }
-
-  void show(String problem, boolean isFailing) {
-    error =
-        Stats.failing(problem, ports.clock().wallMillis()).toBuilder()
-            .setFailing(isFailing)
-            .build();
-  }
-
-  void recovered() {
-    if (isFailing()) {
-      error = error.toBuilder().setFailing(false).build();
-    }
-  }
-
-  boolean isFailing() {
-    return error.getFailing();
   }
 
   /**
@@ -94,7 +78,7 @@ final class LaneStatus {
         batch(position).getEnd().getNumber());
   }
 
-  ReaderStats stats(ReaderPosition position, ShardState shard) {
+  ReaderStats stats(ReaderStats error, ReaderPosition position, ShardState shard) {
     BatchRange batch = batch(position);
     long end = firstUnread(position, shard);
     long inBatch =
