@@ -101,6 +101,12 @@
   labels: {severity: warning}
   annotations:
     summary: Connector {{ $labels.connector }} is behind by more than half the retention period.
+- alert: TernResourceFailing
+  expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Resource {{ $labels.resource }} is failing.
 - alert: TernMappingFailing
   expr: max by (region, account, mapping) (lambda_mapping_failing{NODES}) > 0
   for: 5m

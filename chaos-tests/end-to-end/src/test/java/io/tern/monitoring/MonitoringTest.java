@@ -41,6 +41,7 @@ class MonitoringTest {
           "TernStreamReaderBehind",
           "TernApplicationBehind",
           "TernMappingFailing",
+          "TernResourceFailing",
           "TernRecordsDiscarded",
           "TernConnectorBehind",
           "TernLinkFailing",

@@ -279,6 +279,8 @@ tests:
         values: 1x20
       - series: lambda_mapping_failing{job="tern",instance="n1",region="r",account="0",mapping="dead"}
         values: 1x20
+      - series: tern_resource_failing{job="tern",instance="n1",type="t",resource="stuck"}
+        values: 1x20
       - series: kinesis_stream_updating{job="tern",instance="n1",region="r",account="0",stream="stuck"}
         values: 1x5 0x15
       - series: kinesis_stream_updating{job="tern",instance="n2",region="r",account="0",stream="stuck"}
@@ -316,6 +318,12 @@ tests:
           - exp_labels: {severity: warning, region: r, account: "0", delivery_stream: logs}
             exp_annotations:
               summary: Delivery stream logs is failing. Its records wait, and are lost when they expire.
+      - alertname: TernResourceFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, type: t, resource: stuck}
+            exp_annotations:
+              summary: Resource stuck is failing.
       - alertname: TernMappingFailing
         eval_time: 6m
         exp_alerts:

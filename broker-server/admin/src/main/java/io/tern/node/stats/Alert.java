@@ -1,5 +1,7 @@
 package io.tern.node.stats;
 
+import io.tern.node.metrics.MeterName;
+import io.tern.node.service.AlertRule;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.Severity;
 import java.util.Comparator;
@@ -7,7 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The alerts of alerts.yaml, as conditions of the overview. Of equal severity the first is worst.
+ * The alerts of alerts.yaml that belong to no service, as conditions of the overview. Of equal
+ * severity the first is worst.
  */
 enum Alert {
   NO_LEADER(
@@ -34,14 +37,6 @@ enum Alert {
       Severity.LOOK,
       "On the Topics page, find the subscription whose endpoint is failing or whose queue was deleted,"
           + " and give it a dead-letter queue."),
-  RECORDS_DISCARDED(
-      "TernRecordsDiscarded",
-      Severity.LOOK,
-      "Search the node's log for the connector's name to see how many records were lost, and why."),
-  WEBHOOK_REJECTS(
-      "TernWebhookRejects",
-      Severity.LOOK,
-      "The Connectors page shows the webhook's last error. Its sender may not repeat the requests."),
   FAULT(
       "TernFault",
       Severity.LOOK,
@@ -54,46 +49,6 @@ enum Alert {
       "TernStreamQuotaFillsUp",
       Severity.LOOK,
       "Shorten the retention of streams, delete a stream, or increase the disk size or --stream-quota."),
-  TIER_FAILING(
-      "TernTierFailing",
-      Severity.LOOK,
-      "Search the node's log for \"tiered storage\", which names the request that failed. Check the bucket and its credentials."),
-  SEGMENT_DAMAGED(
-      "TernSegmentDamaged",
-      Severity.LOOK,
-      "Search the node's log for \"needs a repair\", and check its disk. The repair needs another replica."),
-  STREAM_READER_BEHIND(
-      "TernStreamReaderBehind",
-      Severity.LOOK,
-      "Extend the stream's retention before unread records expire. Then speed up the consumer."),
-  APPLICATION_BEHIND(
-      "TernApplicationBehind",
-      Severity.LOOK,
-      "Check that the application is running. Extend the stream's retention before its unprocessed records expire."),
-  CONNECTOR_BEHIND(
-      "TernConnectorBehind",
-      Severity.LOOK,
-      "Extend the retention of its source before records expire. Then repair or speed up its destination."),
-  MAPPING_FAILING(
-      "TernMappingFailing",
-      Severity.LOOK,
-      "Run \"tern mapping describe\" with its UUID to see the last error, and check the function."),
-  STREAM_STUCK(
-      "TernStreamStuck",
-      Severity.LOOK,
-      "A change of a stream needs all its partitions. Check that each has a leader; the change then finishes by itself."),
-  FIREHOSE_FAILING(
-      "TernFirehoseFailing",
-      Severity.LOOK,
-      "Run \"tern firehose describe\" to see the last error, and repair the destination before the records expire."),
-  LINK_FAILING(
-      "TernLinkFailing",
-      Severity.LOOK,
-      "The Links page and \"tern link list\" say why. The messages wait in the link's source."),
-  LINK_LOOP(
-      "TernLinkLoop",
-      Severity.LOOK,
-      "Delete the link that closes the loop, here or in another cluster. Then resume this link."),
   MEMORY_FILLS_UP(
       "TernMemoryFillsUp",
       Severity.LOOK,
@@ -128,12 +83,48 @@ enum Alert {
       Severity.LOOK,
       "Create an access key for each application, then run \"tern access mode closed\" to require authentication.");
 
+  /** Those that only compare one metric with a threshold. */
+  static final List<AlertRule> RULES =
+      List.of(
+          new AlertRule(
+              "TernRecordsDiscarded",
+              MeterName.CONNECTOR_DISCARDED,
+              0,
+              AlertRule.ON_INCREASE,
+              "{kind} {connector}",
+              "Connector {connector} has lost records.",
+              "Search the node's log for the connector's name to see how many records were lost, and why."),
+          new AlertRule(
+              "TernConnectorBehind",
+              MeterName.CONNECTOR_RETENTION_RATIO,
+              0.5,
+              1,
+              "{kind} {connector}",
+              "Connector {connector} is behind by more than half the retention period.",
+              "Extend the retention of its source before records expire. Then repair or speed up its destination."),
+          new AlertRule(
+              "TernSegmentDamaged",
+              MeterName.SEGMENTS_DAMAGED,
+              0,
+              10,
+              "node {node}",
+              "A file with records of a stream is damaged on {node}.",
+              "Search the node's log for \"needs a repair\", and check its disk. The repair needs another replica."),
+          new AlertRule(
+              "TernResourceFailing",
+              MeterName.RESOURCE_FAILING,
+              0,
+              0,
+              "{resource}",
+              "Resource {resource} is failing.",
+              "The Connectors page and \"tern overview\" show its last error."));
+
   private static final List<String> NAMES = Stream.of(values()).map(Alert::text).toList();
 
   /** Worst first. */
   static final Comparator<Condition> ORDER =
       Comparator.comparingInt((Condition condition) -> -condition.getSeverityValue())
-          .thenComparingInt(condition -> NAMES.indexOf(condition.getName()));
+          .thenComparingInt(Alert::rank);
 
   private final String text;
   private final Severity severity;
@@ -143,6 +134,16 @@ enum Alert {
     this.text = text;
     this.severity = severity;
     this.advice = advice;
+  }
+
+  static boolean isLoss(Condition condition) {
+    return List.of(NOTIFICATIONS_LOST.text, "TernRecordsDiscarded").contains(condition.getName());
+  }
+
+  /** The warnings of an {@link AlertRule} come after those about the disk, unless data was lost. */
+  private static int rank(Condition condition) {
+    int own = NAMES.indexOf(isLoss(condition) ? NOTIFICATIONS_LOST.text : condition.getName());
+    return own < 0 ? NAMES.indexOf(STREAM_QUOTA_FILLS_UP.text) : own;
   }
 
   /** As Prometheus calls it. */

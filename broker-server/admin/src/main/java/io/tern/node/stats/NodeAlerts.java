@@ -2,8 +2,11 @@ package io.tern.node.stats;
 
 import io.tern.node.access.AccessMode;
 import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.Sample;
+import io.tern.node.service.AlertRule;
 import io.tern.proto.console.Condition;
+import io.tern.proto.console.Severity;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,35 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds the conditions that only a node itself can know of, from the meters that the alerts read,
  * and by their thresholds. The thread of the readings feeds it; anybody reads the result.
  */
 public final class NodeAlerts {
-  /** The meters that it needs. */
-  public static final Set<MeterName> METERS =
+  private static final Set<MeterName> METERS =
       Set.of(
           MeterName.REQUESTS,
           MeterName.DROPPED,
           MeterName.NOT_REDRIVEN,
-          MeterName.WEBHOOK_REJECTED,
           MeterName.REPLICAS_DIFFERING,
           MeterName.DISK_FREE,
           MeterName.DISK_SIZE,
           MeterName.STREAM_QUOTA,
           MeterName.STREAM_QUOTA_USED,
-          MeterName.TIER_FAILING,
-          MeterName.SEGMENTS_DAMAGED,
-          MeterName.ITERATOR_AGE_RATIO,
-          MeterName.APPLICATION_LAG_RATIO,
-          MeterName.STREAM_UPDATING,
-          MeterName.FIREHOSE_FAILING,
-          MeterName.MAPPING_FAILING,
-          MeterName.LINK_FAILING,
-          MeterName.CONNECTOR_DISCARDED,
-          MeterName.CONNECTOR_RETENTION_RATIO,
-          MeterName.LINK_LOOPING,
           MeterName.INDEX_BYTES,
           MeterName.INDEX_LIMIT,
           MeterName.RAFT_FLUSH_P99,
@@ -57,14 +49,11 @@ public final class NodeAlerts {
   static final double LEAST_FREE_DISK = 0.2;
   static final double MOST_MEMORY = 0.8;
   static final double MOST_STREAM_QUOTA = 0.8;
-  static final double MOST_ITERATOR_AGE = 0.8;
-  static final double MOST_APPLICATION_LAG = 0.5;
-  static final double MOST_CONNECTOR_LAG = 0.5;
   static final double SLOW_FLUSH_SECONDS = 0.5;
   static final int LOG_ARCHIVE_SECONDS = 60;
   static final int ELECTIONS = 5;
   static final int CERTIFICATE_DAYS = 7;
-  private static final String DISCARDED = "discarded ";
+  private static final Pattern LABEL = Pattern.compile("\\{(\\w+)}");
   private static final long MINUTE = 60_000;
 
   /**
@@ -74,6 +63,8 @@ public final class NodeAlerts {
 
   private final String node;
   private final boolean onLoopback;
+  private final List<AlertRule> rules = new ArrayList<>(Alert.RULES);
+  private final Map<String, String> nouns = new HashMap<>();
   private final Map<String, Rises> counters = new HashMap<>();
   private Map<String, Long> sinceMillis = new HashMap<>();
   private volatile List<Condition> conditions = List.of();
@@ -101,20 +92,28 @@ public final class NodeAlerts {
     return conditions;
   }
 
-  /** Takes one reading of {@link #METERS}. */
+  /**
+   * Adds the rules of the services, before the first reading. Returns all metrics that it needs.
+   *
+   * @param nounsByKind what people call a connector, if not its label "kind"
+   */
+  public Set<MetricName> watch(List<AlertRule> more, Map<String, String> nounsByKind) {
+    rules.addAll(more);
+    nouns.putAll(nounsByKind);
+    Set<MetricName> metrics = new HashSet<>(METERS);
+    rules.forEach(rule -> metrics.add(rule.metric()));
+    return metrics;
+  }
+
+  /** Takes one reading of those metrics. */
   public void read(List<Sample> samples, long wallMillis) {
     List<Sign> signs = new ArrayList<>();
     addRoom(samples, signs);
-    addSegments(samples, signs);
-    addStreams(samples, signs);
-    addMappings(samples, signs);
-    addLinks(samples, signs);
-    addConnectors(samples, wallMillis, signs);
+    rules.forEach(rule -> add(rule, samples, wallMillis, signs));
     addSafety(samples, signs);
     addBackups(samples, signs);
     addLogArchives(samples, signs);
     addFailures(samples, wallMillis, signs);
-    addWebhooks(samples, wallMillis, signs);
     addElections(samples, wallMillis, signs);
     Map<String, Long> holding = new HashMap<>();
     List<Condition> found = new ArrayList<>();
@@ -153,9 +152,7 @@ public final class NodeAlerts {
               "The disk of " + node + " is slow, which delays sends.",
               10 * MINUTE));
     }
-  }
 
-  private void addSegments(List<Sample> samples, List<Sign> signs) {
     double used =
         Sample.values(samples, MeterName.STREAM_QUOTA_USED).sum()
             / Sample.values(samples, MeterName.STREAM_QUOTA).sum();
@@ -163,90 +160,39 @@ public final class NodeAlerts {
       String sentence = "Streams use most or all of their disk quota on " + node + ".";
       signs.add(here(Alert.STREAM_QUOTA_FILLS_UP, sentence, 5 * MINUTE));
     }
-    if (Sample.values(samples, MeterName.TIER_FAILING).sum() > 0) {
-      String sentence =
-          "Node " + node + " cannot use the bucket with the older records of streams.";
-      signs.add(here(Alert.TIER_FAILING, sentence, MINUTE));
-    }
-    if (Sample.values(samples, MeterName.SEGMENTS_DAMAGED).sum() > 0) {
-      String sentence = "A file with records of a stream is damaged on " + node + ".";
-      signs.add(here(Alert.SEGMENT_DAMAGED, sentence, 10 * MINUTE));
-    }
   }
 
-  private static void addStreams(List<Sample> samples, List<Sign> signs) {
-    for (Sample sample : samples) {
-      String about = "stream " + sample.label("stream");
-      if (sample.name() == MeterName.ITERATOR_AGE_RATIO && sample.value() > MOST_ITERATOR_AGE) {
-        String sentence = "A consumer of " + about + " is reading records that will soon expire.";
-        signs.add(new Sign(Alert.STREAM_READER_BEHIND.about(about, sentence), 5 * MINUTE));
-      } else if (sample.name() == MeterName.APPLICATION_LAG_RATIO
-          && sample.value() > MOST_APPLICATION_LAG) {
-        String sentence =
-            "Application %s is behind by more than half the retention period of %s."
-                .formatted(sample.label("application"), about);
-        signs.add(new Sign(Alert.APPLICATION_BEHIND.about(about, sentence), 5 * MINUTE));
-      } else if (sample.name() == MeterName.STREAM_UPDATING && sample.value() > 0) {
-        String sentence = "A change of " + about + " is not finishing.";
-        signs.add(new Sign(Alert.STREAM_STUCK.about(about, sentence), 10 * MINUTE));
-      } else if (sample.name() == MeterName.FIREHOSE_FAILING && sample.value() > 0) {
-        String name = "delivery stream " + sample.label("delivery_stream");
-        signs.add(
-            new Sign(
-                Alert.FIREHOSE_FAILING.about(name, "The " + name + " is failing."), 5 * MINUTE));
-      }
-    }
-  }
-
-  private static void addMappings(List<Sample> samples, List<Sign> signs) {
-    for (Sample sample : samples) {
-      if (sample.name() == MeterName.MAPPING_FAILING && sample.value() > 0) {
-        String about = "mapping " + sample.label("mapping");
-        String sentence = "Event source " + about + " keeps failing.";
-        signs.add(new Sign(Alert.MAPPING_FAILING.about(about, sentence), 5 * MINUTE));
-      }
-    }
-  }
-
-  private static void addLinks(List<Sample> samples, List<Sign> signs) {
-    for (Sample sample : samples) {
-      String link = sample.label("link");
-      if (sample.name() == MeterName.LINK_FAILING && sample.value() > 0) {
-        String sentence = "Link " + link + " cannot move its messages.";
-        signs.add(new Sign(Alert.LINK_FAILING.about("link " + link, sentence), 5 * MINUTE));
-      } else if (sample.name() == MeterName.LINK_LOOPING && sample.value() > 0) {
-        String sentence = "Link " + link + " is part of a loop, and holds messages back.";
-        signs.add(new Sign(Alert.LINK_LOOP.about("link " + link, sentence), 0));
-      }
-    }
-  }
-
-  private void addConnectors(List<Sample> samples, long now, List<Sign> signs) {
+  private void add(AlertRule rule, List<Sample> samples, long now, List<Sign> signs) {
     Set<String> seen = new HashSet<>();
-    for (Sample sample : samples) {
-      if (sample.name() == MeterName.CONNECTOR_DISCARDED) {
-        String counter = DISCARDED + sample.labels();
-        seen.add(counter);
-        if (rises(counter, sample.value(), now, 10 * MINUTE) > 0) {
-          signs.add(ofConnector(Alert.RECORDS_DISCARDED, sample, "has lost records.", 0));
-        }
-      } else if (sample.name() == MeterName.CONNECTOR_RETENTION_RATIO
-          && sample.value() > MOST_CONNECTOR_LAG) {
-        signs.add(
-            ofConnector(
-                Alert.CONNECTOR_BEHIND,
-                sample,
-                "is behind by more than half the retention period.",
-                MINUTE));
+    for (Sample sample :
+        samples.stream().filter(each -> each.name().equals(rule.metric())).toList()) {
+      String series = rule.name() + sample.labels();
+      seen.add(series);
+      double value =
+          rule.minutes() == AlertRule.ON_INCREASE
+              ? rises(series, sample.value(), now, 10 * MINUTE)
+              : sample.value();
+      if (value > rule.above()) {
+        Condition.Builder condition =
+            Condition.newBuilder()
+                .setName(rule.name())
+                .setSeverity(Severity.LOOK)
+                .setAbout(filled(rule.about(), sample))
+                .setSentence(filled(rule.sentence(), sample))
+                .setAdvice(rule.advice());
+        signs.add(new Sign(condition, rule.minutes() * MINUTE));
       }
     }
-    counters.keySet().removeIf(counter -> counter.startsWith(DISCARDED) && !seen.contains(counter));
+    counters
+        .keySet()
+        .removeIf(series -> series.startsWith(rule.name() + "{") && !seen.contains(series));
   }
 
-  private static Sign ofConnector(Alert alert, Sample sample, String problem, long forMillis) {
-    String name = sample.label("connector");
-    String kind = sample.label("kind").replace("firehose", "delivery stream");
-    return new Sign(alert.about(kind + " " + name, "Connector " + name + " " + problem), forMillis);
+  private String filled(String text, Sample sample) {
+    String kind = nouns.getOrDefault(sample.label("kind"), sample.label("kind"));
+    return LABEL
+        .matcher(text.replace("{node}", node).replace("{kind}", kind))
+        .replaceAll(label -> Matcher.quoteReplacement(sample.label(label.group(1))));
   }
 
   private void addSafety(List<Sample> samples, List<Sign> signs) {
@@ -326,14 +272,6 @@ public final class NodeAlerts {
     if (rises("lost", lost, now, 10 * MINUTE) > 0) {
       String sentence = "Some notifications could not be delivered and were lost.";
       signs.add(new Sign(Alert.NOTIFICATIONS_LOST.about("topics", sentence), 0));
-    }
-  }
-
-  private void addWebhooks(List<Sample> samples, long now, List<Sign> signs) {
-    double rejected = Sample.values(samples, MeterName.WEBHOOK_REJECTED).sum();
-    if (rises("rejected", rejected, now, 10 * MINUTE) > 0) {
-      signs.add(
-          new Sign(Alert.WEBHOOK_REJECTS.about("webhooks", "A webhook has rejected requests."), 0));
     }
   }
 

@@ -40,8 +40,6 @@ public final class ConnectorMeters {
     }
   }
 
-  private record Metric(String text, String description) implements MetricName {}
-
   /** Outweighs any traffic, so that an alert can name its connector. */
   private static final long TROUBLE_WEIGHT = 1L << 56;
 

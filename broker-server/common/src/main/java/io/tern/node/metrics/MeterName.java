@@ -54,9 +54,6 @@ public enum MeterName implements MetricName {
   DISK_SIZE("tern_disk_size_bytes", "Size of the data directory's disk in bytes"),
   STREAM_QUOTA("tern_stream_quota_bytes", "Disk space that the records of streams may take"),
   STREAM_QUOTA_USED("tern_stream_quota_used_bytes", "Disk space that the records of streams take"),
-  TIER_FAILING("tern_tier_failing", "1 while this node cannot use the bucket of tiered storage"),
-  WEBHOOK_REJECTED(
-      "tern_webhook_rejected", "Requests with the right token that a webhook has rejected"),
   STREAM_QUOTA_REACHED("tern_stream_quota_reached", "1 while this node has no room for records"),
   SCRUBBED("tern_segment_scrubbed_bytes", "Bytes of segment files that the scrub has verified"),
 
@@ -93,29 +90,14 @@ public enum MeterName implements MetricName {
   EMPTY_RECEIVES("sqs_number_of_empty_receives", "Receives that returned no messages"),
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
 
-  // Of a link; its other meters are in its service.
-  LINK_FAILING("tern_link_failing", "1 while a link cannot move some or all of its messages"),
-  LINK_LOOPING("tern_link_looping", "1 while a link holds back messages that came round in a loop"),
-
-  // Of a stream; its other meters are in its service.
-  MAPPING_FAILING(
-      "lambda_mapping_failing",
-      "1 while the last call of an enabled mapping has failed, or its source cannot be read"),
-  APPLICATION_LAG_RATIO(
-      "kinesis_application_lag_ratio",
-      "How far an application is behind, divided by the stream's retention period"),
-  ITERATOR_AGE_RATIO(
-      "kinesis_iterator_age_ratio", "The iterator age divided by the stream's retention period"),
+  // Of connectors; their other meters are in their services.
+  RESOURCE_FAILING("tern_resource_failing", "1 while the background work of a resource is failing"),
   CONNECTOR_DISCARDED(
       "tern_connector_discarded_records",
       "Records that a connector has lost: expired, or given up without a failure destination"),
   CONNECTOR_RETENTION_RATIO(
       "tern_connector_retention_ratio",
       "The part of the retention period that a connector's oldest waiting record has used up"),
-  FIREHOSE_FAILING("firehose_failing", "1 while the deliveries of a delivery stream are failing"),
-  STREAM_UPDATING(
-      "kinesis_stream_updating",
-      "1 while a change or deletion is unfinished, as reported by the catalogue's leader"),
 
   // Of a replica.
   RAFT_TERM("tern_raft_term", "Raft term of the partition; increases with each election"),

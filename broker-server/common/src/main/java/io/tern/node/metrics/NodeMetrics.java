@@ -118,12 +118,12 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   /** What all series of these meters say now. */
-  public List<Sample> samples(Set<MeterName> names) {
-    Map<String, MeterName> wanted = new HashMap<>();
+  public List<Sample> samples(Set<? extends MetricName> names) {
+    Map<String, MetricName> wanted = new HashMap<>();
     names.forEach(name -> wanted.put(name.text(), name));
     List<Sample> samples = new ArrayList<>();
     registry.forEachMeter(meter -> {
-      MeterName name = wanted.get(meter.getId().getName());
+      MetricName name = wanted.get(meter.getId().getName());
       if (name != null) {
         Map<String, String> labels = new HashMap<>();
         meter.getId().getTagsAsIterable().forEach(tag -> labels.put(tag.getKey(), tag.getValue()));

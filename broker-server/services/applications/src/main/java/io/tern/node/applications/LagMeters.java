@@ -1,7 +1,6 @@
 package io.tern.node.applications;
 
 import io.tern.node.applications.ApplicationFinder.Match;
-import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
@@ -117,7 +116,7 @@ final class LagMeters {
                 List.of(
                     new Value(LagMetric.RECORDS, Kind.SUM, (double) lag.getRecords()),
                     new Value(LagMetric.SECONDS, Kind.MAX, lag.getBehindMillis() / 1_000.0),
-                    new Value(MeterName.APPLICATION_LAG_RATIO, Kind.MAX, ratio))));
+                    new Value(LagMetric.RATIO, Kind.MAX, ratio))));
     for (ShardLag shard : lag.getShardsList()) {
       if (shard.hasBehindMillis() && shard.getState() != ShardLag.State.FINISHED) {
         readings

@@ -1,30 +1,35 @@
 package io.tern.node.applications;
 
-import io.tern.node.metrics.MeterName;
-import io.tern.node.metrics.MetricName;
+import io.tern.node.metrics.Metric;
+import io.tern.node.service.AlertRule;
+import java.util.List;
 
-/** The metrics of consumer lag. The one that the console's alert reads is in {@link MeterName}. */
-enum LagMetric implements MetricName {
-  RECORDS("kinesis_application_lag_records", "Records that an application has not processed"),
-  SECONDS("kinesis_application_lag_seconds", "The age of its oldest unprocessed record"),
-  SHARD_RECORDS("kinesis_shard_lag_records", "Unprocessed records of an application in one shard"),
-  SHARD_SECONDS("kinesis_shard_lag_seconds", "The age of the oldest of them");
+/** The metrics and the alert of consumer lag. */
+public final class LagMetric {
+  static final Metric RECORDS =
+      new Metric(
+          "kinesis_application_lag_records", "Records that an application has not processed");
+  static final Metric SECONDS =
+      new Metric("kinesis_application_lag_seconds", "The age of its oldest unprocessed record");
+  static final Metric SHARD_RECORDS =
+      new Metric("kinesis_shard_lag_records", "Unprocessed records of an application in one shard");
+  static final Metric SHARD_SECONDS =
+      new Metric("kinesis_shard_lag_seconds", "The age of the oldest of them");
+  static final Metric RATIO =
+      new Metric(
+          "kinesis_application_lag_ratio",
+          "How far an application is behind, divided by the stream's retention period");
 
-  private final String text;
-  private final String description;
+  public static final List<AlertRule> ALERTS =
+      List.of(
+          new AlertRule(
+              "TernApplicationBehind",
+              RATIO,
+              0.5,
+              5,
+              "stream {stream}",
+              "Application {application} is behind by more than half the retention period of stream {stream}.",
+              "Check that the application is running. Extend the stream's retention before its unprocessed records expire."));
 
-  LagMetric(String text, String description) {
-    this.text = text;
-    this.description = description;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public String description() {
-    return description;
-  }
+  private LagMetric() {}
 }

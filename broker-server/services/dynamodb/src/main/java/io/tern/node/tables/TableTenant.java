@@ -1,7 +1,7 @@
 package io.tern.node.tables;
 
 import io.tern.node.items.ItemMachine;
-import io.tern.node.metrics.MetricName;
+import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Gives the leader of the items its {@link Sequencer}, and reports the metrics of tables there. */
 public final class TableTenant implements Tenant {
-  private record Metric(String text, String description) implements MetricName {}
 
   private static final Metric ITEMS =
       new Metric("dynamodb_items", "Items in a lease table, as reported by their leader");

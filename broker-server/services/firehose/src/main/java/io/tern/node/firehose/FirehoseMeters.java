@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseLimits;
-import io.tern.node.metrics.MeterName;
-import io.tern.node.metrics.MetricName;
+import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
+import io.tern.node.service.AlertRule;
 import io.tern.proto.console.ReaderStats;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,7 @@ import java.util.stream.Collectors;
  * The metrics of delivery streams. Puts are counted by the node that serves the client, and
  * deliveries by the leader of each shard, so sums count nothing twice.
  */
-final class FirehoseMeters {
-  private record Metric(String text, String description) implements MetricName {}
+public final class FirehoseMeters {
 
   private record Incoming(long records, long bytes) {}
 
@@ -44,6 +43,20 @@ final class FirehoseMeters {
       new Metric("firehose_backlog_records", "Records that wait for their delivery");
   private static final Metric AGE =
       new Metric("firehose_oldest_record_age_seconds", "The age of the oldest of those records");
+
+  private static final Metric FAILING =
+      new Metric("firehose_failing", "1 while the deliveries of a delivery stream are failing");
+
+  public static final List<AlertRule> ALERTS =
+      List.of(
+          new AlertRule(
+              "TernFirehoseFailing",
+              FAILING,
+              0,
+              5,
+              "delivery stream {delivery_stream}",
+              "The delivery stream {delivery_stream} is failing.",
+              "Run \"tern firehose describe\" to see the last error, and repair the destination before the records expire."));
 
   /** Outweighs any traffic, so that an alert can name its delivery stream. */
   private static final long TROUBLE_WEIGHT = 1L << 56;
@@ -94,7 +107,7 @@ final class FirehoseMeters {
             count(EXPIRED_RECORDS, stats.getExpiredRecords()),
             new Value(BACKLOG, Kind.SUM, (double) stats.getRecordsBehind()),
             new Value(AGE, Kind.MAX, stats.getMillisBehind() / 1_000.0),
-            new Value(MeterName.FIREHOSE_FAILING, Kind.MAX, stats.getFailing() ? 1 : 0)));
+            new Value(FAILING, Kind.MAX, stats.getFailing() ? 1 : 0)));
   }
 
   private static Value count(Metric metric, long count) {

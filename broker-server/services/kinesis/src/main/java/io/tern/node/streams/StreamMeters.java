@@ -1,8 +1,9 @@
 package io.tern.node.streams;
 
-import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters;
+import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
+import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.service.NodeContext;
@@ -77,41 +78,20 @@ public final class StreamMeters {
         List.of(name.region(), name.account(), name.name()),
         isUpdating || ageRatio > TROUBLE_AGE_RATIO ? TROUBLE_WEIGHT : weight,
         List.of(
-            new ResourceMeters.Value(
-                StreamMetric.INCOMING_RECORDS,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.incomingRecords()),
-            new ResourceMeters.Value(
-                StreamMetric.INCOMING_BYTES,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.incomingBytes()),
-            new ResourceMeters.Value(
-                StreamMetric.OUTGOING_RECORDS,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.outgoingRecords()),
-            new ResourceMeters.Value(
-                StreamMetric.OUTGOING_BYTES,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.outgoingBytes()),
-            new ResourceMeters.Value(
-                StreamMetric.THROTTLED_RECORDS,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.throttledRecords()),
-            new ResourceMeters.Value(
-                StreamMetric.FAILED_RECORDS,
-                ResourceMeters.Kind.COUNT,
-                (double) counts.failedRecords()),
-            new ResourceMeters.Value(
-                StreamMetric.ITERATOR_AGE, ResourceMeters.Kind.MAX, counts.ageMillis() / 1_000.0),
-            new ResourceMeters.Value(
-                MeterName.ITERATOR_AGE_RATIO, ResourceMeters.Kind.MAX, ageRatio),
-            new ResourceMeters.Value(
-                StreamMetric.STORED_BYTES, ResourceMeters.Kind.SUM, (double) storedBytes),
-            new ResourceMeters.Value(
+            new Value(StreamMetric.INCOMING_RECORDS, Kind.COUNT, (double) counts.incomingRecords()),
+            new Value(StreamMetric.INCOMING_BYTES, Kind.COUNT, (double) counts.incomingBytes()),
+            new Value(StreamMetric.OUTGOING_RECORDS, Kind.COUNT, (double) counts.outgoingRecords()),
+            new Value(StreamMetric.OUTGOING_BYTES, Kind.COUNT, (double) counts.outgoingBytes()),
+            new Value(
+                StreamMetric.THROTTLED_RECORDS, Kind.COUNT, (double) counts.throttledRecords()),
+            new Value(StreamMetric.FAILED_RECORDS, Kind.COUNT, (double) counts.failedRecords()),
+            new Value(StreamMetric.ITERATOR_AGE, Kind.MAX, counts.ageMillis() / 1_000.0),
+            new Value(StreamMetric.ITERATOR_AGE_RATIO, Kind.MAX, ageRatio),
+            new Value(StreamMetric.STORED_BYTES, Kind.SUM, (double) storedBytes),
+            new Value(
                 StreamMetric.OPEN_SHARDS,
-                ResourceMeters.Kind.SUM,
+                Kind.SUM,
                 leadsCatalogue ? stream.openShards().size() : 0),
-            new ResourceMeters.Value(
-                MeterName.STREAM_UPDATING, ResourceMeters.Kind.SUM, isUpdating ? 1 : 0)));
+            new Value(StreamMetric.UPDATING, Kind.SUM, isUpdating ? 1 : 0)));
   }
 }

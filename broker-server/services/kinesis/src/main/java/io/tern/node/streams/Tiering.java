@@ -4,7 +4,7 @@ import io.tern.node.config.CredentialsSource;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TierConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.Bucket;
@@ -91,7 +91,7 @@ public final class Tiering implements Tenant {
   }
 
   public void registerMetrics(NodeMetrics metrics) {
-    metrics.gauge(MeterName.TIER_FAILING, () -> isFailing() ? 1 : 0);
+    metrics.gauge(TierMetric.FAILING, () -> isFailing() ? 1 : 0);
     metrics.gauge(TierMetric.STORED_BYTES, () -> sum(ShardState::getUploadedBytes));
     metrics.gauge(TierMetric.PENDING_BYTES, () -> store == null ? 0 : sum(Shards::pendingBytes));
     metrics.gauge(TierMetric.INHERITED_BYTES, () -> sum(ShardState::getInheritedBytes));
@@ -100,7 +100,7 @@ public final class Tiering implements Tenant {
     count(metrics, TierMetric.DELETED_OBJECTS, bucket -> bucket.deletedObjects);
   }
 
-  private void count(NodeMetrics metrics, TierMetric name, Function<TierStore, LongAdder> counter) {
+  private void count(NodeMetrics metrics, Metric name, Function<TierStore, LongAdder> counter) {
     metrics.counter(
         name, this, self -> self.store == null ? 0 : counter.apply(self.store).doubleValue());
   }

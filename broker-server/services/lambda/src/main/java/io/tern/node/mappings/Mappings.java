@@ -5,7 +5,7 @@ import io.tern.node.kinesis.ConsumerName;
 import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
-import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
@@ -178,10 +178,10 @@ public final class Mappings implements Tenant, AutoCloseable {
   public void read() {
     Map<Long, ReaderStats> running = new HashMap<>(ofQueues.localStats());
     running.putAll(readers().localStats());
-    Map<Long, Map<MappingMetric, Long>> counts = functions.counts().take();
+    Map<Long, Map<Metric, Long>> counts = functions.counts().take();
     ConnectorMeters connectors = node.metrics().connectors();
     for (Mapping mapping : directory.all()) {
-      Map<MappingMetric, Long> own = counts.get(mapping.id());
+      Map<Metric, Long> own = counts.get(mapping.id());
       if (own != null && mapping.queue().isPresent()) {
         connectors.add(
             mapping.connector(), State.DELIVERED, own.getOrDefault(MappingMetric.PROCESSED, 0L));
@@ -209,12 +209,11 @@ public final class Mappings implements Tenant, AutoCloseable {
     return sources;
   }
 
-  private static Reading reading(
-      Mapping mapping, ReaderStats stats, Map<MappingMetric, Long> counts) {
+  private static Reading reading(Mapping mapping, ReaderStats stats, Map<Metric, Long> counts) {
     boolean isFailing = stats.getFailing() && mapping.isEnabled();
     List<Value> values = new ArrayList<>();
-    values.add(new Value(MeterName.MAPPING_FAILING, Kind.MAX, isFailing ? 1 : 0));
-    for (MappingMetric metric : MappingMetric.COUNTERS) {
+    values.add(new Value(MappingMetric.FAILING, Kind.MAX, isFailing ? 1 : 0));
+    for (Metric metric : MappingMetric.COUNTERS) {
       values.add(new Value(metric, Kind.COUNT, (double) counts.getOrDefault(metric, 0L)));
     }
     if (mapping.stream().isPresent()) {

@@ -4,7 +4,6 @@ import io.tern.node.config.WallClock;
 import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
-import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
@@ -136,7 +135,7 @@ final class RunningLink {
         List.of(
             new Value(LinkMetric.MOVED, Kind.COUNT, (double) moved),
             new Value(LinkMetric.BACKLOG, Kind.SUM, (double) status.getBacklog()),
-            new Value(MeterName.LINK_FAILING, Kind.MAX, isFailing ? 1 : 0),
-            new Value(MeterName.LINK_LOOPING, Kind.MAX, isLooping ? 1 : 0)));
+            new Value(LinkMetric.FAILING, Kind.MAX, isFailing ? 1 : 0),
+            new Value(LinkMetric.LOOPING, Kind.MAX, isLooping ? 1 : 0)));
   }
 }

@@ -1,29 +1,31 @@
 package io.tern.node.webhooks;
 
-import io.tern.node.metrics.MeterName;
-import io.tern.node.metrics.MetricName;
+import io.tern.node.metrics.Metric;
+import io.tern.node.service.AlertRule;
+import java.util.List;
 
-/** The metrics of webhooks. The one that the console's alert reads is in {@link MeterName}. */
-enum WebhookMetric implements MetricName {
-  MESSAGES("tern_webhook_messages", "Messages that a webhook has sent or published"),
-  IGNORED("tern_webhook_ignored", "Bucket events that S3 has no notification for"),
-  UNAUTHORIZED("tern_webhook_unauthorized", "Requests to a webhook with a wrong token, or none");
+/** The metrics and the alert of webhooks. */
+public final class WebhookMetric {
+  static final Metric MESSAGES =
+      new Metric("tern_webhook_messages", "Messages that a webhook has sent or published");
+  static final Metric IGNORED =
+      new Metric("tern_webhook_ignored", "Bucket events that S3 has no notification for");
+  static final Metric UNAUTHORIZED =
+      new Metric("tern_webhook_unauthorized", "Requests to a webhook with a wrong token, or none");
+  static final Metric REJECTED =
+      new Metric(
+          "tern_webhook_rejected", "Requests with the right token that a webhook has rejected");
 
-  private final String text;
-  private final String description;
+  public static final List<AlertRule> ALERTS =
+      List.of(
+          new AlertRule(
+              "TernWebhookRejects",
+              REJECTED,
+              0,
+              AlertRule.ON_INCREASE,
+              "webhooks",
+              "A webhook has rejected requests.",
+              "The Connectors page shows the webhook's last error. Its sender may not repeat the requests."));
 
-  WebhookMetric(String text, String description) {
-    this.text = text;
-    this.description = description;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public String description() {
-    return description;
-  }
+  private WebhookMetric() {}
 }

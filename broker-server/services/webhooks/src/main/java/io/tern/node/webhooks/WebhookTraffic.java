@@ -1,6 +1,5 @@
 package io.tern.node.webhooks;
 
-import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Kind;
@@ -165,7 +164,7 @@ final class WebhookTraffic implements Tenant {
         List.of(
             growth.of(WebhookMetric.MESSAGES, WebhookStats::getMessages),
             growth.of(WebhookMetric.IGNORED, WebhookStats::getIgnored),
-            growth.of(MeterName.WEBHOOK_REJECTED, WebhookStats::getRejected),
+            growth.of(WebhookMetric.REJECTED, WebhookStats::getRejected),
             growth.of(WebhookMetric.UNAUTHORIZED, WebhookStats::getUnauthorized)));
   }
 

@@ -2,9 +2,17 @@ package io.tern.node.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.applications.LagMetric;
+import io.tern.node.firehose.FirehoseMeters;
+import io.tern.node.links.LinkMetric;
+import io.tern.node.mappings.MappingMetric;
 import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.Sample;
+import io.tern.node.service.AlertRule;
+import io.tern.node.streams.StreamMetric;
+import io.tern.node.webhooks.WebhookMetric;
 import io.tern.proto.console.Condition;
 import io.tern.state.limits.ErrorCode;
 import java.io.IOException;
@@ -23,6 +31,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AlertTest {
   private final String alerts = Files.readString(Path.of("../../deploy/helm/tern/alerts.yaml"));
 
+  private final List<AlertRule> ofServices =
+      Stream.of(
+              StreamMetric.ALERTS,
+              LagMetric.ALERTS,
+              FirehoseMeters.ALERTS,
+              MappingMetric.ALERTS,
+              WebhookMetric.ALERTS,
+              LinkMetric.ALERTS)
+          .flatMap(List::stream)
+          .toList();
+
   AlertTest() throws IOException {}
 
   @Test
@@ -34,22 +53,23 @@ class AlertTest {
                 .map(alert ->
                     alert.group(1) + (alert.group(2).equals("critical") ? " BAD" : " LOOK")))
         .hasSameElementsAs(
-            Stream.of(Alert.values())
-                .map(each -> each.text() + " " + each.about("", "").getSeverity())
+            Stream.concat(
+                    Stream.of(Alert.values())
+                        .map(each -> each.text() + " " + each.about("", "").getSeverity()),
+                    Stream.concat(Alert.RULES.stream(), ofServices.stream())
+                        .map(rule -> rule.name() + " LOOK"))
                 .toList());
     assertThat(alerts)
         .contains(
             "tern_disk_size_bytes{NODES} < " + NodeAlerts.LEAST_FREE_DISK + "\n  for: 5m",
             "tern_index_limit_bytes{NODES} > " + NodeAlerts.MOST_MEMORY + "\n  for: 5m",
             "tern_stream_quota_bytes{NODES} > " + NodeAlerts.MOST_STREAM_QUOTA + "\n  for: 5m",
-            "kinesis_iterator_age_ratio{NODES}) > " + NodeAlerts.MOST_ITERATOR_AGE + "\n  for: 5m",
-            "kinesis_application_lag_ratio{NODES}) > "
-                + NodeAlerts.MOST_APPLICATION_LAG
-                + "\n  for: 5m",
+            "kinesis_iterator_age_ratio{NODES}) > 0.8\n  for: 5m",
+            "kinesis_application_lag_ratio{NODES}) > 0.5\n  for: 5m",
             "tern_raft_flush_p99_seconds{NODES}) > "
                 + NodeAlerts.SLOW_FLUSH_SECONDS
                 + "\n  for: 10m",
-            "retention_ratio{NODES}) > " + NodeAlerts.MOST_CONNECTOR_LAG + "\n  for: 1m",
+            "retention_ratio{NODES}) > 0.5\n  for: 1m",
             "behind_seconds{NODES}) > " + NodeAlerts.LOG_ARCHIVE_SECONDS + "\n  for: 5m",
             "tern_raft_term{NODES}[15m])) > " + NodeAlerts.ELECTIONS + "\n",
             "tern_certificate_expiry_seconds{NODES} < " + NodeAlerts.CERTIFICATE_DAYS + " * 86400");
@@ -63,27 +83,28 @@ class AlertTest {
     "INDEX_BYTES, 81, 0, 300, TernMemoryFillsUp",
     "STREAM_QUOTA_USED, 81, 0, 300, TernStreamQuotaFillsUp",
     "STREAM_QUOTA_USED, 80, 0, 300, ''",
-    "TIER_FAILING, 1, 0, 60, TernTierFailing",
-    "TIER_FAILING, 1, 0, 55, ''",
+    "tern_tier_failing, 1, 0, 60, TernTierFailing",
+    "tern_tier_failing, 1, 0, 55, ''",
     "SEGMENTS_DAMAGED, 1, 0, 600, TernSegmentDamaged",
     "SEGMENTS_DAMAGED, 1, 0, 595, ''",
-    "ITERATOR_AGE_RATIO, 0.81, 0, 300, TernStreamReaderBehind",
-    "ITERATOR_AGE_RATIO, 0.8, 0, 300, ''",
-    "APPLICATION_LAG_RATIO, 0.51, 0, 300, TernApplicationBehind",
-    "APPLICATION_LAG_RATIO, 0.5, 0, 300, ''",
-    "MAPPING_FAILING, 1, 0, 300, TernMappingFailing",
-    "MAPPING_FAILING, 1, 0, 295, ''",
-    "LINK_FAILING, 1, 0, 300, TernLinkFailing",
-    "LINK_FAILING, 1, 0, 295, ''",
+    "kinesis_iterator_age_ratio, 0.81, 0, 300, TernStreamReaderBehind",
+    "kinesis_iterator_age_ratio, 0.8, 0, 300, ''",
+    "kinesis_application_lag_ratio, 0.51, 0, 300, TernApplicationBehind",
+    "kinesis_application_lag_ratio, 0.5, 0, 300, ''",
+    "lambda_mapping_failing, 1, 0, 300, TernMappingFailing",
+    "lambda_mapping_failing, 1, 0, 295, ''",
+    "tern_link_failing, 1, 0, 300, TernLinkFailing",
+    "tern_link_failing, 1, 0, 295, ''",
     "CONNECTOR_DISCARDED, 1, 0, 595, TernRecordsDiscarded",
     "CONNECTOR_DISCARDED, 1, 0, 600, ''",
     "CONNECTOR_RETENTION_RATIO, 0.51, 0, 60, TernConnectorBehind",
     "CONNECTOR_RETENTION_RATIO, 0.5, 0, 60, ''",
-    "LINK_LOOPING, 1, 0, 0, TernLinkLoop",
-    "STREAM_UPDATING, 1, 0, 600, TernStreamStuck",
-    "STREAM_UPDATING, 1, 0, 595, ''",
-    "FIREHOSE_FAILING, 1, 0, 300, TernFirehoseFailing",
-    "FIREHOSE_FAILING, 1, 0, 295, ''",
+    "tern_link_looping, 1, 0, 0, TernLinkLoop",
+    "kinesis_stream_updating, 1, 0, 600, TernStreamStuck",
+    "kinesis_stream_updating, 1, 0, 595, ''",
+    "firehose_failing, 1, 0, 300, TernFirehoseFailing",
+    "firehose_failing, 1, 0, 295, ''",
+    "RESOURCE_FAILING, 1, 0, 0, TernResourceFailing",
     "RAFT_FLUSH_P99, 0.6, 0, 600, TernDiskSlow",
     "REPLICAS_DIFFERING, 1, 0, 0, TernReplicasDiffer",
     "CERTIFICATE_EXPIRY, 604799, 0, 0, TernCertificateEnds",
@@ -101,17 +122,22 @@ class AlertTest {
     "ACCESS_MODE, 2, 0, 0, ''",
     "DROPPED, 1, 0, 595, TernNotificationsLost",
     "DROPPED, 1, 0, 600, ''",
-    "WEBHOOK_REJECTED, 1, 0, 595, TernWebhookRejects",
-    "WEBHOOK_REJECTED, 1, 0, 600, ''",
+    "tern_webhook_rejected, 1, 0, 595, TernWebhookRejects",
+    "tern_webhook_rejected, 1, 0, 600, ''",
     "NOT_REDRIVEN, 1, 0, 0, TernNotificationsLost",
     "RAFT_TERM, 40, 1, 25, ''",
     "RAFT_TERM, 40, 1, 30, TernLeadersChange"
   })
-  void aMeterBringsItsCondition(MeterName meter, double first, int rise, int seconds, String name) {
+  void aMeterBringsItsCondition(String metric, double first, int rise, int seconds, String name) {
     NodeAlerts signs = new NodeAlerts("n1", false);
+    MetricName meter =
+        signs.watch(ofServices, Map.of()).stream()
+            .filter(each -> each.text().equals(metric) || each.toString().equals(metric))
+            .findAny()
+            .orElseThrow();
     for (int reading = 0; reading * 5 <= seconds; reading++) {
       MeterName whole =
-          Map.of(
+          Map.<MetricName, MeterName>of(
                   MeterName.DISK_FREE,
                   MeterName.DISK_SIZE,
                   MeterName.BACKUP_AGE,
@@ -136,13 +162,29 @@ class AlertTest {
       for (long millis = 0; millis <= 30_000; millis += 5_000) {
         assertThat(names(signs)).isEmpty();
         metrics.requests().done("SendMessage", ErrorCode.SERVICE_UNAVAILABLE, 0);
-        signs.read(metrics.samples(NodeAlerts.METERS), millis);
+        signs.read(metrics.samples(signs.watch(List.of(), Map.of())), millis);
       }
       assertThat(names(signs)).isEqualTo("TernRequestsRefused");
       metrics.requests().done("SendMessage", ErrorCode.INTERNAL_FAILURE, 0);
-      signs.read(metrics.samples(NodeAlerts.METERS), 45_000);
+      signs.read(metrics.samples(signs.watch(List.of(), Map.of())), 45_000);
       assertThat(names(signs)).isEqualTo("TernFault");
     }
+  }
+
+  @Test
+  void labelsAreFilledInAsText() {
+    NodeAlerts signs = new NodeAlerts("n1", true);
+    var _ = signs.watch(List.of(), Map.of("firehose", "delivery stream"));
+    signs.read(
+        List.of(
+            new Sample(
+                MeterName.CONNECTOR_DISCARDED,
+                Map.of("kind", "firehose", "connector", "$1{kind}"),
+                1)),
+        0);
+    assertThat(signs.conditions())
+        .extracting(Condition::getAbout)
+        .containsExactly("delivery stream $1{kind}");
   }
 
   private static String names(NodeAlerts signs) {
