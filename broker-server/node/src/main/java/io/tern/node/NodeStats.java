@@ -10,6 +10,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.metrics.MeterName;
+import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.Tenants;
@@ -17,8 +18,10 @@ import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftNode;
+import io.tern.node.service.ResourceType;
 import io.tern.node.stats.Callers;
 import io.tern.node.stats.DayHistories;
+import io.tern.node.stats.FailingResources;
 import io.tern.node.stats.LeaderStats;
 import io.tern.node.stats.NodeAlerts;
 import io.tern.node.stats.NodeVitals;
@@ -34,9 +37,11 @@ import io.tern.state.limits.StatsLimits;
 import io.tern.support.Version;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,7 +154,18 @@ public final class NodeStats implements AutoCloseable {
   }
 
   /** Begins to read what these parts of the node know. */
-  public void start(RaftNode raft, Tenants tenants) {
+  void start(RaftNode raft, Tenants tenants, Services services) {
+    FailingResources failing = new FailingResources(services.resourceTypes(), metrics);
+    Set<MetricName> watched =
+        signs.watch(
+            services.all().stream().flatMap(each -> each.alerts().stream()).toList(),
+            services.resourceTypes().stream()
+                .map(ResourceType::names)
+                .collect(
+                    Collectors.toMap(
+                        ResourceType.Names::service,
+                        ResourceType.Names::noun,
+                        (first, _) -> first)));
 
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
@@ -170,8 +186,9 @@ public final class NodeStats implements AutoCloseable {
           metrics.connectors().begin();
           tenants.read();
           metrics.connectors().show();
+          failing.read();
           ofPartitions.read();
-          signs.read(metrics.samples(NodeAlerts.METERS), clock.wallMillis());
+          signs.read(metrics.samples(watched), clock.wallMillis());
           vitals.read(
               metrics.samples(NodeVitals.METERS), clock.monotonicNanos(), clock.wallMillis());
           Optional.ofNullable(callers)

@@ -7,7 +7,6 @@ import io.tern.node.queues.QueueCounts;
 import io.tern.proto.console.DeniedRequest;
 import io.tern.proto.console.GetClusterMapRequest;
 import io.tern.proto.console.GetClusterMapResult;
-import io.tern.proto.console.GetOverviewRequest;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetSeriesRequest;
 import io.tern.proto.console.GetSeriesResult;
@@ -83,10 +82,7 @@ public final class StatsApi {
   }
 
   public void addTo(OperationHandlers table) {
-    table.add(
-        "GetOverview",
-        GetOverviewRequest.class,
-        (caller, request) -> view(caller, viewer -> overview(viewer, request.getDay())));
+
     table.add("GetClusterMap", GetClusterMapRequest.class, (caller, _) -> clusterMap(caller));
     table.add("ListQueueFigures", ListQueueFiguresRequest.class, this::list);
     table.add("GetSeries", GetSeriesRequest.class, this::series);
@@ -108,7 +104,7 @@ public final class StatsApi {
         });
   }
 
-  private CompletableFuture<GetOverviewResult> overview(CallerView viewer, boolean ofDay) {
+  CompletableFuture<GetOverviewResult> overview(CallerView viewer, boolean ofDay) {
     boolean knowsCluster = ports.authorizer().allows(viewer.caller(), "tern:DescribeCluster");
     Overview overview = new Overview(viewer, knowsCluster ? map(viewer.survey()) : null, ofDay);
     return shared()
@@ -221,8 +217,20 @@ public final class StatsApi {
             thread);
   }
 
-  private <T> CompletableFuture<T> view(
-      Caller caller, Function<CallerView, CompletableFuture<T>> answer) {
+  StatsPorts ports() {
+    return ports;
+  }
+
+  Executor thread() {
+    return thread;
+  }
+
+  /** For work that needs the catalogue, but no survey of the nodes. */
+  <T> CompletableFuture<T> look(Caller caller, Supplier<CompletableFuture<T>> work) {
+    return aside(caller, () -> caughtUp(caller).thenComposeAsync(_ -> work.get(), thread));
+  }
+
+  <T> CompletableFuture<T> view(Caller caller, Function<CallerView, CompletableFuture<T>> answer) {
     return aside(
         caller,
         () ->

@@ -31,7 +31,7 @@ final class ConsoleOperations {
               GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
               GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
               ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
-              ListDeliveryStreamStats ListMappingStats ListWebhooks
+              ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
               """,
           ConsoleMode.LOOK,
               """

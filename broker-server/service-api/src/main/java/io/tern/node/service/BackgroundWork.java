@@ -1,4 +1,44 @@
 package io.tern.node.service;
 
-/** What the resources of one type do without a request, such as delivering records. */
-public interface BackgroundWork<D> {}
+import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceSummary;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * What the resources of one type do without a request, such as delivering records. It makes them
+ * connectors, which the topology, the overview and the alerts show. No method may block.
+ */
+public interface BackgroundWork<D> {
+  /** Sets the source, the targets and any details, without secrets. It may change the name. */
+  void describe(D resource, ResourceSummary.Builder summary);
+
+  /** Asks the nodes that do the work; see {@code ConnectorHealth}. Any node may call it. */
+  CompletableFuture<Function<D, ConnectorStatus>> status(List<D> resources);
+
+  /**
+   * The resources of all accounts whose work is failing on this node. They raise {@code
+   * TernResourceFailing}, so only a type with its own {@link AlertRule} leaves this out.
+   */
+  default List<D> failing() {
+    return List.of();
+  }
+
+  /**
+   * Whether a caller may read the data, and so the part of an error that may quote it.
+   *
+   * @param allows whether the caller may perform an action on an ARN
+   */
+  default boolean mayRead(D resource, BiPredicate<String, String> allows) {
+    return false;
+  }
+
+  /** What people call a source or target: the name in an ARN, or else the whole text. */
+  static String shortName(String address) {
+    return address
+        .replaceFirst("^arn:[^:]*:s3:::", "s3://")
+        .replaceFirst("^arn:([^:]*:){4}([a-z-]+[:/])?", "");
+  }
+}

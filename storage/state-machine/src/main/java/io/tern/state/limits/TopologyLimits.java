@@ -14,6 +14,9 @@ public final class TopologyLimits {
   /** Links from a place to the farthest one that is shown with it; promised to callers. */
   public static final int HOPS = 10;
 
+  /** The same if the caller does not choose. */
+  public static final int USUAL_HOPS = 2;
+
   /** Definitions that are looked at for one topology, those that the caller may not see too. */
   public static final int LOOKED_AT = 20_000;
 

@@ -72,13 +72,9 @@ record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorize
       return shown.setDenied(true).build();
     }
     ReaderStats reader = stats.getOrDefault(stream.id(), ReaderStats.getDefaultInstance());
-    // Directly put records can be read only by whoever may choose their destination.
     boolean mayRead =
-        stream
-            .sourceArn()
-            .map(arn -> authorizer.allows(caller, DeliveryStreamPermissions.READ, arn))
-            .orElseGet(
-                () -> authorizer.allows(caller, "firehose:UpdateDestination", shown.getArn()));
+        new DeliveryStreamWork(parts)
+            .mayRead(stream, (action, arn) -> authorizer.allows(caller, action, arn));
     return shown
         .setStatus("ACTIVE")
         .setCreatedMillis(stream.definition().getCreatedMillis())
@@ -86,6 +82,8 @@ record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorize
         .setDestinationType(stream.destinationType())
         .setDestination(stream.destinationName())
         .setFunctionArn(stream.functionArn().orElse(""))
+        .setHasAccessKey(
+            !stream.destination().getHttp().getEndpointConfiguration().getAccessKey().isEmpty())
         .setReader(mayRead ? reader : Quotes.removed(reader))
         .build();
   }

@@ -15,7 +15,6 @@ import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.DescribeLinkResult;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;
-import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.proto.links.UpdateLinkResult;
@@ -24,7 +23,6 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,19 +106,10 @@ record LinkApi(
     return answer.hasStatus() ? answer : answer.toBuilder().setStatus(unknown(link)).build();
   }
 
-  ListLinksResult list(ListLinksRequest request) {
+  ListLinksResult list() {
     directory.upToDate().join();
     List<LinkDefinition> links = directory.links();
-    List<CompletableFuture<ListLinksResult>> answers =
-        links.stream()
-            .map(directory::home)
-            .distinct()
-            .map(home -> ask(home, runner.list, request, ListLinksResult.getDefaultInstance()))
-            .toList();
-    Map<Link, LinkStatus> known = new HashMap<>();
-    for (CompletableFuture<ListLinksResult> answer : answers) {
-      answer.join().getLinksList().forEach(status -> known.put(status.getLink(), status));
-    }
+    Map<Link, LinkStatus> known = runner.survey(links).join();
     return ListLinksResult.newBuilder()
         .addAllLinks(
             links.stream().map(link -> known.getOrDefault(link.link(), unknown(link))).toList())

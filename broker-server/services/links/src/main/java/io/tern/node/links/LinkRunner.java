@@ -11,6 +11,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.DescribeLinkResult;
+import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;
 import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,7 +49,7 @@ final class LinkRunner implements Tenant {
   private @Nullable LinkedQueues queues;
 
   /** The links of the node that leads the partition. */
-  final LeaderCall<ListLinksRequest, ListLinksResult> list =
+  private final LeaderCall<ListLinksRequest, ListLinksResult> list =
       LeaderCall.of(
           "links.list",
           Codec.of(ListLinksRequest.parser()),
@@ -183,6 +185,23 @@ final class LinkRunner implements Tenant {
       CompletableFuture<Void> settled = stopping.merge(name, link.stop(), CompletableFuture::allOf);
       var _ = settled.whenComplete((_, _) -> stopping.remove(name, settled));
     }
+  }
+
+  /** The statuses of these links, from the leaders that answer in time. */
+  CompletableFuture<Map<Link, LinkStatus>> survey(List<LinkDefinition> links) {
+    Map<Link, LinkStatus> known = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            links.stream()
+                .map(directory::home)
+                .distinct()
+                .map(home ->
+                    node.router()
+                        .ask(home, list, ListLinksRequest.getDefaultInstance())
+                        .thenAccept(answer ->
+                            answer.getLinksList().forEach(each -> known.put(each.getLink(), each))))
+                .toArray(CompletableFuture<?>[]::new))
+        .orTimeout(LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+        .handle((_, _) -> known);
   }
 
   private ListLinksResult statuses() {

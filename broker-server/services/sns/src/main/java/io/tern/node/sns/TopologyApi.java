@@ -31,7 +31,6 @@ import java.util.function.Function;
 /** GetTopology: what {@link TopologyWalk} finds, with the figures of each place. */
 record TopologyApi(
     TopicConsoleApi.Ports ports, TopicDirectory directory, Function<Caller, VisibleTopics> sights) {
-  private static final int USUAL_HOPS = 2;
 
   void addTo(OperationHandlers table) {
     table.add("GetTopology", GetTopologyRequest.class, this::getTopology);
@@ -53,7 +52,7 @@ record TopologyApi(
       int most = sight.listsTopics() ? TopologyLimits.PLACES + 1 : TopologyLimits.LOOKED_AT;
       return walk.everything(directory.topics(caller, "", most));
     }
-    int hops = request.getHops() == 0 ? USUAL_HOPS : request.getHops();
+    int hops = request.getHops() == 0 ? TopologyLimits.USUAL_HOPS : request.getHops();
     Optional<QueueName> queue = Arn.queue(request.getAround()).filter(sight::isOwn);
     if (queue.isPresent()) {
       return walk.around(queue.get(), hops);

@@ -1,0 +1,109 @@
+package io.tern.node.stats;
+
+import io.tern.node.api.Caller;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.outbound.ConnectorHealth;
+import io.tern.node.outbound.Quotes;
+import io.tern.node.outbound.WebAddress;
+import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
+import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ListResourcesRequest;
+import io.tern.proto.console.ResourceSummary;
+import io.tern.state.Arn;
+import io.tern.state.limits.Limits;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The resources of one declared type, as one caller may see them. */
+record TypeView<D extends Resource>(
+    ResourceType<D> type, Caller caller, RequestAuthorizer authorizer) {
+  /** Those that the caller may list. */
+  List<D> listed() {
+    return authorizer.allows(caller, type.names().listAction())
+        ? type.list().apply(caller)
+        : List.of();
+  }
+
+  /** Those that pass the filters, and that the caller may also describe. */
+  List<D> matching(ListResourcesRequest request) {
+    if ((type.work() == null && (request.getConnectorsOnly() || !request.getSource().isEmpty()))
+        || type.names().type().equals(request.getExceptType())
+        || (!request.getArn().isEmpty()
+            && Arn.split(request.getArn()).filter(type.names()::covers).isEmpty())
+        || !List.of("", type.names().type()).contains(request.getType())) {
+      return List.of();
+    }
+    String text = request.getContains().toLowerCase(Locale.ROOT);
+    String source = canonical(caller, request.getSource());
+    return listed().stream()
+        .filter(each -> request.getArn().isEmpty() || each.arn().equals(request.getArn()))
+        .filter(
+            each -> source.isEmpty() || canonical(caller, summary(each).getSource()).equals(source))
+        .filter(each -> text.isEmpty() || searched(each).toLowerCase(Locale.ROOT).contains(text))
+        .filter(each -> allows(type.names().describeAction(), each.arn()))
+        .toList();
+  }
+
+  /** A queue has an ARN in every region. */
+  static String canonical(Caller caller, String address) {
+    return Arn.queue(address).map(queue -> Arn.of(caller.region(), queue)).orElse(address);
+  }
+
+  /** The console's mode "metrics" hides the path of a URL, so a search must too. */
+  private String searched(D resource) {
+    return resource.displayName()
+        + "\n"
+        + (type.work() == null ? "" : WebAddress.withoutPath(name(resource)));
+  }
+
+  String name(D resource) {
+    return type.work() == null ? resource.displayName() : summary(resource).getName();
+  }
+
+  private boolean allows(String action, String arn) {
+    return !authorizer.isClosed() || authorizer.allows(caller, action, arn);
+  }
+
+  /** By ARN. It never fails: a status that is unknown is missing. */
+  CompletableFuture<Map<String, ConnectorStatus>> statuses(List<D> resources) {
+    BackgroundWork<D> work = type.work();
+    return work == null || resources.isEmpty()
+        ? CompletableFuture.completedFuture(Map.of())
+        : work.status(resources)
+            .thenApply(
+                status -> resources.stream().collect(Collectors.toMap(Resource::arn, status)))
+            .orTimeout(Limits.ROUTE_MILLIS, TimeUnit.MILLISECONDS)
+            .exceptionally(_ -> Map.of());
+  }
+
+  ResourceSummary summary(D resource) {
+    ResourceSummary.Builder summary =
+        ResourceSummary.newBuilder()
+            .setType(type.names().type())
+            .setNoun(type.names().noun())
+            .setArn(resource.arn())
+            .setName(resource.displayName());
+    if (type.work() != null) {
+      type.work().describe(resource, summary);
+    }
+    return summary.build();
+  }
+
+  ResourceSummary summary(D resource, Map<String, ConnectorStatus> statuses) {
+    if (type.work() == null) {
+      return summary(resource);
+    }
+    ConnectorStatus.Builder status =
+        statuses.getOrDefault(resource.arn(), ConnectorHealth.UNKNOWN).toBuilder();
+    if (!type.work().mayRead(resource, this::allows)) {
+      status.setLastError(Quotes.removed(status.getLastError()));
+    }
+    return summary(resource).toBuilder().setStatus(status).build();
+  }
+}
