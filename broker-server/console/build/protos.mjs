@@ -11,7 +11,6 @@ const SERVICES = [
   "sqs.Sqs",
   "sns.Sns",
   "kinesis.Kinesis",
-  "webhooks.Webhooks",
 ];
 /** The types of these packages begin with its name. */
 const PREFIXED = ["sqs", "sns", "kinesis"];
@@ -70,14 +69,20 @@ export function writeTypes() {
     .filter((method) => !method.requestStream && !method.responseStream)
     .map((method) => method.resolve());
   const plain = methods.filter(({ parent }) => !QUALIFIED.includes(parent.parent.name));
-  const operations = methods.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
+  // Only the operations that a source names, because the shapes of their answers are part of the first load.
+  const sources = readdirSync("src", { recursive: true })
+    .filter((path) => /\.tsx?$/.test(path))
+    .map((path) => readFileSync(`src/${path}`, "utf8"))
+    .join();
+  const called = methods.filter(({ name }) => new RegExp(`[".]${name}"`).test(sources));
+  const operations = called.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
     if (resolvedResponseType.name !== `${name}Result` && resolvedResponseType.fieldsArray.length)
       throw new Error(`${name} must answer with ${name}Result, or with nothing`);
     const shared = plain.filter((other) => other.name === name).length > 1;
     const key = shared || QUALIFIED.includes(parent.parent.name) ? `"${parent.parent.name}.${name}"` : name;
     return `  ${key}: [${nameOf(resolvedRequestType)}, ${nameOf(resolvedResponseType)}];`;
   });
-  const results = reachedFrom(methods.map((method) => method.resolvedResponseType));
+  const results = reachedFrom(called.map((method) => method.resolvedResponseType));
   const lines = [
     ...reachedFrom([...methods.map((method) => method.resolvedRequestType), ...results]).map(declaration),
     ...["export interface ProtoOperations {", ...operations, "}"],

@@ -74,4 +74,6 @@ export function visible(text: string, lines = false): string {
 }
 
 /** Some words of the node, with a capital and a full stop. */
-export const sentence = (words: string) => visible(words.charAt(0).toUpperCase() + words.slice(1)).replace(/\.?$/, ".");
+export const sentence = (words: string) => visible(capitalized(words)).replace(/\.?$/, ".");
+
+export const capitalized = (words: string) => words.charAt(0).toUpperCase() + words.slice(1);

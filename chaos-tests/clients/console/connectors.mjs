@@ -69,13 +69,16 @@ test("a webhook shows its traffic, its place, and what is wrong with it", { cont
   await refreshedUntil(row(page, "Webhooks", name).getByText("Active"));
 
   await open(`#/topology?around=arn:aws:sqs:us-east-1:000000000000:${name}`);
-  await link(page.getByRole("list", { name: "Connectors" }), `Webhook ${name}`).click();
+  await page.locator(".topo-connector", { hasText: name }).waitFor();
+  await page.keyboard.press("/");
+  await page.getByRole("combobox").fill(name);
+  await page.getByRole("option", { name: `${name} Webhook` }).click();
   await title(page, name).waitFor();
   await sqs.deleteQueue({ QueueUrl });
-  await refreshedUntil(page.getByText(`Webhook to ${name}: target missing.`));
+  await refreshedUntil(page.getByText("Target missing"));
   assert.ok(!(await page.content()).includes(token));
   await tern("webhook", "delete", name);
-  await refreshedUntil(page.getByText("Webhook not found"));
+  await refreshedUntil(page.getByText("Resource not found"));
 });
 
 test("a dead destination is named with its error, and delays no other", { slow: true }, async ({ t, page, open }) => {
@@ -93,8 +96,8 @@ test("a dead destination is named with its error, and delays no other", { slow: 
 
   await open("#/topology");
   await page
-    .getByRole("list", { name: "Connectors" })
-    .locator(".bad", { hasText: `${web.url}/dead` })
+    .locator(".topo-row", { hasText: `${web.url}/dead` })
+    .locator(".bad", { hasText: dead })
     .waitFor();
   await look(page, "topology");
   await open("#/");
@@ -139,4 +142,7 @@ test("a function that fails is shown with its queue and its backlog", { slow: tr
   await refreshedUntil(page.getByText("Active", { exact: true }));
   await link(page, name).click();
   await title(page, name).waitFor();
+  await row(page, "Consuming connectors", name).getByText("Active").waitFor();
+  await link(page, "Show in topology").click();
+  await link(page.locator(".topo-row", { hasText: `${web.url}/dead` }), "mapping").waitFor();
 });

@@ -95,7 +95,7 @@ test("the chart of 24 hours outlasts a restart", { slow: true, control: true }, 
   await node.start();
   await until(async () => (await highestAge()) >= 5);
   await open("#/", node);
-  const asked = page.waitForResponse((answer) => answer.request().postData() === '{"day":true}');
+  const asked = page.waitForResponse((answer) => answer.request().postData()?.includes('"day":true'));
   await button(page, "24 hours").click();
   assert.equal((await (await asked).json()).series.stepMillis, 300_000);
   await page.getByRole("heading", { name: "Last 24 hours" }).waitFor();

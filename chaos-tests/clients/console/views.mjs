@@ -15,7 +15,11 @@ export const SCREENS = [
   ["stream", "#/streams/page-views?application=recommendations/recommendations", "text=Lag by shard"],
   ["records", "#/streams/page-views/records", "text=Continue in shard"],
   ["connectors", "#/connectors?find=page-view", "table >> text=page-view-archive"],
-  ["connector", "#/connectors/firehose/page-view-archive", "text=Destination type"],
+  [
+    "connector",
+    "#/connectors/arn:aws:firehose:us-east-1:000000000000:deliverystream%2Fpage-view-archive",
+    "text=Destination type",
+  ],
   ["topology", "#/topology", "[class^=topo-] a"],
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
   ["links", "#/links", "text=To create or delete remotes"],

@@ -2,13 +2,11 @@ import {
   $,
   Button,
   Card,
-  Count,
+  ConnectorTable,
   Empty,
   Fact,
   Facts,
-  KINDS,
   Loaded,
-  Notice,
   PAGE_ROWS,
   Page,
   Pager,
@@ -16,128 +14,79 @@ import {
   Stat,
   Stats,
   Status,
-  TONES,
-  Table,
   Text,
   Time,
   a,
-  connectorHref,
+  age,
+  capitalized,
   count,
-  duration,
+  go,
+  href,
+  nameOf,
+  named,
   pageOf,
   setParams,
-  trouble,
-  useKinds,
-  useList,
-  useOne,
+  topologyHref,
+  usePoll,
   useRoute
 } from "./console.js";
 
 // src/screens/connectors/connectors.lazy.tsx
-var PARENT = { label: "Connectors", href: "#/connectors" }, NONE = {
-  firehose: "A Firehose delivery stream loads records into a bucket, a search index or an HTTP endpoint.",
-  mappings: "An event source mapping calls a function with the messages of a queue or the records of a stream.",
-  webhooks: "A webhook turns a POST into a message in a queue or topic."
-}, age = (millis) => duration(millis / 1e3);
-function Named({ end }) {
-  if (!end) return null;
-  let name = a(Text, { children: end.name });
-  return end.href ? a("a", { href: end.href, children: name }) : name;
-}
-function Summary({ connector: { kind, id, name, severity, status, error } }) {
-  return a($, { children: [
-    a("div", { class: "topic-named", children: [
-      a("a", { class: "name", href: connectorHref(kind, id), children: a(Text, { children: name }) }),
-      a(Status, { severity, children: status })
-    ] }),
-    severity === "BAD" && error && a("p", { class: "muted", children: a(Text, { children: error.text }) })
+var PARENT = { label: "Connectors", href: "#/connectors" };
+function All({ name = "" }) {
+  let { params } = useRoute(), [find, page] = [params.find ?? name, pageOf(params.page)], poll = usePoll("ListResources", { connectorsOnly: !0, contains: find.trim(), page }, { keep: !0 }), search = (text) => name ? go(href(["connectors"], { find: text })) : setParams({ find: text, page: 0 }, "replace");
+  return a(Page, { title: "Connectors", about: poll.data && count(poll.data.matching), children: [
+    a("div", { class: "row", children: a(SearchField, { label: "Search by name", value: find, onChange: search }) }),
+    a(Loaded, { poll, children: ({ resources, types, matching }) => a($, { children: [
+      types.map(({ type, noun }) => a(
+        ConnectorTable,
+        {
+          title: `${capitalized(noun)}s`,
+          rows: resources.filter((each) => each.type === type)
+        },
+        type
+      )),
+      matching === 0 && a(Card, { children: a(Empty, { icon: "connector", title: find ? "No results" : "No connectors", children: "A connector, such as a delivery stream or a webhook, moves data into or out of the cluster." }) }),
+      (matching > PAGE_ROWS || page > 0) && a(Pager, { page, total: matching, onChange: (next) => setParams({ page: next }) })
+    ] }) })
   ] });
 }
-function columnsOf(kind) {
-  let lags = kind !== "webhooks";
-  return [
-    { label: "Name", kind: "wrap", cell: (connector) => a(Summary, { connector }) },
-    { label: "Source", kind: "wrap", hide: "medium", cell: ({ from }) => a(Named, { end: from }) },
-    { label: "Destination", kind: "wrap", hide: "narrow", cell: ({ to }) => a(Named, { end: to }) },
-    {
-      label: lags ? "Waiting" : "Messages",
-      kind: "number",
-      cell: ({ lag, counts }) => a(Count, { value: lags ? lag?.records : counts.Messages })
-    },
-    lags && {
-      label: "Lag",
-      kind: "number",
-      hide: "narrow",
-      cell: ({ lag }) => a(Count, { value: lag?.millis, format: age })
-    },
-    {
-      label: "Last delivery",
-      kind: "number",
-      hide: "narrow",
-      cell: ({ lastMillis }) => lastMillis > 0 && a(Time, { millis: lastMillis })
-    }
-  ];
-}
-function OfKind({ kind, find }) {
-  let page = pageOf(useRoute().params[kind]), { title } = KINDS[kind], empty = a("p", { class: "card-body muted", children: find || page ? "None match." : `None yet. ${NONE[kind]}` });
-  return a(Loaded, { poll: useList(kind, { contains: find, page }), children: ({ connectors, matching }) => a(
-    Card,
-    {
-      flush: !0,
-      title,
-      about: count(matching),
-      footer: (matching > PAGE_ROWS || page > 0) && a(Pager, { page, total: matching, onChange: (next) => setParams({ [kind]: next }) }),
-      children: a("div", { class: "topic-subscriptions", children: a(Table, { label: title, columns: columnsOf(kind), rows: connectors, rowKey: (each) => each.id, empty }) })
-    }
-  ) });
-}
-function All() {
-  let { find = "" } = useRoute().params;
-  return a(Page, { title: "Connectors", children: [
-    a("div", { class: "row", children: a(SearchField, { label: "Search by name", value: find, onChange: (text) => setParams({ find: text, firehose: 0, mappings: 0, webhooks: 0 }, "replace") }) }),
-    useKinds().map((kind) => a(OfKind, { kind, find: find.trim() }, kind))
+function Counts({ status: { backlog, oldestMillis, totals } }) {
+  return a(Stats, { children: [
+    backlog !== void 0 && a(Stat, { label: "Waiting", note: !!oldestMillis && `the oldest for ${age(oldestMillis)}`, children: count(backlog) }),
+    Object.entries(totals).map(([label, value]) => a(Stat, { label, children: count(value) }, label))
   ] });
 }
-function Details({ connector }) {
-  let { severity, lag, error, lastMillis } = connector, ends = { Source: connector.from, Destination: connector.to, "On failure": connector.exit };
+function Details({
+  resource: { arn, source, targets, failureTarget, details, status }
+}) {
+  let ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
   return a($, { children: [
-    severity !== "WELL" && a(Notice, { tone: TONES[severity], children: a(Text, { children: trouble(connector) }) }),
-    a(Stats, { children: [
-      lag && a(Stat, { label: "Waiting", note: !!lag.millis && `the oldest for ${age(lag.millis)}`, children: a(Count, { value: lag.records }) }),
-      Object.entries(connector.counts).map(([label, value]) => a(Stat, { label, children: a(Count, { value }) }, label))
-    ] }),
+    status && a(Counts, { status }),
     a(Card, { title: "Details", children: a(Facts, { children: [
-      Object.entries(ends).map(
-        ([label, end]) => end && a(Fact, { label, children: a(Named, { end }) }, label)
-      ),
-      lastMillis > 0 && a(Fact, { label: "Last delivery", children: a(Time, { millis: lastMillis }) }),
-      error && a(Fact, { label: "Last error", children: [
-        a(Text, { children: error.text }),
-        a("p", { class: "hint", children: a(Time, { millis: error.millis }) })
+      status?.lastError && a(Fact, { label: "Last error", children: [
+        a(Text, { children: status.lastError }),
+        a("p", { class: "hint", children: status.lastErrorMillis > 0 && a(Time, { millis: status.lastErrorMillis }) })
       ] }),
-      Object.entries({ ...connector.facts, ARN: connector.arn }).map(
+      Object.entries(ends).map(
+        ([label, addresses]) => addresses[0] && a(Fact, { label, children: addresses.map(named) }, label)
+      ),
+      !!status?.lastDeliveryMillis && a(Fact, { label: "Last delivery", children: a(Time, { millis: status.lastDeliveryMillis }) }),
+      Object.entries({ ...details, ARN: arn }).map(
         ([label, text]) => text && a(Fact, { label, children: a(Text, { children: text }) }, label)
       )
     ] }) })
   ] });
 }
-function One({ kind, id }) {
-  let poll = useOne(kind, id), found = poll.data?.[0], about = found && a($, { children: [
-    KINDS[kind].one,
-    a(Status, { severity: found.severity, children: found.status })
-  ] }), missing = a(Card, { children: a(
-    Empty,
-    {
-      icon: "search",
-      title: `${KINDS[kind].one} not found`,
-      actions: a(Button, { href: PARENT.href, children: "Show all" }),
-      children: "It may have been deleted, or the link may be for another cluster or account."
-    }
-  ) });
-  return a(Page, { title: found?.name ?? id, parent: PARENT, about, children: a(Loaded, { poll, children: () => found ? a(Details, { connector: found }) : missing }) });
+function One({ arn }) {
+  let poll = usePoll("ListResources", { arn }), found = poll.data?.resources[0], about = found && a($, { children: [
+    capitalized(found.noun),
+    found.status && a(Status, { severity: found.status.severity, children: found.status.state })
+  ] }), missing = a(Card, { children: a(Empty, { icon: "search", title: "Resource not found", actions: a(Button, { href: PARENT.href, children: "Show all" }), children: "It may have been deleted, or the link may be for another cluster or account." }) }), actions = found?.status && a(Button, { icon: "topology", href: topologyHref(arn), children: "Show in topology" });
+  return a(Page, { title: found?.name ?? nameOf(arn), parent: found?.status && PARENT, about, actions, children: a(Loaded, { poll, children: () => found ? a(Details, { resource: found }) : missing }) });
 }
-function Connectors({ kind = "", id }) {
-  return id && Object.hasOwn(KINDS, kind) ? a(One, { kind, id }) : a(All, {});
+function Connectors({ arn, name }) {
+  return arn?.startsWith("arn:") ? a(One, { arn }) : a(All, { name });
 }
 export {
   Connectors

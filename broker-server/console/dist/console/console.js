@@ -426,7 +426,7 @@ function useCell(source) {
 
 // target/protos.ts
 var SHAPES = {
-  GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1] },
+  GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1] },
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1] },
   ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0], readMillis: [0] },
   GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"] },
@@ -439,78 +439,33 @@ var SHAPES = {
   GetTopologyResult: { places: [[], "Place"], links: [[], "Link"], cut: [!1] },
   ListStreamStatsResult: { streams: [[], "StreamStats"], matching: [0] },
   GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"], readMillis: [0] },
-  GetStreamLagResult: { applications: [[], "ApplicationLag"], omitted: [0], unavailableTables: [[]] },
-  PreviewResetResult: { before: [null, "ApplicationLag"], after: [null, "ApplicationLag"] },
-  ResetApplicationResult: { before: [null, "ApplicationLag"], after: [null, "ApplicationLag"] },
-  ListDeliveryStreamStatsResult: { deliveryStreams: [[], "DeliveryStreamStats"], matching: [0], readMillis: [0] },
-  ListMappingStatsResult: { mappings: [[], "MappingStats"], matching: [0], readMillis: [0] },
-  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"] },
-  DescribeEncryptionResult: { generation: [0], masterKey: [""], waitsFor: [""], nodes: [[], "NodeEncryption"] },
-  RotateDataKeyResult: { generation: [0] },
+  GetStreamLagResult: { applications: [[], "ApplicationLag"], omitted: [0], unavailableTables: [[]], streamArn: [""] },
+  ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"] },
   ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
   DrainNodeResult: { handedOver: [0], kept: [0] },
   DescribeAccessResult: { mode: ["ACCESS_MODE_UNSPECIFIED"], declared: [null, "Declaration"], warnings: [[]] },
-  ApplyAccessResult: { changes: [[], "AccessChange"], made: [[], "AccessKey"], warnings: [[]] },
-  RemoveAccessResult: { changes: [[], "AccessChange"], warnings: [[]] },
-  SetAccessModeResult: { before: ["ACCESS_MODE_UNSPECIFIED"], keys: [[], "EnabledKey"] },
   CheckAccessResult: { allowed: [!1], reason: [""], decidedBy: [""] },
   ListRemotesResult: { remotes: [[], "Remote"] },
-  CreateLinkResult: { link: [null, "LinksLink"] },
-  DescribeLinkResult: { status: [null, "LinkStatus"] },
   ListLinksResult: { links: [[], "LinkStatus"] },
-  SqsChangeMessageVisibilityBatchResult: { Successful: [[], "SqsChangeMessageVisibilityBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
-  SqsDeleteMessageBatchResult: { Successful: [[], "SqsDeleteMessageBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
   SqsGetQueueAttributesResult: { Attributes: [{}] },
-  SqsListDeadLetterSourceQueuesResult: { queueUrls: [[]] },
   SqsListMessageMoveTasksResult: { Results: [[], "SqsListMessageMoveTasksResultEntry"] },
   SqsListQueueTagsResult: { Tags: [{}] },
   SqsListQueuesResult: { QueueUrls: [[]] },
-  SqsReceiveMessageResult: { Messages: [[], "SqsMessage"] },
-  SqsSendMessageBatchResult: { Successful: [[], "SqsSendMessageBatchResultEntry"], Failed: [[], "SqsBatchResultErrorEntry"] },
-  SnsCheckIfPhoneNumberIsOptedOutResult: { isOptedOut: [!1] },
-  SnsGetEndpointAttributesResult: { Attributes: [{}] },
-  SnsGetPlatformApplicationAttributesResult: { Attributes: [{}] },
-  SnsGetSMSAttributesResult: { attributes: [{}] },
-  SnsGetSMSSandboxAccountStatusResult: { IsInSandbox: [!1] },
   SnsGetSubscriptionAttributesResult: { Attributes: [{}] },
   SnsGetTopicAttributesResult: { Attributes: [{}] },
-  SnsListEndpointsByPlatformApplicationResult: { Endpoints: [[], "SnsEndpoint"] },
-  SnsListOriginationNumbersResult: { PhoneNumbers: [[], "SnsPhoneNumberInformation"] },
-  SnsListPhoneNumbersOptedOutResult: { phoneNumbers: [[]] },
-  SnsListPlatformApplicationsResult: { PlatformApplications: [[], "SnsPlatformApplication"] },
-  SnsListSMSSandboxPhoneNumbersResult: { PhoneNumbers: [[], "SnsSMSSandboxPhoneNumber"] },
-  SnsListSubscriptionsResult: { Subscriptions: [[], "SnsSubscription"] },
-  SnsListSubscriptionsByTopicResult: { Subscriptions: [[], "SnsSubscription"] },
   SnsListTagsForResourceResult: { Tags: [[], "SnsTag"] },
-  SnsListTopicsResult: { Topics: [[], "SnsTopic"] },
-  SnsPublishBatchResult: { Successful: [[], "SnsPublishBatchResultEntry"], Failed: [[], "SnsBatchResultErrorEntry"] },
-  KinesisDescribeAccountSettingsResult: { MinimumThroughputBillingCommitment: [null, "KinesisBillingCommitment"] },
-  KinesisDescribeStreamResult: { StreamDescription: [null, "KinesisStreamDescription"] },
-  KinesisDescribeStreamConsumerResult: { ConsumerDescription: [null, "KinesisConsumerDescription"] },
-  KinesisDescribeStreamSummaryResult: { StreamDescriptionSummary: [null, "KinesisStreamDescriptionSummary"] },
-  KinesisDisableEnhancedMonitoringResult: { CurrentShardLevelMetrics: [[]], DesiredShardLevelMetrics: [[]] },
-  KinesisEnableEnhancedMonitoringResult: { CurrentShardLevelMetrics: [[]], DesiredShardLevelMetrics: [[]] },
   KinesisGetRecordsResult: { Records: [[], "KinesisStreamRecord"], ChildShards: [[], "KinesisChildShard"] },
-  KinesisListChannelsResult: { ChannelSummaries: [[], "KinesisNoResult"] },
   KinesisListQueuesResult: { QueueSummaries: [[], "KinesisNoResult"] },
-  KinesisListShardsResult: { Shards: [[], "KinesisShard"] },
   KinesisListStreamConsumersResult: { Consumers: [[], "KinesisStreamConsumer"] },
-  KinesisListStreamsResult: { StreamNames: [[]], StreamSummaries: [[], "KinesisStreamSummary"] },
   KinesisListTagsForResourceResult: { Tags: [[], "KinesisTag"] },
   KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
-  KinesisPutRecordsResult: { Records: [[], "KinesisPutRecordsResultEntry"] },
-  KinesisRegisterStreamConsumerResult: { Consumer: [null, "KinesisStreamConsumer"] },
-  KinesisUpdateAccountSettingsResult: { MinimumThroughputBillingCommitment: [null, "KinesisBillingCommitment"] },
-  KinesisUpdateStreamWarmThroughputResult: { WarmThroughput: [null, "KinesisWarmThroughput"] },
-  CreateWebhookResult: { webhook: [null, "Webhook"] },
-  UpdateWebhookResult: { webhook: [null, "Webhook"], changed: [!1] },
-  DescribeWebhookResult: { webhook: [null, "Webhook"] },
-  ListWebhooksResult: { webhooks: [[], "Webhook"], matching: [0] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
-  Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1] },
+  Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
+  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""] },
+  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"] },
   NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1], certificateExpiryMillis: [0] },
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
@@ -520,56 +475,38 @@ var SHAPES = {
   SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1] },
   TopicSeries: { firstMillis: [0], stepMillis: [0], published: [[]], filteredOut: [[]], failed: [[]] },
   FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""] },
-  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""] },
   Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1] },
   StreamStats: { name: [""], arn: [""], status: [""], onDemand: [!1], createdMillis: [0], denied: [!1], openShards: [0], retentionHours: [0], maxRecordKib: [0], consumers: [0] },
   ShardStats: { id: [""], parents: [[]], firstHashKey: [""], lastHashKey: [""], closedMillis: [0], partition: [0], lastRecordMillis: [0] },
   ApplicationLag: { name: [""], kind: ["KCL"], table: [""], uncertain: [!1], shards: [[], "ShardLag"] },
-  DeliveryStreamStats: { name: [""], arn: [""], denied: [!1], status: [""], createdMillis: [0], sourceArn: [""], destinationType: [""], destination: [""], functionArn: [""], reader: [null, "ReaderStats"] },
-  MappingStats: { uuid: [""], arn: [""], denied: [!1], state: [""], createdMillis: [0], modifiedMillis: [0], sourceArn: [""], function: [""], failureDestinationArn: [""], batchSize: [0], reader: [null, "ReaderStats"] },
+  ResourceSummary: { type: [""], noun: [""], arn: [""], name: [""], source: [""], targets: [[]], failureTarget: [""], details: [{}], status: [null, "ConnectorStatus"] },
+  DeclaredType: { type: [""], noun: [""], hasWork: [!1], mayList: [!1] },
+  ClusterSettings: { replicas: [0], leaderZone: [""] },
+  Declaration: { accounts: [[], "Account"], policies: [[], "Policy"], groups: [[], "Group"], users: [[], "User"], roles: [[], "Role"], providers: [[], "IdentityProvider"], keys: [[], "AccessKey"] },
+  Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
+  LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
+  KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
+  CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
-  ClusterSettings: { replicas: [0], leaderZone: [""] },
   BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0], clusterId: [""] },
   LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },
-  NodeEncryption: { id: [""], masterKey: [""], upToDate: [!1], masterKeyError: [""] },
-  Declaration: { accounts: [[], "Account"], policies: [[], "Policy"], groups: [[], "Group"], users: [[], "User"], roles: [[], "Role"], providers: [[], "IdentityProvider"], keys: [[], "AccessKey"] },
-  AccessChange: { change: ["CHANGE_UNSPECIFIED"], object: [null, "AccessObject"] },
-  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
-  EnabledKey: { id: [""], account: [""], user: [""], administrator: [!1] },
-  Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
-  LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
-  LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
-  SqsBatchResultErrorEntry: { SenderFault: [!1] },
-  SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
-  SnsEndpoint: { Attributes: [{}] },
-  SnsPhoneNumberInformation: { NumberCapabilities: [[]] },
-  SnsPlatformApplication: { Attributes: [{}] },
-  SnsBatchResultErrorEntry: { SenderFault: [!1] },
-  KinesisStreamDescription: { StreamModeDetails: [null, "KinesisStreamModeDetails"], Shards: [[], "KinesisShard"], EnhancedMonitoring: [[], "KinesisEnhancedMetrics"] },
-  KinesisStreamDescriptionSummary: { StreamModeDetails: [null, "KinesisStreamModeDetails"], EnhancedMonitoring: [[], "KinesisEnhancedMetrics"], WarmThroughput: [null, "KinesisWarmThroughput"] },
-  KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
-  KinesisShard: { HashKeyRange: [null, "KinesisHashKeyRange"], SequenceNumberRange: [null, "KinesisSequenceNumberRange"] },
-  KinesisStreamSummary: { StreamModeDetails: [null, "KinesisStreamModeDetails"] },
-  Webhook: { name: [""], arn: [""], path: [""], denied: [!1], settings: [null, "WebhookSettings"], targetMissing: [!1], createdMillis: [0], oldTokenUntilMillis: [0], stats: [null, "WebhookStats"] },
-  CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], checkpoint: [""], owner: [""], leaseCounter: [""] },
-  ReaderStats: { recordsBehind: [0], millisBehind: [0], failing: [!1], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], deliveredRecords: [0], deliveredBytes: [0], expiredRecords: [0], failedAttempts: [0], incomplete: [!1], filteredRecords: [0], failedRecords: [0], abandonedRecords: [0], retentionRatio: [0] },
-  Replica: { nodeId: [""], healing: [!1] },
-  Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
-  CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
+  ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}] },
   Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
   User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], callsPerSecond: [0], bytesPerSecond: [0], id: [""], inlinePolicies: [{}] },
   Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], revokedBefore: [0], id: [""], inlinePolicies: [{}] },
   IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""], ca: [""], keysFromKubernetes: [!1] },
-  AccessObject: { kind: ["ACCESS_KIND_UNSPECIFIED"], account: [""], name: [""] },
-  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] },
-  KinesisEnhancedMetrics: { ShardLevelMetrics: [[]] },
-  WebhookSettings: { targetArn: [""], format: ["RAW"], headers: [[]] },
-  WebhookStats: { messages: [0], ignored: [0], rejected: [0], unauthorized: [0], lastAcceptedMillis: [0], lastError: [""], lastErrorMillis: [0], lastUnauthorizedMillis: [0] }
+  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
+  LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
+  Replica: { nodeId: [""], healing: [!1] },
+  Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
+  CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
+  SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
+  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
 };
 
 // src/zeros.ts
@@ -826,7 +763,7 @@ function visible(text, lines = !1) {
     return code < 32 ? String.fromCharCode(9216 + code) : `‹U+${code.toString(16).toUpperCase().padStart(4, "0")}›`;
   });
 }
-var sentence = (words) => visible(words.charAt(0).toUpperCase() + words.slice(1)).replace(/\.?$/, ".");
+var sentence = (words) => visible(capitalized(words)).replace(/\.?$/, "."), capitalized = (words) => words.charAt(0).toUpperCase() + words.slice(1);
 
 // src/session.ts
 var NO_SESSION = {
@@ -1149,9 +1086,9 @@ function lazy(load) {
 // src/parts/menu.tsx
 var GAP_PIXELS = 4;
 function Menu({ label, icon, children }) {
-  let id = j2(), [open, setOpen] = s2(!1), button = _2(null), list2 = _2(null);
+  let id = j2(), [open, setOpen] = s2(!1), button = _2(null), list = _2(null);
   return d2(() => {
-    let [anchor, menu] = [button.current, list2.current];
+    let [anchor, menu] = [button.current, list.current];
     if (!open || !anchor || !menu) return;
     let place = () => {
       let { top, bottom, right } = anchor.getBoundingClientRect(), below = bottom + menu.offsetHeight + GAP_PIXELS < innerHeight;
@@ -1177,7 +1114,7 @@ function Menu({ label, icon, children }) {
     a3(
       "div",
       {
-        ref: list2,
+        ref: list,
         id,
         class: "menu",
         popover: "auto",
@@ -1356,132 +1293,6 @@ function go(target, how = "push") {
 }
 var hrefWith = (params) => href(route.get().path, { ...route.get().params, ...params }), setParams = (params, how) => go(hrefWith(params), how);
 
-// src/screens/connectors/model.ts
-var KINDS = {
-  firehose: { title: "Delivery streams", one: "Delivery stream", needs: "firehose:ListDeliveryStreams" },
-  mappings: { title: "Event source mappings", one: "Mapping", needs: "lambda:ListEventSourceMappings" },
-  webhooks: { title: "Webhooks", one: "Webhook", needs: "webhooks:ListWebhooks" }
-}, connectorHref = (kind, id) => href(["connectors", kind, id]), PAGES = {
-  sqs: ["queue", queueHref],
-  sns: ["topic", topicHref],
-  kinesis: ["stream", streamHref]
-};
-function endOf(address) {
-  let [start, , service = "", , , ...rest] = address.split(":");
-  if (start !== "arn") return { name: address, icon: "link" };
-  let resource = rest.join(":").replace(/^(function:|stream\/|domain\/)|\/consumer\/.*/g, ""), [icon, page] = PAGES[service] ?? ["link"];
-  return { name: service === "s3" ? `s3://${resource}` : resource, icon, arn: address, href: page?.(resource) };
-}
-function denied(kind, id, arn) {
-  return { kind, id, name: id, arn, severity: "WELL", status: "No permission to view details", lastMillis: 0, counts: {}, facts: {} };
-}
-function ofReader(reader) {
-  let known2 = reader && !reader.incomplete, [severity, status] = reader?.failing ? ["BAD", "Failing"] : known2 ? ["WELL", "Active"] : ["LOOK", "Partition not responding"];
-  return {
-    severity,
-    status,
-    error: reader?.lastErrorMillis ? { text: reader.lastError, millis: reader.lastErrorMillis } : void 0,
-    lastMillis: reader?.lastDeliveryMillis ?? 0,
-    lag: known2 ? { records: reader.recordsBehind, millis: reader.millisBehind } : {},
-    counts: { Delivered: reader?.deliveredRecords ?? 0, Expired: reader?.expiredRecords ?? 0 }
-  };
-}
-function ofDeliveryStream(stream) {
-  let named = denied("firehose", stream.name, stream.arn);
-  return stream.denied ? named : {
-    ...named,
-    ...ofReader(stream.reader),
-    from: stream.sourceArn ? endOf(stream.sourceArn) : { name: "Direct put", icon: "send" },
-    to: endOf(stream.destination),
-    facts: { "Destination type": stream.destinationType, Transformation: stream.functionArn }
-  };
-}
-function ofMapping(mapping) {
-  let named = denied("mappings", mapping.uuid, mapping.arn);
-  if (mapping.denied) return named;
-  let [from, to] = [endOf(mapping.sourceArn), endOf(mapping.function)];
-  return {
-    ...named,
-    ...ofReader(mapping.reader),
-    ...mapping.state !== "Enabled" && { severity: "WELL", status: mapping.state },
-    name: `${from.name} → ${to.name}`,
-    from,
-    to,
-    exit: mapping.failureDestinationArn ? endOf(mapping.failureDestinationArn) : void 0,
-    facts: { UUID: mapping.uuid, "Batch size": String(mapping.batchSize) }
-  };
-}
-function standing({ targetMissing, stats }) {
-  return targetMissing ? ["BAD", "Target missing"] : stats ? stats.lastErrorMillis > stats.lastAcceptedMillis ? ["BAD", "Failing"] : stats.lastUnauthorizedMillis > stats.lastAcceptedMillis ? ["LOOK", "Wrong token"] : ["WELL", stats.messages ? "Active" : "No messages yet"] : ["LOOK", "Partition not responding"];
-}
-function ofWebhook(webhook) {
-  let { settings, stats } = webhook, named = denied("webhooks", webhook.name, webhook.arn);
-  if (!settings) return named;
-  let [severity, status] = standing(webhook);
-  return {
-    ...named,
-    severity,
-    status,
-    from: { name: `POST ${webhook.path}`, icon: "link" },
-    to: endOf(settings.targetArn),
-    error: stats?.lastErrorMillis ? { text: stats.lastError, millis: stats.lastErrorMillis } : void 0,
-    lastMillis: stats?.lastAcceptedMillis ?? 0,
-    counts: stats ? {
-      Messages: stats.messages,
-      Ignored: stats.ignored,
-      Rejected: stats.rejected,
-      "Wrong tokens": stats.unauthorized
-    } : {},
-    facts: { Format: settings.format === "S3" ? "S3 events" : "Raw", Headers: settings.headers.join(", ") }
-  };
-}
-function trouble({ kind, status, to, error }) {
-  let what = `${KINDS[kind].one} to ${to?.name}`;
-  return status === "Failing" ? `${what} is failing. ${error?.text ?? ""}` : `${what}: ${status.toLowerCase()}.`;
-}
-
-// src/screens/connectors/load.ts
-var ALL_KINDS = Object.keys(KINDS), ALL_EVERY_MILLIS = 15e3, MOST_PAGES = 10;
-async function list(kind, question, signal) {
-  if (kind === "firehose") {
-    let { deliveryStreams, matching: matching2 } = await call("ListDeliveryStreamStats", question, signal);
-    return { connectors: deliveryStreams.map(ofDeliveryStream), matching: matching2 };
-  }
-  if (kind === "mappings") {
-    let { mappings, matching: matching2 } = await call("ListMappingStats", question, signal);
-    return { connectors: mappings.map(ofMapping), matching: matching2 };
-  }
-  let { webhooks, matching } = await call("ListWebhooks", question, signal);
-  return { connectors: webhooks.map(ofWebhook), matching };
-}
-var useList = (kind, question) => useLoad(kind + JSON.stringify(question), (signal) => list(kind, question, signal), { keep: !0 });
-async function find(kind, id, signal) {
-  return kind === "firehose" ? (await call("ListDeliveryStreamStats", { name: id }, signal)).deliveryStreams.map(ofDeliveryStream) : kind === "mappings" ? (await call("ListMappingStats", { uuid: id }, signal)).mappings.map(ofMapping) : (await call("ListWebhooks", { name: id }, signal)).webhooks.map(ofWebhook);
-}
-var useOne = (kind, id) => useLoad(kind + id, (signal) => find(kind, id, signal));
-function useKinds() {
-  let may = useMay(
-    "",
-    ALL_KINDS.map((kind) => KINDS[kind].needs)
-  );
-  return ALL_KINDS.filter((kind) => may(KINDS[kind].needs));
-}
-async function listAll(kind, signal) {
-  let first = await list(kind, {}, signal), length = Math.min(MOST_PAGES, Math.ceil(first.matching / PAGE_ROWS)) - 1, rest = await Promise.all(Array.from({ length }, (_3, at) => list(kind, { page: at + 1 }, signal)));
-  return { ...first, connectors: [first, ...rest].flatMap((page) => page.connectors) };
-}
-function useAllOf(kind, allowed) {
-  let key = allowed.includes(kind) ? kind : void 0;
-  return useLoad(key, (signal) => listAll(kind, signal), { everyMillis: ALL_EVERY_MILLIS }).data ?? [];
-}
-function useAll() {
-  let allowed = useKinds(), lists = [useAllOf("firehose", allowed), useAllOf("mappings", allowed), useAllOf("webhooks", allowed)].flat();
-  return {
-    connectors: lists.flatMap((each) => each.connectors),
-    matching: lists.reduce((sum, each) => sum + each.matching, 0)
-  };
-}
-
 // src/frame/bar.tsx
 function Health({ overview: { data, error } }) {
   return error?.status === 0 ? a3("a", { class: "health bad", href: "#/", children: a3(Status, { severity: "BAD", children: "Not responding" }) }) : error || !data ? null : a3("a", { class: `health ${TONES[data.severity]}`, href: "#/", title: data.sentence, children: a3(Status, { severity: data.severity, children: WORDS[data.severity] }) });
@@ -1556,8 +1367,8 @@ var KEYS = [
   ["light", "Light"],
   ["dark", "Dark"]
 ];
-function Keys({ list: list2 }) {
-  return a3(Facts, { children: list2.map(([keys = "", what]) => a3(
+function Keys({ list }) {
+  return a3(Facts, { children: list.map(([keys = "", what]) => a3(
     Fact,
     {
       label: a3("span", { class: "row", children: keys.split(" ").map((key) => a3("kbd", { children: key }, key)) }),
@@ -1636,27 +1447,43 @@ function listenToKeys(open) {
   return addEventListener("keydown", pressed), () => removeEventListener("keydown", pressed);
 }
 
+// src/screens/connectors/model.ts
+var PAGES = {
+  sqs: ["queue", queueHref],
+  sns: ["topic", topicHref],
+  kinesis: ["stream", streamHref]
+};
+function endOf(address) {
+  let [start, , service = "", , , ...rest] = address.split(":");
+  if (start !== "arn") return { name: address, icon: "link" };
+  let resource = rest.join(":").replace(/^[a-z-]+[:/]|\/consumer\/.*/g, ""), [icon, page] = PAGES[service] ?? ["connector"];
+  return { name: service === "s3" ? `s3://${resource}` : resource, icon, href: page?.(resource) };
+}
+var resourceHref = (arn) => endOf(arn).href ?? href(["connectors", arn]);
+
 // src/frame/palette.tsx
-var OF_EACH_KIND = 6, act = (icon, label, run) => ({ icon, label, note: "", run }), link = (icon, label, note, to) => ({
+var OF_EACH_KIND = 6, UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, act = (icon, label, run) => ({ icon, label, note: "", run }), link = (icon, label, note, to) => ({
   icon,
   label,
   note,
+  to,
   run: () => go(to)
 });
 function useEntries(contains, places) {
   let may = useMay("", [
     "sqs:ListQueues",
-    "sns:ListTopics",
-    "kinesis:ListStreams",
     "sqs:CreateQueue",
     "sns:CreateTopic",
     "kinesis:CreateStream"
-  ]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : void 0, once), streams = usePoll("ListStreamStats", contains && may("kinesis:ListStreams") ? { contains } : void 0, once), best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
+  ]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), listed = usePoll(
+    "ListResources",
+    contains ? { contains, withoutStatus: !0, exceptType: "AWS::SQS::Queue" } : void 0,
+    once
+  ), { types = [], resources = [] } = listed.data ?? {}, best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
     ...best(queues.data?.queues).map(
       ({ name, unknown, visible: visible2 }) => link("queue", name, `Queue, ${unknown ? "?" : count(visible2)} ready`, queueHref(name))
     ),
-    ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
-    ...best(streams.data?.streams).map(({ name }) => link("stream", name, "Stream", streamHref(name))),
+    ...types.flatMap(({ type }) => best(resources.filter((each) => each.type === type))).map(({ arn, name, noun }) => link(endOf(arn).icon, name, capitalized(noun), resourceHref(arn))),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
     ...may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: !0 }))] : [],
     ...may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : [],
@@ -1664,8 +1491,10 @@ function useEntries(contains, places) {
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get()))
-  ].filter((entry) => entry.label.toLowerCase().includes(contains.toLowerCase()));
-  return contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || topics.loading || streams.loading };
+  ].filter(
+    (entry) => UUID.test(contains) && entry.to?.endsWith(contains) || entry.label.toLowerCase().includes(contains.toLowerCase())
+  );
+  return UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || listed.loading };
 }
 function Palette({ places, onClose }) {
   let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
@@ -1698,7 +1527,7 @@ function Palette({ places, onClose }) {
             "aria-controls": "found",
             "aria-expanded": at >= 0,
             "aria-activedescendant": at < 0 ? void 0 : `found-${at}`,
-            placeholder: "Search queues, topics, streams and actions",
+            placeholder: "Search resources and actions, or paste a message ID",
             maxLength: 80,
             spellcheck: !1,
             value: text,
@@ -1724,7 +1553,7 @@ function Palette({ places, onClose }) {
               a3("span", { class: "hint end", children: entry.note })
             ]
           },
-          entry.icon + entry.label
+          each
         )) }),
         a3("p", { class: "hint", children: at < 0 && !loading ? "No results." : "↑ ↓ to select · Enter to open · Esc to close" })
       ]
@@ -2473,40 +2302,10 @@ var FIGURES = {
   }
 };
 
-// src/screens/overview/problems.ts
-function problemsOf({ care, careTotal }, topology, connectors) {
-  let queues = care.map(
-    (queue) => ({
-      key: queue.name,
-      name: queue.name,
-      href: queueHref(queue.name),
-      severity: queue.severity,
-      text: queue.reasons.map((reason) => sentence(reason.text)).join(" "),
-      queue
-    })
-  ), { places = [], links = [] } = topology ?? {}, others = places.flatMap(({ kind, gone, arn, name, severity, note }, at) => {
-    if (severity === "WELL" || kind === "QUEUE" && !gone) return [];
-    let topic = kind === "TOPIC" ? name : places[links.find((link2) => link2.to === at)?.from ?? at]?.name, href2 = gone ? topologyHref(arn) : topicHref(topic ?? "");
-    return [{ key: arn || String(at), name, href: href2, severity, text: sentence(note) }];
-  });
-  for (let connector of connectors) {
-    let { kind, id, arn, name, severity } = connector;
-    severity !== "WELL" && others.push({ key: arn, name, href: connectorHref(kind, id), severity, text: sentence(trouble(connector)) });
-  }
-  let critical = (problem) => +(problem.severity === "BAD");
-  return {
-    problems: [...queues, ...others.sort((a4, b2) => critical(b2) - critical(a4)).slice(0, MOST_OTHERS)].sort(
-      (a4, b2) => critical(b2) - critical(a4)
-    ),
-    total: careTotal + others.length
-  };
-}
-var MOST_OTHERS = 20;
-
 // src/screens/overview/care.tsx
-var DAY_MILLIS = 864e5, TOPOLOGY_MILLIS = 15e3, quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10, problemHref = ({ kind, gone, arn, name }) => gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : resourceHref(arn), quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
 function quiet(queue) {
-  let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble2) => [trouble2, Date.now() + DAY_MILLIS]);
+  let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble) => [trouble, Date.now() + DAY_MILLIS]);
   quietUntil.set(Object.fromEntries([...kept, ...added])), announce(`${queue.name} is snoozed for 1 day in this browser, unless its status gets worse.`);
 }
 var COLUMNS = [
@@ -2528,8 +2327,14 @@ var COLUMNS = [
   }
 ];
 function Care({ overview }) {
-  let until = useCell(quietUntil), [redriving, setRedriving] = s2(), needs = ["sqs:ListQueues", "sns:ListSubscriptions"], may = useMay("", needs), topology = usePoll("GetTopology", may(...needs) ? {} : void 0, { everyMillis: TOPOLOGY_MILLIS }), { connectors } = useAll(), { problems, total } = problemsOf(overview, topology.data, connectors), loud = problems.filter(
-    ({ queue }) => !queue?.reasons.length || troubles(queue).some((trouble2) => (until[trouble2] ?? 0) < Date.now())
+  let until = useCell(quietUntil), [redriving, setRedriving] = s2(), total = overview.problemsTotal, problems = overview.problems.map(
+    (place) => ({
+      ...place,
+      key: place.arn + place.name,
+      queue: overview.care.find(({ name }) => place.kind === "QUEUE" && name === place.name)
+    })
+  ), loud = problems.filter(
+    ({ queue }) => !queue?.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now())
   ), quieted = problems.length - loud.length, columns2 = [
     { label: "Name", kind: "wrap", cell: (problem) => a3(Why, { problem }) },
     ...COLUMNS.map((column) => ({ ...column, cell: ({ queue }) => queue && column.cell(queue) })),
@@ -2556,12 +2361,13 @@ function Care({ overview }) {
     redriving && a3(RedriveDialog, { name: redriving, onClose: () => setRedriving(void 0) })
   ] });
 }
-function Why({ problem: { name, href: href2, severity, text } }) {
+function Why({ problem }) {
+  let { name, severity, note } = problem;
   return a3("div", { class: "overview-why", children: [
     a3(Status, { severity }),
     a3("div", { children: [
-      a3("a", { class: "name", href: href2, children: a3(Text, { children: name }) }),
-      a3("p", { class: "muted", children: text })
+      a3("a", { class: "name", href: problemHref(problem), children: a3(Text, { children: name }) }),
+      a3("p", { class: "muted", children: sentence(note) })
     ] })
   ] });
 }
@@ -2590,8 +2396,38 @@ function Busiest({ queues }) {
     }
   );
 }
+function Streams() {
+  let { data } = usePoll("ListStreamStats", {}, { everyMillis: STREAMS_MILLIS }), rows = (data?.streams ?? []).filter((each) => !each.denied).sort((a4, b2) => (b2.storedBytes ?? 0) - (a4.storedBytes ?? 0));
+  return a3(
+    Card,
+    {
+      flush: !0,
+      title: "Streams",
+      about: data && count(data.matching),
+      actions: a3(Button, { small: !0, kind: "quiet", href: "#/streams", children: "Show all" }),
+      children: a3(
+        Table,
+        {
+          label: "Streams",
+          rows: rows.slice(0, STREAMS_SHOWN),
+          rowKey: ({ name }) => name,
+          columns: [
+            {
+              label: "Stream",
+              kind: "fill",
+              cell: ({ name }) => a3("a", { class: "name", href: streamHref(name), children: name })
+            },
+            { label: "Open shards", kind: "number", cell: ({ openShards }) => count(openShards) },
+            { label: "Size", kind: "number", cell: ({ storedBytes }) => a3(Count, { value: storedBytes, format: bytes }) }
+          ]
+        }
+      )
+    }
+  );
+}
 
 // src/screens/overview/overview.tsx
+var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
 function Overview({ poll }) {
   return poll.error?.status === 403 ? a3(NoListing, { title: "Overview" }) : a3(Page, { title: "Overview", children: a3(Loaded, { poll, children: (overview) => a3($, { children: [
     a3(Verdict, { overview }),
@@ -2600,7 +2436,8 @@ function Overview({ poll }) {
       a3(Care, { overview }),
       overview.moves.map((move) => a3(RunningRedrive, { move }, move.queue)),
       overview.totals && a3(Sums, { totals: overview.totals, incomplete: overview.incomplete }),
-      overview.totals?.queues ? a3(Traffic, { overview }) : !overview.incomplete && a3(FirstQueue, {})
+      overview.totals?.queues ? a3(Traffic, { overview }) : !overview.incomplete && a3(FirstQueue, {}),
+      !!overview.totals?.resources.stream && a3(Streams, {})
     ] })
   ] }) }) });
 }
@@ -2611,9 +2448,9 @@ function Traffic({ overview }) {
   ] });
 }
 function Verdict({
-  overview: { severity, sentence: sentence2, conditions, totals, incomplete }
+  overview: { severity, sentence: sentence2, conditions, totals, incomplete, problems, aboutFirstProblem }
 }) {
-  let names = [...new Set(conditions.map((condition) => condition.name))];
+  let page = LOSS_PAGES[conditions.find((each) => each.sentence === sentence2)?.name ?? ""] ?? "cluster", first = aboutFirstProblem && problems[0], names = [...new Set(conditions.map((condition) => condition.name))];
   return a3("section", { class: `card overview-health ${TONES[severity]}`, "aria-label": "Health", children: [
     a3("div", { class: "verdict", children: [
       a3(Status, { severity }),
@@ -2622,7 +2459,14 @@ function Verdict({
         a3(Status, { severity: "WELL" }),
         " The cluster itself is healthy"
       ] }),
-      names.length > 0 && a3(Button, { small: !0, href: "#/cluster", children: "View cluster" })
+      first && a3(Button, { small: !0, href: problemHref(first), children: [
+        "View ",
+        first.noun || (first.kind === "QUEUE" ? "queue" : "topic")
+      ] }),
+      !first && names.length > 0 && a3(Button, { small: !0, href: `#/${page}`, children: [
+        "View ",
+        page
+      ] })
     ] }),
     names.map((name) => a3(Trouble, { told: sentence2, alike: conditions.filter((condition) => condition.name === name) }, name))
   ] });
@@ -2667,8 +2511,16 @@ function Share({ part, whole }) {
   ] });
 }
 function Sums({ totals, incomplete }) {
+  let streams = totals.resources.stream;
   return a3(Stats, { children: [
-    a3(Stat, { label: "Queues", note: `and ${plural(totals.topics, "topic")}`, children: count(totals.queues) }),
+    a3(
+      Stat,
+      {
+        label: "Queues",
+        note: `and ${plural(totals.topics, "topic")}${streams ? `, ${plural(streams, "stream")}` : ""}`,
+        children: count(totals.queues)
+      }
+    ),
     a3(Stat, { label: "Messages", note: incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues", children: incomplete ? "?" : count(totals.messages) }),
     a3(
       Stat,
@@ -2833,8 +2685,8 @@ function AttributeFields({
   error
 }) {
   let all = _2(null);
-  function resize(list2, focus) {
-    onChange(list2), queueMicrotask(() => all.current?.querySelector(focus)?.focus());
+  function resize(list, focus) {
+    onChange(list), queueMicrotask(() => all.current?.querySelector(focus)?.focus());
   }
   let row = (attribute, at) => {
     let change = (part) => onChange(attributes.with(at, { ...attribute, ...part })), which = `attribute ${at + 1}`, typed = asTyped(attribute.value);
@@ -3195,6 +3047,52 @@ function QueueActDialog({ name, act: act2, onClose }) {
   return a3(Dialog2, { name, onClose });
 }
 
+// src/screens/connectors/table.tsx
+var age = (millis) => duration(millis / 1e3);
+function named(address) {
+  let { name, href: href2 } = endOf(address), text = a3(Text, { children: name });
+  return a3("p", { children: href2 ? a3("a", { href: href2, children: text }) : text }, address);
+}
+var COLUMNS2 = [
+  {
+    label: "Name",
+    kind: "wrap",
+    cell: ({ arn, name, status }) => a3($, { children: [
+      a3("div", { class: "topic-named", children: [
+        a3("a", { class: "name", href: resourceHref(arn), children: a3(Text, { children: name }) }),
+        status && a3(Status, { severity: status.severity, children: status.state })
+      ] }),
+      status?.severity === "BAD" && a3("p", { class: "muted", children: a3(Text, { children: status.lastError }) })
+    ] })
+  },
+  { label: "Source", kind: "wrap", hide: "medium", cell: ({ source }) => named(source) },
+  { label: "Destination", kind: "wrap", hide: "narrow", cell: ({ targets }) => targets.map(named) },
+  {
+    label: "Waiting",
+    kind: "number",
+    cell: ({ status }) => status?.backlog === void 0 ? "–" : a3(Count, { value: status.backlog })
+  },
+  {
+    label: "Lag",
+    kind: "number",
+    hide: "narrow",
+    cell: ({ status }) => status?.oldestMillis ? age(status.oldestMillis) : "–"
+  },
+  {
+    label: "Last delivery",
+    kind: "number",
+    hide: "narrow",
+    cell: ({ status }) => !!status?.lastDeliveryMillis && a3(Time, { millis: status.lastDeliveryMillis })
+  }
+];
+function ConnectorTable({ title, rows, total }) {
+  return rows.length === 0 ? null : a3(Card, { flush: !0, title, about: total && count(total), children: a3("div", { class: "topic-subscriptions", children: a3(Table, { label: title, columns: COLUMNS2, rows, rowKey: (each) => each.arn }) }) });
+}
+function Readers({ source }) {
+  let { data } = usePoll("ListResources", { source });
+  return a3(ConnectorTable, { title: "Consuming connectors", rows: data?.resources ?? [], total: data?.matching });
+}
+
 // src/screens/queue/clients.tsx
 var principalName = (arn) => arn.replace(new RegExp(`^arn:aws:(iam|sts)::${session.account}:`), "");
 function Caller({ client: { principal, accessKey } }) {
@@ -3225,7 +3123,7 @@ function Clients({ clients }) {
       columns: columns2,
       rows: clients.toSorted((a4, b2) => keyOf(a4).localeCompare(keyOf(b2))),
       rowKey: keyOf,
-      empty: a3("p", { class: "card-body muted", children: "None. Deliveries from topics are not listed here." })
+      empty: a3("p", { class: "card-body muted", children: "No outside clients. Topics and connectors are not listed here." })
     }
   ) });
 }
@@ -3275,6 +3173,7 @@ function Now({
       ] })
     ] }),
     a3(Charts, { series, charts: [LEVELS, RATES, AGE], hasDay: !0 }),
+    a3(Readers, { source: queueArn(queue.name) }),
     a3(Clients, { clients }),
     a3(Neighbours, { queue })
   ] });
@@ -3493,7 +3392,7 @@ function DeleteSeveral({ queues, onDone, onClose }) {
 }
 
 // src/screens/queues/queues.tsx
-var KINDS2 = [
+var KINDS = [
   ["ALL", "All"],
   ["WITH_MESSAGES", "Not empty"],
   ["DEAD_LETTERS", "Dead-letter"],
@@ -3510,7 +3409,7 @@ var KINDS2 = [
 function requestOf(params) {
   return {
     contains: params.find?.trim() ?? "",
-    kind: KINDS2.find(([kind]) => kind === params.kind?.toUpperCase())?.[0] ?? "ALL",
+    kind: KINDS.find(([kind]) => kind === params.kind?.toUpperCase())?.[0] ?? "ALL",
     sort: SORTS.find((sort) => sort === params.sort?.toUpperCase()) ?? "NAME",
     reversed: !!params.reversed,
     page: Math.max(0, Math.trunc(Number(params.page)) || 0)
@@ -3531,14 +3430,14 @@ function Queues() {
             {
               label: "Search by name",
               value: params.find ?? "",
-              onChange: (find2) => setParams({ find: find2, page: 0 }, "replace")
+              onChange: (find) => setParams({ find, page: 0 }, "replace")
             }
           ),
           a3(
             Choice,
             {
               label: "Type",
-              options: KINDS2,
+              options: KINDS,
               value: request.kind,
               onChange: (kind) => setParams({ kind: kind !== "ALL" && kind.toLowerCase(), page: 0 })
             }
@@ -3615,7 +3514,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
 }
 
 // src/frame/screen.tsx
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3628,9 +3527,9 @@ function Screen({ path: [place, name, tab], overview }) {
     case "topics":
       return name ? a3(Topic, { name, tab }) : a3(Topics, {});
     case "streams":
-      return name ? a3(Stream, { name, tab }) : a3(Streams, {});
+      return name ? a3(Stream, { name, tab }) : a3(Streams2, {});
     case "connectors":
-      return a3(Connectors, { kind: name, id: tab });
+      return a3(Connectors, { arn: name, name: tab });
     case "topology":
       return a3(Topology, { overview: overview.data });
     case "cluster":
@@ -3654,11 +3553,17 @@ function Screen({ path: [place, name, tab], overview }) {
 // src/frame/frame.tsx
 var TOAST_MILLIS = 6e3;
 function Frame() {
-  let { path, params } = useRoute(), [overlay, setOverlay] = s2(), overview = usePoll("GetOverview", { day: path.length === 0 && params.range === "day" }, { keep: !0 }), may = useMay(
+  let { path, params } = useRoute(), [overlay, setOverlay] = s2(), overview = usePoll(
+    "GetOverview",
+    { day: path.length === 0 && params.range === "day", withProblems: !0 },
+    { keep: !0 }
+  ), may = useMay(
     "",
     PLACES.flatMap((place) => place.needs)
-  ), kinds = useKinds(), places = PLACES.filter(
-    (place) => !may.known || (place.path === "connectors" ? kinds.length > 0 : may(...place.needs))
+  ), listed = usePoll("ListResources", session.closed ? { connectorsOnly: !0, withoutStatus: !0 } : void 0, {
+    everyMillis: 0
+  }), listsConnectors = !session.closed || listed.data?.types.some((type) => type.hasWork && type.mayList), places = PLACES.filter(
+    (place) => !may.known || (place.path === "connectors" ? listsConnectors : may(...place.needs))
   ), main = _2(null), screen = path.slice(0, 2).join("/"), former = _2(screen);
   useCell(utc), d2(() => listenToKeys(setOverlay), []), d2(() => {
     former.current !== screen && (former.current = screen, main.current?.focus({ preventScroll: !0 }), scrollTo(0, 0));
@@ -3780,6 +3685,7 @@ export {
   moment,
   visible,
   sentence,
+  capitalized,
   session,
   queueUrl,
   queueArn,
@@ -3832,13 +3738,8 @@ export {
   go,
   hrefWith,
   setParams,
-  KINDS,
-  connectorHref,
-  trouble,
-  useList,
-  useOne,
-  useKinds,
-  useAll,
+  endOf,
+  resourceHref,
   valuesOf,
   RATES,
   millisAt,
@@ -3852,7 +3753,6 @@ export {
   exactly,
   AttributeField,
   ReceivesField,
-  problemsOf,
   Why,
   fromBase64,
   toWire,
@@ -3868,6 +3768,10 @@ export {
   AttributeFields,
   FifoFields,
   SendDialog,
+  age,
+  named,
+  ConnectorTable,
+  Readers,
   principalName,
   tagQueue,
   TagDialog

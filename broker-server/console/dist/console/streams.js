@@ -21,6 +21,7 @@ import {
   PAGE_ROWS,
   Page,
   Pager,
+  Readers,
   SearchField,
   SelectField,
   Stat,
@@ -175,7 +176,7 @@ function ReshardDialog({ stream: { name, openShards } }) {
 function RetentionDialog({ stream: { name, retentionHours } }) {
   let [typed, setTyped] = s(String(retentionHours)), [confirmed, setConfirmed] = s(""), shorter = typed !== "" && Number(typed) < retentionHours;
   async function change() {
-    return await call(`kinesis.${shorter ? "Decrease" : "Increase"}StreamRetentionPeriod`, {
+    return await call(shorter ? "kinesis.DecreaseStreamRetentionPeriod" : "kinesis.IncreaseStreamRetentionPeriod", {
       StreamName: name,
       RetentionPeriodHours: Number(typed)
     }), `Changed the retention of ${name}.`;
@@ -270,12 +271,12 @@ function Lag({ stream }) {
         Card,
         {
           flush: !0,
-          title: "Consumer lag",
+          title: "Application lag",
           about: plural(applications.length, "application") + (omitted ? ` and ${count(omitted)} not shown` : ""),
           children: a(
             Table,
             {
-              label: "Consumer lag",
+              label: "Application lag",
               columns,
               rows: applications,
               rowKey: keyOf,
@@ -662,6 +663,7 @@ function Details({ stats: { stream, shards }, may }) {
       a(Stat, { label: "Size", note: "on disk, in one replica", children: a(Count, { value: stream.storedBytes, format: bytes }) }),
       a(Stat, { label: "Retention", children: hours(stream.retentionHours) })
     ] }),
+    a(Readers, { source: stream.arn }),
     a(Lag, { stream }),
     a(Shards, { name: stream.name, shards, reads: may(...READ) }),
     may("kinesis:ListStreamConsumers") && a(Consumers, { arn: stream.arn }),
@@ -674,10 +676,10 @@ var CONSUMER_COLUMNS = [
 ];
 function Consumers({ arn }) {
   let empty = a("p", { class: "card-body muted", children: "No consumer is registered for enhanced fan-out. Consumers that poll are not listed." });
-  return a(Loaded, { poll: usePoll("kinesis.ListStreamConsumers", { StreamARN: arn }), children: ({ Consumers: Consumers2 }) => a(Card, { flush: !0, title: "Consumers", about: count(Consumers2.length), children: a(
+  return a(Loaded, { poll: usePoll("kinesis.ListStreamConsumers", { StreamARN: arn }), children: ({ Consumers: Consumers2 }) => a(Card, { flush: !0, title: "Fan-out consumers", about: count(Consumers2.length), children: a(
     Table,
     {
-      label: "Consumers",
+      label: "Fan-out consumers",
       columns: CONSUMER_COLUMNS,
       rows: Consumers2,
       rowKey: (each) => each.ConsumerARN ?? "",

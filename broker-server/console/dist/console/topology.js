@@ -6,7 +6,6 @@ import {
   Count,
   Empty,
   Icon,
-  KINDS,
   Loaded,
   Notice,
   Page,
@@ -19,41 +18,49 @@ import {
   Why,
   a,
   classes,
-  connectorHref,
   count,
+  endOf,
   hrefWith,
   lazy,
   nameOf,
   plural,
-  problemsOf,
   queueArn,
-  queueHref,
+  resourceHref,
   s,
   session,
   setParams,
   topicHref,
   topologyHref,
-  trouble,
-  useAll,
   usePoll,
   useRoute,
   visible
 } from "./console.js";
 
 // src/screens/topology/layout.ts
-var names = new Intl.Collator("en", { numeric: !0 }), byName = (a2, b) => +!a2 - +!b || names.compare(a2?.name ?? "", b?.name ?? ""), rank = (place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"], placesOf = (way) => [way.topic, way.target, ...way.exits.map((exit) => exit.place)].filter((place) => place !== void 0);
+var names = new Intl.Collator("en", { numeric: !0 }), byName = (a2, b) => +!a2 - +!b || names.compare(a2?.name ?? "", b?.name ?? ""), rank = (place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"], placesOf = (way) => [way.topic, way.target, ...way.exits.flatMap((exit) => [exit.via, exit.place])].filter(
+  (place) => place !== void 0
+);
 function waysOf({ places, links }) {
-  let exits = new Map();
-  for (let { kind, subscriptionArn, from, to, label } of links)
-    kind === "DEAD_LETTERS" && exits.set(subscriptionArn || from, { label, place: places[to] });
-  let exitsOf = (...keys) => keys.flatMap((key) => exits.get(key) ?? []), ways = links.filter((link) => link.kind === "SUBSCRIPTION").map((link) => ({
+  let placeAt = (at) => places[at], leaving = (at) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at), fed = new Set(links.map((link) => link.to)), beginsRow = ({ kind, from, to }) => kind === "SUBSCRIPTION" || kind === "CONNECTOR" && (placeAt(from).kind === "CONNECTOR" ? !fed.has(from) && placeAt(to).kind !== "EXTERNAL" : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)), exits = new Map();
+  for (let { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
+    let [key, place] = [subscriptionArn || from, placeAt(to)], through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
+      label: next.label,
+      via: place,
+      place: placeAt(next.to)
+    }));
+    exits.set(key, [...exits.get(key) ?? [], ...through.length ? through : [{ label, place }]]);
+  }
+  let exitsOf = (...keys) => keys.flatMap((key) => exits.get(key) ?? []), ways = links.filter(beginsRow).map((link) => ({
     topic: places[link.from],
     link,
     target: places[link.to],
     exits: exitsOf(link.to, link.subscriptionArn)
-  })), drawn = new Set(ways.flatMap((way) => [way.topic, way.target]));
+  })), drawn = new Set([
+    ...ways.flatMap((way) => [way.topic, way.target]),
+    ...[...exits.values()].flat().map((exit) => exit.via)
+  ]);
   for (let [at, place] of places.entries())
-    drawn.has(place) || (place.kind === "TOPIC" ? ways.push({ topic: place, exits: [] }) : (exits.has(at) || links.length === 0) && ways.push({ target: place, exits: exitsOf(at) }));
+    drawn.has(place) || (place.kind === "TOPIC" ? ways.push({ topic: place, exits: [] }) : (exits.has(at) || !fed.has(at)) && ways.push({ target: place, exits: exitsOf(at) }));
   return ways;
 }
 function found(ways, text) {
@@ -97,9 +104,12 @@ function feeders({ places, links }) {
 }
 
 // src/screens/topology/place.tsx
-var ICONS = { TOPIC: "topic", QUEUE: "queue", ENDPOINT: "link" }, BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/, wordsOf = (link) => link.denied ? "filter hidden" : link.label || "all messages", hrefOf = (place, topic) => place.kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : hrefWith({ around: place.arn, find: "" });
+var iconOf = ({ kind, arn }) => kind === "ENDPOINT" || kind === "EXTERNAL" ? "link" : endOf(arn).icon, BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/, wordsOf = (link) => link.denied ? "filter hidden" : link.label || "all messages";
+function hrefOf({ kind, arn }, topic) {
+  return kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : kind === "CONNECTOR" ? resourceHref(arn) : arn ? hrefWith({ around: arn, find: "" }) : void 0;
+}
 function Figure({ place }) {
-  return place.gone ? a($, { children: "missing" }) : place.kind === "TOPIC" ? a(Rate, { perMinute: place.count }) : a(Count, { value: place.count });
+  return place.gone ? a($, { children: "missing" }) : place.count === void 0 && (place.noun || place.kind === "EXTERNAL") ? null : place.kind === "TOPIC" ? a(Rate, { perMinute: place.count }) : a(Count, { value: place.count });
 }
 function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
   let well = place.severity === "WELL";
@@ -114,10 +124,10 @@ function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
         joined && "topo-joined"
       ),
       href: hrefOf(place, topic),
-      title: visible([place.name, place.note].filter(Boolean).join(": ")),
+      title: visible([place.name, place.note || place.noun].filter(Boolean).join(": ")),
       "aria-current": current || void 0,
       children: [
-        well ? a(Icon, { name: ICONS[place.kind] }) : a(Status, { severity: place.severity }),
+        well ? a(Icon, { name: iconOf(place) }) : a(Status, { severity: place.severity }),
         a("span", { class: "topo-name", children: a("bdi", { children: visible(place.name).split(BREAKS).flatMap((piece, at) => [piece, a("wbr", {}, at)]) }) }),
         feeders2 > 1 && a("span", { class: "topo-shared", title: `Receives messages from ${feeders2} sources`, children: [
           "×",
@@ -127,6 +137,77 @@ function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
       ]
     }
   );
+}
+
+// src/screens/topology/lists.tsx
+var FEW = 6;
+function Name({ place, topic }) {
+  return a("a", { class: "name", href: hrefOf(place, topic), children: a(Text, { children: place.name }) });
+}
+function edgesOf(ways) {
+  let exits = new Set(), edges = [];
+  for (let way of ways) {
+    way.topic && edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "No subscriptions", to: way.target });
+    for (let exit of way.exits) {
+      let { via, label, place } = exit;
+      !way.target || exits.has(exit) || (via && !exits.has(via) && edges.push({ from: way.target, words: via.noun, to: via }), edges.push({ from: via ?? way.target, words: label, to: place }), exits.add(exit).add(via ?? exit));
+    }
+  }
+  return edges;
+}
+function LinkTable({ ways }) {
+  return a(
+    Table,
+    {
+      label: "Links",
+      rows: edgesOf(ways).map((edge, at) => ({ ...edge, at })),
+      rowKey: (edge) => edge.at,
+      columns: [
+        {
+          label: "From",
+          kind: "wrap",
+          cell: ({ from }) => from.kind === "ENDPOINT" ? a(Text, { children: from.name }) : a(Name, { place: from })
+        },
+        { label: "Condition", kind: "wrap", cell: ({ words }) => a(Text, { children: words }) },
+        { label: "To", kind: "wrap", cell: ({ from, to }) => to && a(Name, { place: to, topic: from }) },
+        { label: "Messages", kind: "number", cell: ({ to }) => to && !to.gone && a(Figure, { place: to }) },
+        {
+          label: "Status",
+          kind: "wrap",
+          cell: ({ to }) => to?.note && a(Status, { severity: to.severity, children: a(Text, { children: to.note }) })
+        }
+      ]
+    }
+  );
+}
+function Care({ overview: { problems, problemsTotal: total } }) {
+  let [all, setAll] = s(!1);
+  if (total === 0) return null;
+  let few = matchMedia("(width < 720px)").matches ? 0 : FEW, shown = all ? problems : problems.slice(0, few);
+  return a(
+    Card,
+    {
+      flush: !0,
+      title: "Needs attention",
+      about: count(total),
+      actions: problems.length > few && a(Button, { small: !0, onClick: () => setAll(!all), children: all ? "Show less" : "Show all" }),
+      children: shown.length > 0 && a("ul", { class: "topo-care", children: shown.map((problem) => a("li", { children: a(Why, { problem }) }, problem.arn + problem.name)) })
+    }
+  );
+}
+function Beyond({ find, shown }) {
+  let request = find ? { contains: find.trim().slice(0, 80) } : void 0, topics = usePoll("ListTopicFigures", request, { everyMillis: 0 }).data?.topics ?? [], queues = usePoll("ListQueueFigures", request, { everyMillis: 0 }).data?.queues ?? [];
+  return a(Notice, { children: a("div", { class: "stack tight", children: [
+    a("p", { children: [
+      "Showing the first ",
+      count(shown),
+      " topics, queues and endpoints. Search for a topic or queue to see its connections."
+    ] }),
+    topics.length + queues.length > 0 && a("div", { class: "row", children: [
+      topics.slice(0, FEW).map(({ name, arn }) => a(Button, { small: !0, icon: "topic", href: topologyHref(arn), children: name }, arn)),
+      queues.slice(0, FEW).map(({ name }) => a(Button, { small: !0, icon: "queue", href: topologyHref(queueArn(name)), children: name }, name))
+    ] })
+  ] }) });
 }
 
 // src/screens/topology/picture.tsx
@@ -146,7 +227,7 @@ function Wire({
 }
 function Filter({ way, scene }) {
   let { link } = way;
-  return link ? link.denied || session.mode === "figures" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
+  return link ? link.kind === "CONNECTOR" ? a("span", { class: "topo-label", children: link.label || way.target?.noun || way.topic?.noun }) : link.denied || session.mode === "figures" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
     "button",
     {
       type: "button",
@@ -180,17 +261,29 @@ function Row({ way, up, down, scene }) {
       }
     ) : a("span", { class: "topo-note", children: "No subscriptions" }),
     a("div", { class: "topo-target", children: target && box(target, up.target) }),
-    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, place }, at) => a("div", { class: "topo-exit", children: [
-      a(Wire, { from: [at > 0, at < exits.length - 1], to: [up.exit, down.exit], looks: place.gone && "topo-broken", children: a("span", { class: "topo-label", title: `Dead letters: ${label}`, children: label.replace("after ", "") }) }),
+    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, via, place }, at) => a("div", { class: "topo-exit", children: [
+      a(
+        Wire,
+        {
+          from: [at > 0, at < exits.length - 1],
+          to: [up.exit, down.exit],
+          looks: (place.gone || via?.severity === "BAD") && "topo-broken",
+          children: via ? a("a", { class: "topo-label topo-filter", href: hrefOf(via), title: visible(via.note || via.name), children: [
+            via.severity !== "WELL" && a(Status, { severity: via.severity }),
+            " ",
+            label || via.noun.split(" ").at(-1)
+          ] }) : label && a("span", { class: "topo-label", title: `Dead letters: ${label}`, children: label.replace("after ", "") })
+        }
+      ),
       a("div", { children: box(place, up.exit) })
-    ] }, label)) })
+    ] }, at)) })
   ] });
 }
 function Folded({ ways, onOpen }) {
   let topic = ways[0]?.topic;
   return a("li", { class: "topo-row topo-folded", children: [
     a("div", { class: "topo-source", children: topic ? a(Box, { place: topic }) : a("span", { class: "topo-note", children: "Sent directly" }) }),
-    a(Wire, { looks: !topic && "topo-direct", children: a("button", { type: "button", class: "topo-label", tabIndex: -1, onClick: onOpen, children: plural(ways.length, topic ? "subscription" : "queue") }) }),
+    a(Wire, { looks: !topic && "topo-direct", children: a("button", { type: "button", class: "topo-label", tabIndex: -1, onClick: onOpen, children: plural(ways.length, topic?.kind === "TOPIC" ? "subscription" : "target") }) }),
     a("p", { class: "topo-note topo-names cut", children: ways.toSorted((a2, b) => rank(b.target) - rank(a2.target)).map(
       ({ target }, at) => target && a("span", { children: [
         target.severity !== "WELL" && a(Status, { severity: target.severity }),
@@ -204,18 +297,18 @@ function Picture({ groups, folding, ...scene }) {
   return a("div", { class: classes("topo", folding && "topo-folds"), children: [
     a("div", { class: "topo-row topo-head", "aria-hidden": "true", children: [
       a("span", { children: [
-        "Topic ",
+        "Source ",
         a("span", { children: "Published" })
       ] }),
       a("span", { children: "Filter" }),
       a("span", { children: [
-        "Queue or endpoint ",
+        "Target ",
         a("span", { children: "Messages" })
       ] }),
       a("div", { class: "topo-exit", children: [
         a("span", {}),
         a("span", { children: [
-          "Dead-letter queue ",
+          "Next ",
           a("span", { children: "Messages" })
         ] })
       ] })
@@ -240,139 +333,34 @@ function Picture({ groups, folding, ...scene }) {
   ] });
 }
 
-// src/screens/topology/connectors.tsx
-var MOST_ROWS = 50;
-function EndBox({ end, of }) {
-  let ill = of && of.severity !== "WELL" ? of : void 0, Box2 = end.href ? "a" : "span";
-  return a(Box2, { class: classes("topo-box", ill && TONES[ill.severity]), href: end.href, title: ill && visible(trouble(ill)), children: [
-    ill ? a(Status, { severity: ill.severity }) : a(Icon, { name: end.icon }),
-    a("span", { class: "topo-name", children: a(Text, { children: end.name }) })
-  ] });
-}
-function Row2({ connector }) {
-  let { kind, id, from, to, exit, severity, lag } = connector;
-  return a("li", { class: "topo-row", children: [
-    a("div", { class: "topo-source", children: from && a(EndBox, { end: from }) }),
-    a(Wire, { looks: severity === "BAD" && "topo-broken", children: a("a", { class: "topo-label topo-filter", href: connectorHref(kind, id), children: a(Text, { children: kind === "mappings" ? KINDS[kind].one : `${KINDS[kind].one} ${id}` }) }) }),
-    a("div", { class: "topo-target", children: to && a(EndBox, { end: to, of: connector }) }),
-    a("div", { class: "topo-exits", children: [
-      exit && a("div", { class: "topo-exit", children: [
-        a(Wire, { children: a("span", { class: "topo-label", children: "on failure" }) }),
-        a("div", { children: a(EndBox, { end: exit }) })
-      ] }),
-      !!lag?.records && a("span", { class: "topo-note", children: [
-        count(lag.records),
-        " waiting"
-      ] })
-    ] })
-  ] });
-}
-function ConnectorRows({ all, around, find }) {
-  let near = new Set(around?.places.flatMap((place) => [place.arn, place.name])), matching = all.connectors.filter((connector) => {
-    let parts = [connector, connector.from, connector.to, connector.exit], isNear = !around || parts.some((part) => part?.arn && near.has(part.arn));
-    return connector.to && isNear && parts.some((part) => part?.name.toLowerCase().includes(find));
-  });
-  if (matching.length === 0) return null;
-  let well = (connector) => +(connector.severity === "WELL"), shown = matching.sort((a2, b) => well(a2) - well(b)).slice(0, MOST_ROWS), more = (matching.length > MOST_ROWS || all.matching > all.connectors.length) && a("a", { href: "#/connectors", children: "Show all connectors" });
-  return a(Card, { flush: !0, title: "Connectors", footer: more, children: a("div", { class: "topo", children: a("div", { class: "topo-group", children: a("ul", { "aria-label": "Connectors", children: shown.map((connector) => a(Row2, { connector }, connector.arn)) }) }) }) });
-}
-
-// src/screens/topology/lists.tsx
-var FEW = 6;
-function Name({ place, topic }) {
-  return a("a", { class: "name", href: hrefOf(place, topic), children: a(Text, { children: place.name }) });
-}
-function edgesOf(ways) {
-  let exits = new Set(), edges = [];
-  for (let way of ways) {
-    way.topic && edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "No subscriptions", to: way.target });
-    for (let exit of way.exits)
-      way.target && !exits.has(exit) && edges.push({ from: way.target, words: exit.label, to: exit.place }), exits.add(exit);
-  }
-  return edges;
-}
-function LinkTable({ ways }) {
-  return a(
-    Table,
-    {
-      label: "Links",
-      rows: edgesOf(ways).map((edge, at) => ({ ...edge, at })),
-      rowKey: (edge) => edge.at,
-      columns: [
-        {
-          label: "From",
-          kind: "wrap",
-          cell: ({ from }) => from.kind === "ENDPOINT" ? a(Text, { children: from.name }) : a(Name, { place: from })
-        },
-        { label: "Condition", kind: "wrap", cell: ({ words }) => a(Text, { children: words }) },
-        { label: "To", kind: "wrap", cell: ({ from, to }) => to && a(Name, { place: to, topic: from }) },
-        { label: "Messages", kind: "number", cell: ({ to }) => to && !to.gone && a(Figure, { place: to }) },
-        {
-          label: "Status",
-          kind: "wrap",
-          cell: ({ to }) => to?.note && a(Status, { severity: to.severity, children: a(Text, { children: to.note }) })
-        }
-      ]
-    }
-  );
-}
-function Care({ overview, graph, connectors }) {
-  let [all, setAll] = s(!1), { problems, total } = problemsOf(overview, graph, connectors);
-  if (total === 0) return null;
-  let few = matchMedia("(width < 720px)").matches ? 0 : FEW, shown = all ? problems : problems.slice(0, few);
-  return a(
-    Card,
-    {
-      flush: !0,
-      title: "Needs attention",
-      about: count(total),
-      actions: problems.length > few && a(Button, { small: !0, onClick: () => setAll(!all), children: all ? "Show less" : "Show all" }),
-      children: shown.length > 0 && a("ul", { class: "topo-care", children: shown.map((problem) => a("li", { children: a(Why, { problem }) }, problem.key)) })
-    }
-  );
-}
-function Beyond({ find, shown }) {
-  let request = find ? { contains: find.trim().slice(0, 80) } : void 0, topics = usePoll("ListTopicFigures", request, { everyMillis: 0 }).data?.topics ?? [], queues = usePoll("ListQueueFigures", request, { everyMillis: 0 }).data?.queues ?? [];
-  return a(Notice, { children: a("div", { class: "stack tight", children: [
-    a("p", { children: [
-      "Showing the first ",
-      count(shown),
-      " topics, queues and endpoints. Search for a topic or queue to see its connections."
-    ] }),
-    topics.length + queues.length > 0 && a("div", { class: "row", children: [
-      topics.slice(0, FEW).map(({ name, arn }) => a(Button, { small: !0, icon: "topic", href: topologyHref(arn), children: name }, arn)),
-      queues.slice(0, FEW).map(({ name }) => a(Button, { small: !0, icon: "queue", href: topologyHref(queueArn(name)), children: name }, name))
-    ] })
-  ] }) });
-}
-
 // src/screens/topology/topology.lazy.tsx
 var FilterDialog = lazy(async () => (await import("./topics.js")).FilterDialog), UNFOLDED_ROWS = 48;
 function Topology({ overview }) {
-  let { around = "", find = "" } = useRoute().params, all = useAll(), poll = usePoll("GetTopology", { around }), focus = around ? poll.data?.places[0] : void 0, isTopic = focus?.kind === "TOPIC";
+  let { around = "" } = useRoute().params, poll = usePoll("GetTopology", { around, withConnectors: !0 }), focus = around ? poll.data?.places[0] : void 0;
   return a(
     Page,
     {
-      title: around ? nameOf(around) : "Topology",
+      title: around ? focus?.name ?? nameOf(around) : "Topology",
       parent: around ? { label: "Topology", href: hrefWith({ around: "", find: "" }) } : void 0,
       about: poll.data && sizes(poll.data),
-      actions: focus && !focus.gone && a(Button, { icon: isTopic ? "topic" : "queue", href: isTopic ? topicHref(focus.name) : queueHref(focus.name), children: isTopic ? "Open topic" : "Open queue" }),
-      children: a(Loaded, { poll, children: (graph) => a($, { children: [
-        graph.places.length > 0 && a(Graph, { graph, overview, connectors: all.connectors }),
-        graph.places.length + all.matching === 0 && a(Nothing, {}),
-        a(ConnectorRows, { all, around: around ? graph : void 0, find: find.trim().toLowerCase() })
-      ] }) })
+      actions: focus && !focus.gone && focus.kind !== "EXTERNAL" && a(Button, { icon: endOf(around).icon, href: resourceHref(around), children: [
+        "Open ",
+        nounOf(focus)
+      ] }),
+      children: a(Loaded, { poll, children: (graph) => graph.places.length > 0 ? a(Graph, { graph, overview }) : a(Nothing, {}) })
     }
   );
 }
+var nounOf = ({ kind, noun }) => noun || (kind === "EXTERNAL" ? "endpoint" : kind.toLowerCase());
 function sizes({ places }) {
-  return ["TOPIC", "QUEUE", "ENDPOINT"].flatMap((kind) => {
-    let { length } = places.filter((place) => place.kind === kind && !place.gone);
-    return length ? plural(length, kind.toLowerCase()) : [];
+  let nouns = places.filter((place) => !place.gone).map((place) => place.kind === "CONNECTOR" ? "connector" : nounOf(place));
+  return [...new Set(["topic", "queue", ...nouns])].flatMap((noun) => {
+    let { length } = nouns.filter((each) => each === noun);
+    return length ? plural(length, noun) : [];
   }).join(" · ");
 }
 function Nothing() {
-  return a(Card, { children: a(Empty, { icon: "topology", title: "No topics", actions: a(Button, { href: "#/topics", children: "Go to topics" }), children: "Topics, subscriptions and dead-letter queues appear here when you create them." }) });
+  return a(Card, { children: a(Empty, { icon: "topology", title: "No topics", actions: a(Button, { href: "#/topics", children: "Go to topics" }), children: "Topics, subscriptions, connectors and dead-letter queues appear here when you create them." }) });
 }
 function useFolding(all) {
   let [chosen, setChosen] = s({}), isOpen = (group) => chosen[group.key] ?? (all || group.needsCare);
@@ -384,7 +372,7 @@ function useFolding(all) {
     }
   };
 }
-function Graph({ graph, overview, connectors }) {
+function Graph({ graph, overview }) {
   let { around, find = "", view, all } = useRoute().params, [edited, setEdited] = s(), folding = useFolding(!!all), ways = found(waysOf(graph), find), groups = around ? [{ key: around, ways: sorted(ways), needsCare: !1 }] : grouped(ways), asList = view === "list", folds = !around && !asList && ways.length > UNFOLDED_ROWS;
   return a($, { children: [
     a("div", { class: "row topo-tools", children: [
@@ -411,8 +399,8 @@ function Graph({ graph, overview, connectors }) {
       folds && a("div", { class: "end", children: a(Button, { onClick: folding.toggleAll, children: all ? "Collapse healthy topics" : "Expand all" }) })
     ] }),
     graph.cut && a(Beyond, { find, shown: graph.places.length }),
-    !find && !around && overview && a(Care, { overview, graph, connectors }),
-    a(Card, { flush: !0, footer: !asList && !around && ways.length > 0 && a(Legend, {}), children: ways.length === 0 ? a(Empty, { icon: "search", title: "No results", children: "A queue appears here if it is subscribed to a topic, has a dead-letter queue, or is one." }) : asList ? a(LinkTable, { ways: groups.flatMap((group) => group.ways) }) : a(
+    !find && !around && overview && a(Care, { overview }),
+    a(Card, { flush: !0, footer: !asList && !around && ways.length > 0 && a(Legend, {}), children: ways.length === 0 ? a(Empty, { icon: "search", title: "No results", children: "A queue appears here if it is subscribed to a topic, has a connector or a dead-letter queue, or is one." }) : asList ? a(LinkTable, { ways: groups.flatMap((group) => group.ways) }) : a(
       Picture,
       {
         groups,

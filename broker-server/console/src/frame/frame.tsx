@@ -8,7 +8,6 @@ import { Button, Icon, Notice } from "../parts";
 import { paused, refreshAll, usePoll } from "../poll";
 import { utc } from "../preferences";
 import { useRoute } from "../route";
-import { useKinds } from "../screens/connectors/load";
 import { session, useMay } from "../session";
 import { Bar } from "./bar";
 import { Help } from "./help";
@@ -23,14 +22,21 @@ const TOAST_MILLIS = 6000;
 export function Frame() {
   const { path, params } = useRoute();
   const [overlay, setOverlay] = useState<Overlay>();
-  const overview = usePoll("GetOverview", { day: path.length === 0 && params.range === "day" }, { keep: true });
+  const overview = usePoll(
+    "GetOverview",
+    { day: path.length === 0 && params.range === "day", withProblems: true },
+    { keep: true },
+  );
   const may = useMay(
     "",
     PLACES.flatMap((place) => place.needs),
   );
-  const kinds = useKinds();
+  const listed = usePoll("ListResources", session.closed ? { connectorsOnly: true, withoutStatus: true } : undefined, {
+    everyMillis: 0,
+  });
+  const listsConnectors = !session.closed || listed.data?.types.some((type) => type.hasWork && type.mayList);
   const places = PLACES.filter(
-    (place) => !may.known || (place.path === "connectors" ? kinds.length > 0 : may(...place.needs)),
+    (place) => !may.known || (place.path === "connectors" ? listsConnectors : may(...place.needs)),
   );
   const main = useRef<HTMLElement>(null);
   const screen = path.slice(0, 2).join("/");

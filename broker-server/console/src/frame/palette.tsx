@@ -1,46 +1,55 @@
-// One field that finds queues, topics, streams, screens and acts.
+// One field that finds resources, messages, screens and actions.
+
 import { useEffect, useState } from "preact/hooks";
-import { count } from "../format";
+import { capitalized, count } from "../format";
 import { Icon, type IconName, useModal } from "../parts";
 import { paused, usePoll } from "../poll";
 import { switchTheme, utc } from "../preferences";
-import { go, href, queueHref, streamHref, topicHref } from "../route";
+import { go, href, queueHref } from "../route";
+import { endOf, resourceHref } from "../screens/connectors/model";
 import { useMay } from "../session";
 import type { Place } from "./places";
 
-type Entry = { icon: IconName; label: string; note: string; run(): void };
+type Entry = { icon: IconName; label: string; note: string; to?: string; run(): void };
 
 const OF_EACH_KIND = 6;
+/** The ID of a message, or of a resource whose name does not show it. */
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 const act = (icon: IconName, label: string, run: () => void): Entry => ({ icon, label, note: "", run });
 const link = (icon: IconName, label: string, note: string, to: string): Entry => ({
   icon,
   label,
   note,
+  to,
   run: () => go(to),
 });
 
 function useEntries(contains: string, places: Place[]) {
   const may = useMay("", [
     "sqs:ListQueues",
-    "sns:ListTopics",
-    "kinesis:ListStreams",
+
     "sqs:CreateQueue",
     "sns:CreateTopic",
     "kinesis:CreateStream",
   ]);
   const once = { everyMillis: 0, keep: true };
   const queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : undefined, once);
-  const topics = usePoll("ListTopicFigures", contains && may("sns:ListTopics") ? { contains } : undefined, once);
-  const streams = usePoll("ListStreamStats", contains && may("kinesis:ListStreams") ? { contains } : undefined, once);
+  const listed = usePoll(
+    "ListResources",
+    contains ? { contains, withoutStatus: true, exceptType: "AWS::SQS::Queue" } : undefined,
+    once,
+  );
+  const { types = [], resources = [] } = listed.data ?? {};
   const best = <T extends { name: string }>(found: T[] = []) =>
     found.toSorted((a, b) => a.name.length - b.name.length).slice(0, contains ? OF_EACH_KIND : 0);
   const entries = [
     ...best(queues.data?.queues).map(({ name, unknown, visible }) =>
       link("queue", name, `Queue, ${unknown ? "?" : count(visible)} ready`, queueHref(name)),
     ),
-    ...best(topics.data?.topics).map(({ name }) => link("topic", name, "Topic", topicHref(name))),
-    ...best(streams.data?.streams).map(({ name }) => link("stream", name, "Stream", streamHref(name))),
+    ...types
+      .flatMap(({ type }) => best(resources.filter((each) => each.type === type)))
+      .map(({ arn, name, noun }) => link(endOf(arn).icon, name, capitalized(noun), resourceHref(arn))),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
     ...(may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: true }))] : []),
     ...(may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : []),
@@ -48,11 +57,16 @@ function useEntries(contains: string, places: Place[]) {
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get())),
-  ].filter((entry) => entry.label.toLowerCase().includes(contains.toLowerCase()));
+  ].filter(
+    (entry) =>
+      (UUID.test(contains) && entry.to?.endsWith(contains)) ||
+      entry.label.toLowerCase().includes(contains.toLowerCase()),
+  );
+  if (UUID.test(contains)) entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains])));
   // A key that may not list queues still gets to those that it knows by name.
   if (contains && may.known && !may("sqs:ListQueues"))
     entries.push(link("queue", contains, "Queue", queueHref(contains)));
-  return { entries, loading: !may.known || queues.loading || topics.loading || streams.loading };
+  return { entries, loading: !may.known || queues.loading || listed.loading };
 }
 
 export function Palette({ places, onClose }: { places: Place[]; onClose(): void }) {
@@ -93,7 +107,7 @@ export function Palette({ places, onClose }: { places: Place[]; onClose(): void 
         aria-controls="found"
         aria-expanded={at >= 0}
         aria-activedescendant={at < 0 ? undefined : `found-${at}`}
-        placeholder="Search queues, topics, streams and actions"
+        placeholder="Search resources and actions, or paste a message ID"
         maxLength={80}
         spellcheck={false}
         value={text}
@@ -106,7 +120,7 @@ export function Palette({ places, onClose }: { places: Place[]; onClose(): void 
       <div id="found" role="listbox" aria-label="Results" hidden={at < 0}>
         {entries.map((entry, each) => (
           <button
-            key={entry.icon + entry.label}
+            key={each}
             id={`found-${each}`}
             type="button"
             role="option"

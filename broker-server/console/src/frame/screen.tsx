@@ -35,7 +35,7 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
     case "streams":
       return name ? <Stream name={name} tab={tab} /> : <Streams />;
     case "connectors":
-      return <Connectors kind={name} id={tab} />;
+      return <Connectors arn={name} name={tab} />;
     case "topology":
       return <Topology overview={overview.data} />;
     case "cluster":

@@ -1,15 +1,13 @@
-// What moves data into and out of the cluster: all connectors by kind, and one of them.
-import { count, duration } from "../../format";
+// What moves data into and out of the cluster: all connectors by type, and one resource of any type.
+import type { ConnectorStatus, ResourceSummary } from "../../api";
+import { capitalized, count } from "../../format";
 import {
   Button,
   Card,
-  type Column,
-  Count,
   Empty,
   Fact,
   Facts,
   Loaded,
-  Notice,
   PAGE_ROWS,
   Page,
   Pager,
@@ -17,161 +15,102 @@ import {
   Stat,
   Stats,
   Status,
-  Table,
   Text,
   Time,
-  TONES,
 } from "../../parts";
-import { pageOf, setParams, useRoute } from "../../route";
-import { useKinds, useList, useOne } from "./load";
-import { type Connector, connectorHref, type End, KINDS, type Kind, trouble } from "./model";
+import { usePoll } from "../../poll";
+import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
+import { nameOf } from "../../session";
+import { age, ConnectorTable, named } from "./table";
 
 const PARENT = { label: "Connectors", href: "#/connectors" };
-const NONE = {
-  firehose: "A Firehose delivery stream loads records into a bucket, a search index or an HTTP endpoint.",
-  mappings: "An event source mapping calls a function with the messages of a queue or the records of a stream.",
-  webhooks: "A webhook turns a POST into a message in a queue or topic.",
-};
 
-const age = (millis: number) => duration(millis / 1000);
-
-function Named({ end }: { end?: End }) {
-  if (!end) return null;
-  const name = <Text>{end.name}</Text>;
-  return end.href ? <a href={end.href}>{name}</a> : name;
-}
-
-function Summary({ connector: { kind, id, name, severity, status, error } }: { connector: Connector }) {
+function All({ name = "" }: { name?: string }) {
+  const { params } = useRoute();
+  const [find, page] = [params.find ?? name, pageOf(params.page)];
+  const poll = usePoll("ListResources", { connectorsOnly: true, contains: find.trim(), page }, { keep: true });
+  const search = (text: string) =>
+    name ? go(href(["connectors"], { find: text })) : setParams({ find: text, page: 0 }, "replace");
   return (
-    <>
-      <div class="topic-named">
-        <a class="name" href={connectorHref(kind, id)}>
-          <Text>{name}</Text>
-        </a>
-        <Status severity={severity}>{status}</Status>
-      </div>
-      {severity === "BAD" && error && (
-        <p class="muted">
-          <Text>{error.text}</Text>
-        </p>
-      )}
-    </>
-  );
-}
-
-function columnsOf(kind: Kind): (Column<Connector> | false)[] {
-  const lags = kind !== "webhooks";
-  return [
-    { label: "Name", kind: "wrap", cell: (connector) => <Summary connector={connector} /> },
-    { label: "Source", kind: "wrap", hide: "medium", cell: ({ from }) => <Named end={from} /> },
-    { label: "Destination", kind: "wrap", hide: "narrow", cell: ({ to }) => <Named end={to} /> },
-    {
-      label: lags ? "Waiting" : "Messages",
-      kind: "number",
-      cell: ({ lag, counts }) => <Count value={lags ? lag?.records : counts.Messages} />,
-    },
-    lags && {
-      label: "Lag",
-      kind: "number",
-      hide: "narrow",
-      cell: ({ lag }) => <Count value={lag?.millis} format={age} />,
-    },
-    {
-      label: "Last delivery",
-      kind: "number",
-      hide: "narrow",
-      cell: ({ lastMillis }) => lastMillis > 0 && <Time millis={lastMillis} />,
-    },
-  ];
-}
-
-function OfKind({ kind, find }: { kind: Kind; find: string }) {
-  const page = pageOf(useRoute().params[kind]);
-  const { title } = KINDS[kind];
-  const empty = <p class="card-body muted">{find || page ? "None match." : `None yet. ${NONE[kind]}`}</p>;
-  return (
-    <Loaded poll={useList(kind, { contains: find, page })}>
-      {({ connectors, matching }) => (
-        <Card
-          flush
-          title={title}
-          about={count(matching)}
-          footer={
-            (matching > PAGE_ROWS || page > 0) && (
-              <Pager page={page} total={matching} onChange={(next) => setParams({ [kind]: next })} />
-            )
-          }
-        >
-          <div class="topic-subscriptions">
-            <Table label={title} columns={columnsOf(kind)} rows={connectors} rowKey={(each) => each.id} empty={empty} />
-          </div>
-        </Card>
-      )}
-    </Loaded>
-  );
-}
-
-function All() {
-  const { find = "" } = useRoute().params;
-  const search = (text: string) => setParams({ find: text, firehose: 0, mappings: 0, webhooks: 0 }, "replace");
-  return (
-    <Page title="Connectors">
+    <Page title="Connectors" about={poll.data && count(poll.data.matching)}>
       <div class="row">
         <SearchField label="Search by name" value={find} onChange={search} />
       </div>
-      {useKinds().map((kind) => (
-        <OfKind key={kind} kind={kind} find={find.trim()} />
-      ))}
+      <Loaded poll={poll}>
+        {({ resources, types, matching }) => (
+          <>
+            {types.map(({ type, noun }) => (
+              <ConnectorTable
+                key={type}
+                title={`${capitalized(noun)}s`}
+                rows={resources.filter((each) => each.type === type)}
+              />
+            ))}
+            {matching === 0 && (
+              <Card>
+                <Empty icon="connector" title={find ? "No results" : "No connectors"}>
+                  A connector, such as a delivery stream or a webhook, moves data into or out of the cluster.
+                </Empty>
+              </Card>
+            )}
+            {(matching > PAGE_ROWS || page > 0) && (
+              <Pager page={page} total={matching} onChange={(next) => setParams({ page: next })} />
+            )}
+          </>
+        )}
+      </Loaded>
     </Page>
   );
 }
 
-function Details({ connector }: { connector: Connector }) {
-  const { severity, lag, error, lastMillis } = connector;
-  const ends = { Source: connector.from, Destination: connector.to, "On failure": connector.exit };
+function Counts({ status: { backlog, oldestMillis, totals } }: { status: ConnectorStatus }) {
+  return (
+    <Stats>
+      {backlog !== undefined && (
+        <Stat label="Waiting" note={!!oldestMillis && `the oldest for ${age(oldestMillis)}`}>
+          {count(backlog)}
+        </Stat>
+      )}
+      {Object.entries(totals).map(([label, value]) => (
+        <Stat key={label} label={label}>
+          {count(value)}
+        </Stat>
+      ))}
+    </Stats>
+  );
+}
+
+function Details({
+  resource: { arn, source, targets, failureTarget, details, status },
+}: {
+  resource: ResourceSummary;
+}) {
+  const ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
   return (
     <>
-      {severity !== "WELL" && (
-        <Notice tone={TONES[severity]}>
-          <Text>{trouble(connector)}</Text>
-        </Notice>
-      )}
-      <Stats>
-        {lag && (
-          <Stat label="Waiting" note={!!lag.millis && `the oldest for ${age(lag.millis)}`}>
-            <Count value={lag.records} />
-          </Stat>
-        )}
-        {Object.entries(connector.counts).map(([label, value]) => (
-          <Stat key={label} label={label}>
-            <Count value={value} />
-          </Stat>
-        ))}
-      </Stats>
+      {status && <Counts status={status} />}
       <Card title="Details">
         <Facts>
+          {status?.lastError && (
+            <Fact label="Last error">
+              <Text>{status.lastError}</Text>
+              <p class="hint">{status.lastErrorMillis > 0 && <Time millis={status.lastErrorMillis} />}</p>
+            </Fact>
+          )}
           {Object.entries(ends).map(
-            ([label, end]) =>
-              end && (
+            ([label, addresses]) =>
+              addresses[0] && (
                 <Fact key={label} label={label}>
-                  <Named end={end} />
+                  {addresses.map(named)}
                 </Fact>
               ),
           )}
-          {lastMillis > 0 && (
+          {!!status?.lastDeliveryMillis && (
             <Fact label="Last delivery">
-              <Time millis={lastMillis} />
+              <Time millis={status.lastDeliveryMillis} />
             </Fact>
           )}
-          {error && (
-            <Fact label="Last error">
-              <Text>{error.text}</Text>
-              <p class="hint">
-                <Time millis={error.millis} />
-              </p>
-            </Fact>
-          )}
-          {Object.entries({ ...connector.facts, ARN: connector.arn }).map(
+          {Object.entries({ ...details, ARN: arn }).map(
             ([label, text]) =>
               text && (
                 <Fact key={label} label={label}>
@@ -185,33 +124,35 @@ function Details({ connector }: { connector: Connector }) {
   );
 }
 
-function One({ kind, id }: { kind: Kind; id: string }) {
-  const poll = useOne(kind, id);
-  const found = poll.data?.[0];
+function One({ arn }: { arn: string }) {
+  const poll = usePoll("ListResources", { arn });
+  const found = poll.data?.resources[0];
   const about = found && (
     <>
-      {KINDS[kind].one}
-      <Status severity={found.severity}>{found.status}</Status>
+      {capitalized(found.noun)}
+      {found.status && <Status severity={found.status.severity}>{found.status.state}</Status>}
     </>
   );
   const missing = (
     <Card>
-      <Empty
-        icon="search"
-        title={`${KINDS[kind].one} not found`}
-        actions={<Button href={PARENT.href}>Show all</Button>}
-      >
+      <Empty icon="search" title="Resource not found" actions={<Button href={PARENT.href}>Show all</Button>}>
         It may have been deleted, or the link may be for another cluster or account.
       </Empty>
     </Card>
   );
+  const actions = found?.status && (
+    <Button icon="topology" href={topologyHref(arn)}>
+      Show in topology
+    </Button>
+  );
   return (
-    <Page title={found?.name ?? id} parent={PARENT} about={about}>
-      <Loaded poll={poll}>{() => (found ? <Details connector={found} /> : missing)}</Loaded>
+    <Page title={found?.name ?? nameOf(arn)} parent={found?.status && PARENT} about={about} actions={actions}>
+      <Loaded poll={poll}>{() => (found ? <Details resource={found} /> : missing)}</Loaded>
     </Page>
   );
 }
 
-export function Connectors({ kind = "", id }: { kind?: string; id?: string }) {
-  return id && Object.hasOwn(KINDS, kind) ? <One kind={kind as Kind} id={id} /> : <All />;
+/** The links of earlier releases have a kind and a name instead of an ARN, and lead to a search. */
+export function Connectors({ arn, name }: { arn?: string; name?: string }) {
+  return arn?.startsWith("arn:") ? <One arn={arn} /> : <All name={name} />;
 }

@@ -1,22 +1,27 @@
-// The two lists of the overview: queues that need care, with why, and the busiest of the others.
+// The lists of the overview: what needs attention and why, the busiest queues, and streams.
 
 import { useState } from "preact/hooks";
 import { announce } from "../../act";
-import type { GetOverviewResult, QueueFigures } from "../../api";
+import type { GetOverviewResult, Place, QueueFigures } from "../../api";
 import { remembered, useCell } from "../../cell";
-import { count, plural } from "../../format";
-import { Button, Card, type Column, Menu, MenuItem, Sparkline, Status, Table, Text, TONES } from "../../parts";
+import { bytes, count, plural, sentence } from "../../format";
+import { Button, Card, type Column, Count, Menu, MenuItem, Sparkline, Status, Table, Text, TONES } from "../../parts";
 import { usePoll } from "../../poll";
-import { queueHref } from "../../route";
-import { queueArn, session, useMay } from "../../session";
-import { useAll } from "../connectors/load";
+import { queueHref, streamHref, topologyHref } from "../../route";
+import { queueArn, session } from "../../session";
+import { resourceHref } from "../connectors/model";
 import { canRedrive, RedriveDialog } from "../queue/redrive";
 import { useQueueRights } from "../queue/rights";
 import { FIGURES } from "../queues/columns";
-import { type Problem, problemsOf } from "./problems";
 
 const DAY_MILLIS = 86_400_000;
-const TOPOLOGY_MILLIS = 15_000;
+const STREAMS_MILLIS = 15_000;
+const STREAMS_SHOWN = 10;
+
+type Problem = Place & { key: string; queue?: QueueFigures };
+
+export const problemHref = ({ kind, gone, arn, name }: Place) =>
+  gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : resourceHref(arn);
 
 /** Until when each trouble is kept out of the list. A new reason, or a worse one, is another trouble. */
 const quietUntil = remembered<Record<string, number>>("quiet", {});
@@ -52,11 +57,14 @@ const COLUMNS: Column<QueueFigures>[] = [
 export function Care({ overview }: { overview: GetOverviewResult }) {
   const until = useCell(quietUntil);
   const [redriving, setRedriving] = useState<string>();
-  const needs = ["sqs:ListQueues", "sns:ListSubscriptions"];
-  const may = useMay("", needs);
-  const topology = usePoll("GetTopology", may(...needs) ? {} : undefined, { everyMillis: TOPOLOGY_MILLIS });
-  const { connectors } = useAll();
-  const { problems, total } = problemsOf(overview, topology.data, connectors);
+  const total = overview.problemsTotal;
+  const problems = overview.problems.map(
+    (place): Problem => ({
+      ...place,
+      key: place.arn + place.name,
+      queue: overview.care.find(({ name }) => place.kind === "QUEUE" && name === place.name),
+    }),
+  );
   const loud = problems.filter(
     ({ queue }) => !queue?.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now()),
   );
@@ -97,15 +105,16 @@ export function Care({ overview }: { overview: GetOverviewResult }) {
   );
 }
 
-export function Why({ problem: { name, href, severity, text } }: { problem: Problem }) {
+export function Why({ problem }: { problem: Place }) {
+  const { name, severity, note } = problem;
   return (
     <div class="overview-why">
       <Status severity={severity} />
       <div>
-        <a class="name" href={href}>
+        <a class="name" href={problemHref(problem)}>
           <Text>{name}</Text>
         </a>
-        <p class="muted">{text}</p>
+        <p class="muted">{sentence(note)}</p>
       </div>
     </div>
   );
@@ -151,6 +160,44 @@ export function Busiest({ queues }: { queues: QueueFigures[] }) {
       <div class="overview-list">
         <Table label="Busiest queues" rows={queues} rowKey={(queue) => queue.name} columns={[name, ...COLUMNS]} />
       </div>
+    </Card>
+  );
+}
+
+export function Streams() {
+  const { data } = usePoll("ListStreamStats", {}, { everyMillis: STREAMS_MILLIS });
+  const rows = (data?.streams ?? [])
+    .filter((each) => !each.denied)
+    .sort((a, b) => (b.storedBytes ?? 0) - (a.storedBytes ?? 0));
+  return (
+    <Card
+      flush
+      title="Streams"
+      about={data && count(data.matching)}
+      actions={
+        <Button small kind="quiet" href="#/streams">
+          Show all
+        </Button>
+      }
+    >
+      <Table
+        label="Streams"
+        rows={rows.slice(0, STREAMS_SHOWN)}
+        rowKey={({ name }) => name}
+        columns={[
+          {
+            label: "Stream",
+            kind: "fill",
+            cell: ({ name }) => (
+              <a class="name" href={streamHref(name)}>
+                {name}
+              </a>
+            ),
+          },
+          { label: "Open shards", kind: "number", cell: ({ openShards }) => count(openShards) },
+          { label: "Size", kind: "number", cell: ({ storedBytes }) => <Count value={storedBytes} format={bytes} /> },
+        ]}
+      />
     </Card>
   );
 }

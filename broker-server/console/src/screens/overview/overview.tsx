@@ -24,7 +24,9 @@ import { Charts, LEVELS, RATES } from "../charts/charts";
 import { RunningRedrive } from "../queue/redrive";
 import { NewQueueForm } from "../queues/new-queue";
 import { NoListing } from "../queues/no-listing";
-import { Busiest, Care } from "./care";
+import { Busiest, Care, problemHref, Streams } from "./care";
+
+const LOSS_PAGES: Record<string, string> = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
 
 export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
   if (poll.error?.status === 403) return <NoListing title="Overview" />;
@@ -44,6 +46,7 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
               ))}
               {overview.totals && <Sums totals={overview.totals} incomplete={overview.incomplete} />}
               {overview.totals?.queues ? <Traffic overview={overview} /> : !overview.incomplete && <FirstQueue />}
+              {!!overview.totals?.resources.stream && <Streams />}
             </div>
           </>
         )}
@@ -62,10 +65,12 @@ function Traffic({ overview }: { overview: GetOverviewResult }) {
 }
 
 function Verdict({
-  overview: { severity, sentence, conditions, totals, incomplete },
+  overview: { severity, sentence, conditions, totals, incomplete, problems, aboutFirstProblem },
 }: {
   overview: GetOverviewResult;
 }) {
+  const page = LOSS_PAGES[conditions.find((each) => each.sentence === sentence)?.name ?? ""] ?? "cluster";
+  const first = aboutFirstProblem && problems[0];
   // Many partitions without a leader are one trouble, with one advice.
   const names = [...new Set(conditions.map((condition) => condition.name))];
   return (
@@ -80,9 +85,14 @@ function Verdict({
             <Status severity="WELL" /> The cluster itself is healthy
           </span>
         )}
-        {names.length > 0 && (
-          <Button small href="#/cluster">
-            View cluster
+        {first && (
+          <Button small href={problemHref(first)}>
+            View {first.noun || (first.kind === "QUEUE" ? "queue" : "topic")}
+          </Button>
+        )}
+        {!first && names.length > 0 && (
+          <Button small href={`#/${page}`}>
+            View {page}
           </Button>
         )}
       </div>
@@ -130,11 +140,16 @@ function Share({ part, whole }: { part: number; whole: number }) {
 }
 
 function Sums({ totals, incomplete }: { totals: Totals; incomplete: boolean }) {
+  const streams = totals.resources.stream;
   return (
     <Stats>
-      <Stat label="Queues" note={`and ${plural(totals.topics, "topic")}`}>
+      <Stat
+        label="Queues"
+        note={`and ${plural(totals.topics, "topic")}${streams ? `, ${plural(streams, "stream")}` : ""}`}
+      >
         {count(totals.queues)}
       </Stat>
+
       <Stat label="Messages" note={incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues"}>
         {incomplete ? "?" : count(totals.messages)}
       </Stat>

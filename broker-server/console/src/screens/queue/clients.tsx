@@ -44,7 +44,7 @@ export function Clients({ clients }: { clients: QueueClient[] }) {
         columns={columns}
         rows={clients.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)))}
         rowKey={keyOf}
-        empty={<p class="card-body muted">None. Deliveries from topics are not listed here.</p>}
+        empty={<p class="card-body muted">No outside clients. Topics and connectors are not listed here.</p>}
       />
     </Card>
   );

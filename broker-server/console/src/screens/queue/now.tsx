@@ -6,6 +6,7 @@ import { Button, Card, Count, Fact, Facts, Notice, Stat, Stats, Status, Text, TO
 import { queueHref, topicHref, topologyHref } from "../../route";
 import { queueArn } from "../../session";
 import { AGE, Charts, LEVELS, millisAt, RATES } from "../charts/charts";
+import { Readers } from "../connectors/table";
 import { held, known, Oldest } from "../queues/columns";
 import { Clients } from "./clients";
 import { type Feeder, useFeeders } from "./facts";
@@ -70,6 +71,7 @@ export function Now({
         </Stat>
       </Stats>
       <Charts series={series} charts={[LEVELS, RATES, AGE]} hasDay />
+      <Readers source={queueArn(queue.name)} />
       <Clients clients={clients} />
       <Neighbours queue={queue} />
     </>

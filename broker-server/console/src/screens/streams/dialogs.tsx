@@ -120,7 +120,7 @@ export function RetentionDialog({ stream: { name, retentionHours } }: Props) {
   const [confirmed, setConfirmed] = useState("");
   const shorter = typed !== "" && Number(typed) < retentionHours;
   async function change() {
-    await call(`kinesis.${shorter ? "Decrease" : "Increase"}StreamRetentionPeriod`, {
+    await call(shorter ? "kinesis.DecreaseStreamRetentionPeriod" : "kinesis.IncreaseStreamRetentionPeriod", {
       StreamName: name,
       RetentionPeriodHours: Number(typed),
     });

@@ -61,11 +61,11 @@ export function Lag({ stream }: { stream: StreamStats }) {
             )}
             <Card
               flush
-              title="Consumer lag"
+              title="Application lag"
               about={plural(applications.length, "application") + (omitted ? ` and ${count(omitted)} not shown` : "")}
             >
               <Table
-                label="Consumer lag"
+                label="Application lag"
                 columns={columns}
                 rows={applications}
                 rowKey={keyOf}

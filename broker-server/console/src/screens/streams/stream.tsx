@@ -1,4 +1,5 @@
 // One stream: its settings, shards and consumers, and the way to its records.
+
 import type { GetStreamStatsResult, KinesisStreamConsumer, StreamStats } from "../../api";
 import { bytes, count } from "../../format";
 import {
@@ -25,6 +26,7 @@ import {
 import { usePoll } from "../../poll";
 import { streamHref, useRoute } from "../../route";
 import { type May, streamArn, useMay } from "../../session";
+import { Readers } from "../connectors/table";
 import { DeleteDialog, openDialog, PutDialog, ReshardDialog, RetentionDialog } from "./dialogs";
 import { Lag } from "./lag";
 import { Records } from "./records";
@@ -134,6 +136,7 @@ function Details({ stats: { stream, shards }, may }: { stats: GetStreamStatsResu
         </Stat>
         <Stat label="Retention">{hours(stream.retentionHours)}</Stat>
       </Stats>
+      <Readers source={stream.arn} />
       <Lag stream={stream} />
       <Shards name={stream.name} shards={shards} reads={may(...READ)} />
       {may("kinesis:ListStreamConsumers") && <Consumers arn={stream.arn} />}
@@ -154,9 +157,9 @@ function Consumers({ arn }: { arn: string }) {
   return (
     <Loaded poll={usePoll("kinesis.ListStreamConsumers", { StreamARN: arn })}>
       {({ Consumers }) => (
-        <Card flush title="Consumers" about={count(Consumers.length)}>
+        <Card flush title="Fan-out consumers" about={count(Consumers.length)}>
           <Table
-            label="Consumers"
+            label="Fan-out consumers"
             columns={CONSUMER_COLUMNS}
             rows={Consumers}
             rowKey={(each) => each.ConsumerARN ?? ""}

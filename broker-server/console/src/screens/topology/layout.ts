@@ -1,15 +1,17 @@
-// Turns the graph into rows: topic, filter, target, dead letters. What several share is drawn once where their rows
+// Turns the graph into rows: source, filter, target, exits. What several share is drawn once where their rows
 // touch and again where they do not, so no line crosses another however large the graph is.
 import type { GetTopologyResult, Link, Place } from "../../api";
 
-/** Where dead letters go. */
+/** Where messages go on to: as dead letters, or through a connector. */
 export interface Exit {
+  via?: Place;
   label: string;
   place: Place;
 }
 
 /** The way of messages to one target. Without a topic they are sent to it; without a target nobody gets them. */
 export interface Way {
+  /** Or another source, such as a stream or a webhook. */
   topic?: Place;
   link?: Link;
   target?: Place;
@@ -34,26 +36,46 @@ const names = new Intl.Collator("en", { numeric: true });
 const byName = (a?: Place, b?: Place) => Number(!a) - Number(!b) || names.compare(a?.name ?? "", b?.name ?? "");
 export const rank = (place?: Place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"];
 export const placesOf = (way: Way) =>
-  [way.topic, way.target, ...way.exits.map((exit) => exit.place)].filter((place) => place !== undefined);
+  [way.topic, way.target, ...way.exits.flatMap((exit) => [exit.via, exit.place])].filter(
+    (place) => place !== undefined,
+  );
 
 export function waysOf({ places, links }: GetTopologyResult): Way[] {
-  const exits = new Map<string | number, Exit>();
-  for (const { kind, subscriptionArn, from, to, label } of links)
-    if (kind === "DEAD_LETTERS") exits.set(subscriptionArn || from, { label, place: places[to] as Place });
-  const exitsOf = (...keys: (string | number)[]) => keys.flatMap((key) => exits.get(key) ?? []);
-  const ways: Way[] = links
-    .filter((link) => link.kind === "SUBSCRIPTION")
-    .map((link) => ({
-      topic: places[link.from],
-      link,
-      target: places[link.to],
-      exits: exitsOf(link.to, link.subscriptionArn),
+  const placeAt = (at: number) => places[at] as Place;
+  const leaving = (at: number) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at);
+  const fed = new Set(links.map((link) => link.to));
+  // A row begins at a topic or stream, or at a connector that brings messages into the cluster.
+  const beginsRow = ({ kind, from, to }: Link) =>
+    kind === "SUBSCRIPTION" ||
+    (kind === "CONNECTOR" &&
+      (placeAt(from).kind === "CONNECTOR"
+        ? !fed.has(from) && placeAt(to).kind !== "EXTERNAL"
+        : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)));
+  const exits = new Map<string | number, Exit[]>();
+  for (const { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
+    const [key, place] = [subscriptionArn || from, placeAt(to)];
+    const through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
+      label: next.label,
+      via: place,
+      place: placeAt(next.to),
     }));
-  const drawn = new Set(ways.flatMap((way) => [way.topic, way.target]));
+    exits.set(key, [...(exits.get(key) ?? []), ...(through.length ? through : [{ label, place }])]);
+  }
+  const exitsOf = (...keys: (string | number)[]) => keys.flatMap((key) => exits.get(key) ?? []);
+  const ways: Way[] = links.filter(beginsRow).map((link) => ({
+    topic: places[link.from],
+    link,
+    target: places[link.to],
+    exits: exitsOf(link.to, link.subscriptionArn),
+  }));
+  const drawn = new Set([
+    ...ways.flatMap((way) => [way.topic, way.target]),
+    ...[...exits.values()].flat().map((exit) => exit.via),
+  ]);
   for (const [at, place] of places.entries()) {
     if (drawn.has(place)) continue;
     if (place.kind === "TOPIC") ways.push({ topic: place, exits: [] });
-    else if (exits.has(at) || links.length === 0) ways.push({ target: place, exits: exitsOf(at) });
+    else if (exits.has(at) || !fed.has(at)) ways.push({ target: place, exits: exitsOf(at) });
   }
   return ways;
 }

@@ -1,15 +1,13 @@
 // The topology in words: every link as a table, what needs care, and what the answer had no room for.
 
 import { useState } from "preact/hooks";
-import type { GetOverviewResult, GetTopologyResult, Place } from "../../api";
+import type { GetOverviewResult, Place } from "../../api";
 import { count } from "../../format";
 import { Button, Card, Notice, Status, Table, Text } from "../../parts";
 import { usePoll } from "../../poll";
 import { topologyHref } from "../../route";
 import { queueArn } from "../../session";
-import type { Connector } from "../connectors/model";
 import { Why } from "../overview/care";
-import { problemsOf } from "../overview/problems";
 import type { Way } from "./layout";
 import { Figure, hrefOf, wordsOf } from "./place";
 
@@ -36,8 +34,11 @@ function edgesOf(ways: Way[]): Edge[] {
     if (way.topic)
       edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "No subscriptions", to: way.target });
     for (const exit of way.exits) {
-      if (way.target && !exits.has(exit)) edges.push({ from: way.target, words: exit.label, to: exit.place });
-      exits.add(exit);
+      const { via, label, place } = exit;
+      if (!way.target || exits.has(exit)) continue;
+      if (via && !exits.has(via)) edges.push({ from: way.target, words: via.noun, to: via });
+      edges.push({ from: via ?? way.target, words: label, to: place });
+      exits.add(exit).add(via ?? exit);
     }
   }
   return edges;
@@ -73,15 +74,9 @@ export function LinkTable({ ways }: { ways: Way[] }) {
   );
 }
 
-interface CareProps {
-  overview: GetOverviewResult;
-  graph: GetTopologyResult;
-  connectors: Connector[];
-}
-
-export function Care({ overview, graph, connectors }: CareProps) {
+export function Care({ overview: { problems, problemsTotal: total } }: { overview: GetOverviewResult }) {
   const [all, setAll] = useState(false);
-  const { problems, total } = problemsOf(overview, graph, connectors);
+
   if (total === 0) return null;
   // On a narrow screen the list would push the diagram out of sight.
   const few = matchMedia("(width < 720px)").matches ? 0 : FEW;
@@ -102,7 +97,7 @@ export function Care({ overview, graph, connectors }: CareProps) {
       {shown.length > 0 && (
         <ul class="topo-care">
           {shown.map((problem) => (
-            <li key={problem.key}>
+            <li key={problem.arn + problem.name}>
               <Why problem={problem} />
             </li>
           ))}

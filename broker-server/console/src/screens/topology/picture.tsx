@@ -5,7 +5,7 @@ import { plural, visible } from "../../format";
 import { classes, Icon, Status, Text } from "../../parts";
 import { session } from "../../session";
 import { type Group, type Joins, rank, rowsOf, type Way } from "./layout";
-import { Box, wordsOf } from "./place";
+import { Box, hrefOf, wordsOf } from "./place";
 
 interface Scene {
   feeders: Map<Place | undefined, number>;
@@ -16,7 +16,7 @@ interface Scene {
 /** Whether the end of a line goes on to the row above, and to the row below. */
 type End = [up: boolean, down: boolean];
 
-export function Wire({
+function Wire({
   from,
   to,
   looks,
@@ -43,6 +43,8 @@ export function Wire({
 function Filter({ way, scene }: { way: Way; scene: Scene }) {
   const { link } = way;
   if (!link) return null;
+  if (link.kind === "CONNECTOR")
+    return <span class="topo-label">{link.label || way.target?.noun || way.topic?.noun}</span>;
   if (link.denied || session.mode === "figures" || !link.subscriptionArn)
     return (
       <span class="topo-label">
@@ -88,12 +90,24 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
       )}
       <div class="topo-target">{target && box(target, up.target)}</div>
       <div class={classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through")}>
-        {exits.map(({ label, place }, at) => (
-          <div class="topo-exit" key={label}>
-            <Wire from={[at > 0, at < exits.length - 1]} to={[up.exit, down.exit]} looks={place.gone && "topo-broken"}>
-              <span class="topo-label" title={`Dead letters: ${label}`}>
-                {label.replace("after ", "")}
-              </span>
+        {exits.map(({ label, via, place }, at) => (
+          <div class="topo-exit" key={at}>
+            <Wire
+              from={[at > 0, at < exits.length - 1]}
+              to={[up.exit, down.exit]}
+              looks={(place.gone || via?.severity === "BAD") && "topo-broken"}
+            >
+              {via ? (
+                <a class="topo-label topo-filter" href={hrefOf(via)} title={visible(via.note || via.name)}>
+                  {via.severity !== "WELL" && <Status severity={via.severity} />} {label || via.noun.split(" ").at(-1)}
+                </a>
+              ) : (
+                label && (
+                  <span class="topo-label" title={`Dead letters: ${label}`}>
+                    {label.replace("after ", "")}
+                  </span>
+                )
+              )}
             </Wire>
             <div>{box(place, up.exit)}</div>
           </div>
@@ -111,7 +125,7 @@ function Folded({ ways, onOpen }: { ways: Way[]; onOpen(): void }) {
       <div class="topo-source">{topic ? <Box place={topic} /> : <span class="topo-note">Sent directly</span>}</div>
       <Wire looks={!topic && "topo-direct"}>
         <button type="button" class="topo-label" tabIndex={-1} onClick={onOpen}>
-          {plural(ways.length, topic ? "subscription" : "queue")}
+          {plural(ways.length, topic?.kind === "TOPIC" ? "subscription" : "target")}
         </button>
       </Wire>
       <p class="topo-note topo-names cut">
@@ -140,16 +154,16 @@ export function Picture({ groups, folding, ...scene }: PictureProps) {
     <div class={classes("topo", folding && "topo-folds")}>
       <div class="topo-row topo-head" aria-hidden="true">
         <span>
-          Topic <span>Published</span>
+          Source <span>Published</span>
         </span>
         <span>Filter</span>
         <span>
-          Queue or endpoint <span>Messages</span>
+          Target <span>Messages</span>
         </span>
         <div class="topo-exit">
           <span />
           <span>
-            Dead-letter queue <span>Messages</span>
+            Next <span>Messages</span>
           </span>
         </div>
       </div>

@@ -1,10 +1,12 @@
-// One topic, queue or endpoint, and the words of a link.
+// One place, and the words of a link.
+
 import type { Link, Place } from "../../api";
 import { visible } from "../../format";
 import { Count, classes, Icon, Rate, Status, TONES } from "../../parts";
 import { hrefWith, topicHref } from "../../route";
+import { endOf, resourceHref } from "../connectors/model";
 
-const ICONS = { TOPIC: "topic", QUEUE: "queue", ENDPOINT: "link" } as const;
+const iconOf = ({ kind, arn }: Place) => (kind === "ENDPOINT" || kind === "EXTERNAL" ? "link" : endOf(arn).icon);
 
 /** Where a long name may go on in the next line, beside hyphens. */
 const BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/;
@@ -12,11 +14,15 @@ const BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/;
 export const wordsOf = (link: Link) => (link.denied ? "filter hidden" : link.label || "all messages");
 
 /** An endpoint has no neighbourhood; the page of its topic tells how its deliveries stand. */
-export const hrefOf = (place: Place, topic?: Place) =>
-  place.kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : hrefWith({ around: place.arn, find: "" });
+export function hrefOf({ kind, arn }: Place, topic?: Place) {
+  if (kind === "ENDPOINT") return topicHref(topic?.name ?? "");
+  if (kind === "CONNECTOR") return resourceHref(arn);
+  return arn ? hrefWith({ around: arn, find: "" }) : undefined;
+}
 
 export function Figure({ place }: { place: Place }) {
   if (place.gone) return <>missing</>;
+  if (place.count === undefined && (place.noun || place.kind === "EXTERNAL")) return null;
   return place.kind === "TOPIC" ? <Rate perMinute={place.count} /> : <Count value={place.count} />;
 }
 
@@ -41,10 +47,10 @@ export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
         joined && "topo-joined",
       )}
       href={hrefOf(place, topic)}
-      title={visible([place.name, place.note].filter(Boolean).join(": "))}
+      title={visible([place.name, place.note || place.noun].filter(Boolean).join(": "))}
       aria-current={current || undefined}
     >
-      {well ? <Icon name={ICONS[place.kind]} /> : <Status severity={place.severity} />}
+      {well ? <Icon name={iconOf(place)} /> : <Status severity={place.severity} />}
       <span class="topo-name">
         <bdi>
           {visible(place.name)

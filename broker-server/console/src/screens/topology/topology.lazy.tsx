@@ -1,14 +1,13 @@
-// Why did it arrive, or not: which topics feed which queues and endpoints, and where dead letters go.
+// Why did it arrive, or not: the way from topics and streams to queues, functions and buckets.
+
 import { useState } from "preact/hooks";
-import type { GetOverviewResult, GetTopologyResult, PlaceKind } from "../../api";
+import type { GetOverviewResult, GetTopologyResult, Place } from "../../api";
 import { plural } from "../../format";
 import { Button, Card, Choice, Empty, Loaded, lazy, Page, SearchField } from "../../parts";
 import { usePoll } from "../../poll";
-import { hrefWith, queueHref, setParams, topicHref, useRoute } from "../../route";
+import { hrefWith, setParams, useRoute } from "../../route";
 import { nameOf } from "../../session";
-import { useAll } from "../connectors/load";
-import type { Connector } from "../connectors/model";
-import { ConnectorRows } from "./connectors";
+import { endOf, resourceHref } from "../connectors/model";
 import { feeders, found, type Group, grouped, sorted, type Way, waysOf } from "./layout";
 import { Beyond, Care, LinkTable } from "./lists";
 import { Picture } from "./picture";
@@ -19,44 +18,42 @@ const FilterDialog = lazy(async () => (await import("../topics/topics.lazy")).Fi
 const UNFOLDED_ROWS = 48;
 
 export function Topology({ overview }: { overview?: GetOverviewResult }) {
-  const { around = "", find = "" } = useRoute().params;
-  const all = useAll();
-  const poll = usePoll("GetTopology", { around });
+  const { around = "" } = useRoute().params;
+  const poll = usePoll("GetTopology", { around, withConnectors: true });
   const focus = around ? poll.data?.places[0] : undefined;
-  const isTopic = focus?.kind === "TOPIC";
+
   return (
     <Page
-      title={around ? nameOf(around) : "Topology"}
+      title={around ? (focus?.name ?? nameOf(around)) : "Topology"}
       parent={around ? { label: "Topology", href: hrefWith({ around: "", find: "" }) } : undefined}
       about={poll.data && sizes(poll.data)}
       actions={
         focus &&
-        !focus.gone && (
-          <Button icon={isTopic ? "topic" : "queue"} href={isTopic ? topicHref(focus.name) : queueHref(focus.name)}>
-            {isTopic ? "Open topic" : "Open queue"}
+        !focus.gone &&
+        focus.kind !== "EXTERNAL" && (
+          <Button icon={endOf(around).icon} href={resourceHref(around)}>
+            Open {nounOf(focus)}
           </Button>
         )
       }
     >
       <Loaded poll={poll}>
-        {(graph) => (
-          <>
-            {graph.places.length > 0 && <Graph graph={graph} overview={overview} connectors={all.connectors} />}
-            {graph.places.length + all.matching === 0 && <Nothing />}
-            <ConnectorRows all={all} around={around ? graph : undefined} find={find.trim().toLowerCase()} />
-          </>
-        )}
+        {(graph) => (graph.places.length > 0 ? <Graph graph={graph} overview={overview} /> : <Nothing />)}
       </Loaded>
     </Page>
   );
 }
 
+const nounOf = ({ kind, noun }: Place) => noun || (kind === "EXTERNAL" ? "endpoint" : kind.toLowerCase());
+
 function sizes({ places }: GetTopologyResult): string {
-  const kinds: PlaceKind[] = ["TOPIC", "QUEUE", "ENDPOINT"];
-  return kinds
-    .flatMap((kind) => {
-      const { length } = places.filter((place) => place.kind === kind && !place.gone);
-      return length ? plural(length, kind.toLowerCase()) : [];
+  const nouns = places
+    .filter((place) => !place.gone)
+    .map((place) => (place.kind === "CONNECTOR" ? "connector" : nounOf(place)));
+  return [...new Set(["topic", "queue", ...nouns])]
+    .flatMap((noun) => {
+      const { length } = nouns.filter((each) => each === noun);
+      return length ? plural(length, noun) : [];
     })
     .join(" · ");
 }
@@ -65,7 +62,7 @@ function Nothing() {
   return (
     <Card>
       <Empty icon="topology" title="No topics" actions={<Button href="#/topics">Go to topics</Button>}>
-        Topics, subscriptions and dead-letter queues appear here when you create them.
+        Topics, subscriptions, connectors and dead-letter queues appear here when you create them.
       </Empty>
     </Card>
   );
@@ -87,10 +84,9 @@ function useFolding(all: boolean) {
 interface GraphProps {
   graph: GetTopologyResult;
   overview?: GetOverviewResult;
-  connectors: Connector[];
 }
 
-function Graph({ graph, overview, connectors }: GraphProps) {
+function Graph({ graph, overview }: GraphProps) {
   const { around, find = "", view, all } = useRoute().params;
   const [edited, setEdited] = useState<Way>();
   const folding = useFolding(!!all);
@@ -122,11 +118,11 @@ function Graph({ graph, overview, connectors }: GraphProps) {
         )}
       </div>
       {graph.cut && <Beyond find={find} shown={graph.places.length} />}
-      {!find && !around && overview && <Care overview={overview} graph={graph} connectors={connectors} />}
+      {!find && !around && overview && <Care overview={overview} />}
       <Card flush footer={!asList && !around && ways.length > 0 && <Legend />}>
         {ways.length === 0 ? (
           <Empty icon="search" title="No results">
-            A queue appears here if it is subscribed to a topic, has a dead-letter queue, or is one.
+            A queue appears here if it is subscribed to a topic, has a connector or a dead-letter queue, or is one.
           </Empty>
         ) : asList ? (
           <LinkTable ways={groups.flatMap((group) => group.ways)} />

@@ -53,7 +53,8 @@ class FigureRightsTest {
     assertThat(overview(foreign) + list(foreign, "sort: WAITING"))
         .doesNotContain("figured", "nodes:");
 
-    assertThat(node.tern("overview")).containsPattern("figured-secret +bad +2 +has 2 dead letters");
+    assertThat(node.tern("overview"))
+        .containsPattern("figured-secret +critical +2 +has 2 dead letters");
     assertThat(node.tern("overview", "--output", "json")).contains("\"dead-letters\"");
     assertThat(
             node.tern("queue", "list", "--sort", "waiting", "--prefix", "figured", "--limit", "2"))

@@ -9,6 +9,7 @@ import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewRequest;
 import io.tern.proto.console.GetOverviewResult;
+import io.tern.proto.console.Place;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.RunningMove;
 import io.tern.proto.console.Severity;
@@ -26,7 +27,7 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "overview",
     description = {
-      "Shows whether the cluster is healthy, which queues need attention, and why.",
+      "Shows whether the cluster is healthy, what needs attention, and why.",
       "This is the same information as on the console's first screen. The metrics are a few"
           + " seconds old."
     },
@@ -46,7 +47,9 @@ public final class ShowOverview implements Callable<Integer> {
         console,
         session -> {
           GetOverviewResult overview =
-              session.console().getOverview(GetOverviewRequest.getDefaultInstance());
+              session
+                  .console()
+                  .getOverview(GetOverviewRequest.newBuilder().setWithProblems(true).build());
           return new Answer(lines(overview), document(overview));
         });
   }
@@ -59,16 +62,18 @@ public final class ShowOverview implements Callable<Integer> {
       lines.add(Printable.cell(condition.getName() + ": " + condition.getSentence()));
       lines.add("  " + Printable.cell(condition.getAdvice()));
     }
-    if (overview.getCareCount() > 0) {
+    // A node of an earlier release reports only queues.
+    List<List<String>> rows =
+        overview.getProblemsCount() > 0
+            ? overview.getProblemsList().stream().map(ShowOverview::row).toList()
+            : overview.getCareList().stream().map(ShowOverview::row).toList();
+    if (!rows.isEmpty()) {
       lines.add("");
-      lines.addAll(
-          new Table(
-                  List.of("NEEDS CARE", "STATE", "READY", "WHY"),
-                  overview.getCareList().stream().map(ShowOverview::row).toList())
-              .lines());
+      lines.addAll(new Table(List.of("NEEDS ATTENTION", "STATE", "WAITING", "WHY"), rows).lines());
     }
-    if (overview.getCareTotal() > overview.getCareCount()) {
-      lines.add("and " + (overview.getCareTotal() - overview.getCareCount()) + " more");
+    int more = Math.max(overview.getProblemsTotal(), overview.getCareTotal()) - rows.size();
+    if (more > 0) {
+      lines.add("and " + more + " more");
     }
     return lines;
   }
@@ -76,17 +81,27 @@ public final class ShowOverview implements Callable<Integer> {
   private static List<List<String>> summary(GetOverviewResult overview) {
     Totals totals = overview.getTotals();
     List<List<String>> pairs = new ArrayList<>();
-    pairs.add(List.of("state", word(overview.getSeverity())));
+    pairs.add(List.of("state", state(overview.getSeverity())));
     if (totals.getNodes() > 0) {
+      boolean isCatalogueLed =
+          totals.getCatalogueLed() || totals.getPartitionsLed() == totals.getPartitions();
       pairs.add(
-          List.of("nodes", totals.getNodesAnswering() + " of " + totals.getNodes() + " answer"));
+          List.of("nodes", totals.getNodesAnswering() + " of " + totals.getNodes() + " online"));
       pairs.add(
           List.of(
-              "partitions", totals.getPartitionsLed() + " of " + totals.getPartitions() + " led"));
+              "partitions",
+              "%d of %d with a leader"
+                      .formatted(
+                          totals.getPartitionsLed() - (isCatalogueLed ? 1 : 0),
+                          totals.getPartitions() - 1)
+                  + (isCatalogueLed ? "" : "; the catalogue has no leader")));
       pairs.add(List.of("fullest disk", totals.getDiskFreePercent() + " % free"));
     }
     pairs.add(List.of("queues", Long.toString(totals.getQueues())));
     pairs.add(List.of("topics", Long.toString(totals.getTopics())));
+    totals
+        .getResourcesMap()
+        .forEach((noun, count) -> pairs.add(List.of(noun + "s", count.toString())));
     pairs.add(
         List.of("messages", totals.getMessages() + (overview.getIncomplete() ? " or more" : "")));
     pairs.add(
@@ -108,9 +123,26 @@ public final class ShowOverview implements Callable<Integer> {
   private static List<String> row(QueueFigures queue) {
     return List.of(
         queue.getName(),
-        word(queue.getSeverity()),
+        state(queue.getSeverity()),
         queue.getUnknown() ? "?" : Long.toString(queue.getVisible()),
         queue.getReasonsList().stream().map(CareReason::getText).collect(Collectors.joining("; ")));
+  }
+
+  private static List<String> row(Place problem) {
+    return List.of(
+        problem.getName(),
+        state(problem.getSeverity()),
+        problem.hasCount() ? Long.toString(problem.getCount()) : "-",
+        problem.getNote());
+  }
+
+  private static Value problem(Place problem) {
+    return Value.fields()
+        .with("kind", problem.getKind().name().toLowerCase(Locale.ROOT))
+        .with("name", problem.getName())
+        .withIf(!problem.getArn().isEmpty(), "arn", problem.getArn())
+        .with("severity", word(problem.getSeverity()))
+        .with("text", problem.getNote());
   }
 
   private static Value document(GetOverviewResult overview) {
@@ -124,6 +156,8 @@ public final class ShowOverview implements Callable<Integer> {
             overview.getConditionsList().stream().map(ShowOverview::condition).toList())
         .with("careTotal", overview.getCareTotal())
         .with("care", overview.getCareList().stream().map(ShowOverview::care).toList())
+        .with("problemsTotal", overview.getProblemsTotal())
+        .with("problems", overview.getProblemsList().stream().map(ShowOverview::problem).toList())
         .with("moves", overview.getMovesList().stream().map(ShowOverview::move).toList());
   }
 
@@ -180,6 +214,15 @@ public final class ShowOverview implements Callable<Integer> {
         .with("queue", move.getQueue())
         .with("moved", move.getMoved())
         .with("toMove", move.getToMove());
+  }
+
+  /** The console's words. JSON keeps those of the API. */
+  private static String state(Severity severity) {
+    return switch (severity) {
+      case WELL -> "healthy";
+      case LOOK, UNRECOGNIZED -> "warning";
+      case BAD -> "critical";
+    };
   }
 
   private static String word(Severity severity) {

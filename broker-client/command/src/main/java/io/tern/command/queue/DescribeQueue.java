@@ -22,7 +22,8 @@ import picocli.CommandLine;
 /** {@code tern queue describe}. */
 @CommandLine.Command(
     name = "describe",
-    description = "Shows a queue's settings, message counts and tags.",
+    description =
+        "Shows a queue's settings, message counts and tags, and the connectors that consume it.",
     footer = "  tern queue describe orders")
 public final class DescribeQueue implements Callable<Integer> {
   private static final Set<String> DURATIONS =
@@ -58,7 +59,8 @@ public final class DescribeQueue implements Callable<Integer> {
             .sqs()
             .listQueueTags(ListQueueTagsRequest.newBuilder().setQueueUrl(url).build())
             .getTagsMap();
-    return answer(name, url, attributes, tags);
+    return SourceConnectors.of(session, attributes.getOrDefault("QueueArn", url))
+        .addTo(answer(name, url, attributes, tags));
   }
 
   static Answer answer(

@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
+import io.tern.command.queue.SourceConnectors;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.console.ApplicationLag;
 import io.tern.proto.console.GetStreamLagRequest;
@@ -20,7 +21,8 @@ import picocli.CommandLine;
       "Shows how far each application is behind in each shard of a stream.",
       "RECORDS counts the records after the application's checkpoint, and BEHIND is the age of the"
           + " oldest of them. It lists KCL applications, consumer groups of Spring's Kinesis binder, and"
-          + " registered consumers. Applications whose table you may not scan are left out."
+          + " registered consumers. Applications whose table you may not scan are left out. A second table has the connectors"
+          + " that read the stream, such as delivery streams and mappings."
     },
     footer = {"  tern stream lag clicks", "  tern stream lag clicks billing --output json"})
 public final class ShowLag implements Callable<Integer> {
@@ -49,10 +51,19 @@ public final class ShowLag implements Callable<Integer> {
   public Integer call() throws IOException {
     GetStreamLagRequest request =
         GetStreamLagRequest.newBuilder().setStreamName(name).setApplication(application).build();
-    return client.ask(console, session -> answer(session.console().getStreamLag(request)));
+    return client.ask(
+        console,
+        session -> {
+          GetStreamLagResult lag = session.console().getStreamLag(request);
+          SourceConnectors connectors =
+              application.isEmpty() && !lag.getStreamArn().isEmpty()
+                  ? SourceConnectors.of(session, lag.getStreamArn())
+                  : new SourceConnectors(List.of());
+          return connectors.addTo(answer(lag, !connectors.all().isEmpty()));
+        });
   }
 
-  private Answer answer(GetStreamLagResult result) {
+  private Answer answer(GetStreamLagResult result, boolean hasConnectors) {
     List<ShownLag> shown = result.getApplicationsList().stream().map(ShownLag::new).toList();
     Answer answer =
         Answer.of(
@@ -63,6 +74,9 @@ public final class ShowLag implements Callable<Integer> {
                 .with("applications", shown.stream().map(ShownLag::value).toList())
                 .with("omitted", result.getOmitted())
                 .with("unavailableTables", Value.texts(result.getUnavailableTablesList())));
+    if (hasConnectors && shown.isEmpty()) {
+      answer = new Answer(List.of(), answer.document());
+    }
     for (ApplicationLag lag : result.getApplicationsList()) {
       if (lag.getUncertain()) {
         answer =

@@ -17,14 +17,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** {@code tern topology}. */
 @CommandLine.Command(
     name = "topology",
-    description = "Shows how topics, subscriptions, queues and dead-letter queues are connected.",
+    description =
+        "Shows how topics, queues, streams, connectors and their destinations are connected.",
     footer = {"  tern topology", "  tern topology --queue billing --hops 1"})
 public final class ShowTopology implements Callable<Integer> {
   private final Console console;
@@ -66,7 +69,8 @@ public final class ShowTopology implements Callable<Integer> {
   }
 
   private GetTopologyRequest request(Session session) {
-    GetTopologyRequest.Builder request = GetTopologyRequest.newBuilder().setHops(hops);
+    GetTopologyRequest.Builder request =
+        GetTopologyRequest.newBuilder().setHops(hops).setWithConnectors(true);
     if (topic != null) {
       request.setAround(TopicNames.arn(session, topic));
     } else if (queue != null) {
@@ -78,19 +82,21 @@ public final class ShowTopology implements Callable<Integer> {
   private static Answer answer(GetTopologyResult result) {
     List<List<String>> rows = new ArrayList<>();
     List<Value> links = new ArrayList<>();
+    Set<Integer> reached =
+        result.getLinksList().stream().map(Link::getTo).collect(Collectors.toSet());
+    for (int at = 0; at < result.getPlacesCount(); at++) {
+      Place place = result.getPlaces(at);
+      // Only the right side of a row shows a status.
+      if (place.getKind() == Place.Kind.CONNECTOR && !reached.contains(at)) {
+        rows.add(row("outside", "everything", place));
+      }
+    }
     for (Link link : result.getLinksList()) {
       Place from = result.getPlaces(link.getFrom());
       Place to = result.getPlaces(link.getTo());
       String what =
           link.getDenied() ? "?" : link.getLabel().isEmpty() ? "everything" : link.getLabel();
-      String waiting = to.hasCount() ? Long.toString(to.getCount()) : to.getGone() ? "-" : "?";
-      rows.add(
-          List.of(
-              word(from.getKind()) + " " + from.getName(),
-              what,
-              to.getName(),
-              waiting,
-              to.getNote()));
+      rows.add(row(named(from), what, to));
       links.add(
           Value.fields()
               .with("from", link.getFrom())
@@ -113,10 +119,28 @@ public final class ShowTopology implements Callable<Integer> {
         : answer;
   }
 
+  private static List<String> row(String from, String what, Place to) {
+    boolean hasNoCount =
+        to.getGone() || !to.getNoun().isEmpty() || to.getKind() == Place.Kind.EXTERNAL;
+    return List.of(
+        from,
+        what,
+        to.getNoun().isEmpty() ? to.getName() : named(to),
+        to.hasCount() ? Long.toString(to.getCount()) : hasNoCount ? "-" : "?",
+        to.getNote());
+  }
+
+  private static String named(Place place) {
+    return (place.getNoun().isEmpty() ? word(place.getKind()) : place.getNoun())
+        + " "
+        + place.getName();
+  }
+
   private static Value value(Place place) {
     Value.Fields fields =
         Value.fields()
             .with("kind", word(place.getKind()))
+            .withIf(!place.getNoun().isEmpty(), "noun", place.getNoun())
             .with("name", place.getName())
             .with("arn", place.getArn())
             .with("gone", place.getGone())

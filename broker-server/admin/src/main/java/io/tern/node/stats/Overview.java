@@ -162,11 +162,9 @@ final class Overview {
         result.getConditionsCount() == 0 ? Condition.getDefaultInstance() : result.getConditions(0);
     QueueFigures queue =
         result.getCareCount() == 0 ? QueueFigures.getDefaultInstance() : result.getCare(0);
-    boolean isUrgent =
-        condition.getSeverity() == Severity.BAD
-            || condition.getName().equals(Alert.NODE_AWAY.text());
+
     int worse = condition.getSeverityValue() - queue.getSeverityValue();
-    if (worse > 0 || (worse == 0 && isUrgent)) {
+    if (worse > 0 || (worse == 0 && isUrgent(condition))) {
       result.setSeverity(condition.getSeverity()).setSentence(condition.getSentence());
     } else if (queue.getReasonsCount() > 0) {
       result
@@ -181,5 +179,10 @@ final class Overview {
               : "Your queues are healthy.");
     }
     return result.build();
+  }
+
+  static boolean isUrgent(Condition condition) {
+    return condition.getSeverity() == Severity.BAD
+        || condition.getName().equals(Alert.NODE_AWAY.text());
   }
 }

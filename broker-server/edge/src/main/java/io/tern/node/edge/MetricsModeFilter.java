@@ -2,14 +2,16 @@ package io.tern.node.edge;
 
 import com.google.protobuf.Message;
 import io.tern.proto.console.DeliveryStreamStats;
+import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetSeriesResult;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.proto.console.ListMappingStatsResult;
+import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ListSubscriptionFiguresResult;
 import io.tern.proto.console.MappingStats;
 import io.tern.proto.console.Place;
-import io.tern.proto.console.ReaderStats;
+import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.SubscriptionFigures;
 import io.tern.proto.sqs.GetQueueAttributesResult;
 import io.tern.state.Arn;
@@ -36,6 +38,8 @@ final class MetricsModeFilter {
       case GetTopologyResult topology -> places(topology.toBuilder());
       case ListDeliveryStreamStatsResult list -> deliveryStreams(list.toBuilder());
       case ListMappingStatsResult list -> mappings(list.toBuilder());
+      case ListResourcesResult list -> resources(list.toBuilder());
+      case GetOverviewResult overview -> problems(overview.toBuilder());
       default -> answer;
     };
   }
@@ -49,12 +53,39 @@ final class MetricsModeFilter {
   }
 
   private static Message places(GetTopologyResult.Builder topology) {
-    for (Place.Builder each : topology.getPlacesBuilderList()) {
-      if (each.getKind() == Place.Kind.ENDPOINT) {
-        each.setName(endpoint(each.getName()));
+    topology.getPlacesBuilderList().forEach(MetricsModeFilter::hide);
+    return topology.build();
+  }
+
+  private static Message problems(GetOverviewResult.Builder overview) {
+    overview.getProblemsBuilderList().forEach(MetricsModeFilter::hide);
+    return overview.build();
+  }
+
+  private static void hide(Place.Builder place) {
+    place.setName(
+        place.getKind() == Place.Kind.ENDPOINT
+            ? endpoint(place.getName())
+            : withoutPath(place.getName()));
+    if (place.getKind() == Place.Kind.CONNECTOR) {
+      place.setNote(withoutQuote(place.getNote()));
+    }
+  }
+
+  private static Message resources(ListResourcesResult.Builder list) {
+    for (ResourceSummary.Builder each : list.getResourcesBuilderList()) {
+      ResourceSummary whole = each.build();
+      each.setName(withoutPath(whole.getName()))
+          .setSource(withoutPath(whole.getSource()))
+          .setFailureTarget(withoutPath(whole.getFailureTarget()))
+          .clearTargets();
+      whole.getTargetsList().forEach(target -> each.addTargets(withoutPath(target)));
+      whole.getDetailsMap().forEach((label, text) -> each.putDetails(label, withoutPath(text)));
+      if (whole.hasStatus()) {
+        each.getStatusBuilder().setLastError(withoutQuote(whole.getStatus().getLastError()));
       }
     }
-    return topology.build();
+    return list.build();
   }
 
   private static Message deliveryStreams(ListDeliveryStreamStatsResult.Builder list) {
@@ -62,7 +93,7 @@ final class MetricsModeFilter {
       each.setDestination(withoutPath(each.getDestination()));
       each.setFunctionArn(withoutPath(each.getFunctionArn()));
       if (each.hasReader()) {
-        hideQuote(each.getReaderBuilder());
+        each.getReaderBuilder().setLastError(withoutQuote(each.getReader().getLastError()));
       }
     }
     return list.build();
@@ -72,16 +103,15 @@ final class MetricsModeFilter {
     for (MappingStats.Builder each : list.getMappingsBuilderList()) {
       each.setFunction(withoutPath(each.getFunction()));
       if (each.hasReader()) {
-        hideQuote(each.getReaderBuilder());
+        each.getReaderBuilder().setLastError(withoutQuote(each.getReader().getLastError()));
       }
     }
     return list.build();
   }
 
   /** An error names its cause first. It quotes a response only after a colon. */
-  private static void hideQuote(ReaderStats.Builder reader) {
-    String cause = reader.getLastError().replaceFirst("(?s): .*", ": " + HIDDEN);
-    reader.setLastError(withoutPath(cause));
+  private static String withoutQuote(String error) {
+    return withoutPath(error.replaceFirst("(?s): .*", ": " + HIDDEN));
   }
 
   private static String endpoint(String whole) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.config.ConsoleMode;
 import io.tern.proto.console.DeliveryStreamStats;
+import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.proto.console.ListMappingStatsResult;
+import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ListSubscriptionFiguresResult;
 import io.tern.proto.console.MappingStats;
+import io.tern.proto.console.Place;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.console.SubscriptionFigures;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,28 @@ class ConsoleModesTest {
         .isEqualTo(deliveryStream(shownAddress, shownError));
     assertThat(MetricsModeFilter.of(mapping(address, error)))
         .isEqualTo(mapping(shownAddress, shownError));
+    assertThat(MetricsModeFilter.of(resource(address, error)))
+        .isEqualTo(resource(shownAddress, shownError));
+    assertThat(MetricsModeFilter.of(problem(address, error)))
+        .isEqualTo(problem(shownAddress, shownError));
+  }
+
+  private static ListResourcesResult resource(String address, String error) {
+    ListResourcesResult.Builder list = ListResourcesResult.newBuilder();
+    list.addResourcesBuilder()
+        .setName(address)
+        .addTargets(address)
+        .putDetails("Function", address)
+        .getStatusBuilder()
+        .setLastError(error);
+    return list.build();
+  }
+
+  private static GetOverviewResult problem(String address, String error) {
+    return GetOverviewResult.newBuilder()
+        .addProblems(
+            Place.newBuilder().setKind(Place.Kind.CONNECTOR).setName(address).setNote(error))
+        .build();
   }
 
   private static ListDeliveryStreamStatsResult deliveryStream(String address, String error) {

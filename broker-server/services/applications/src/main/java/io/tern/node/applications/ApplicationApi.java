@@ -75,7 +75,7 @@ final class ApplicationApi {
                         tables.stream()
                             .filter(table -> !found.containsKey(table))
                             .forEach(table -> result.addUnavailableTables(table.name().name()));
-                        return result.build();
+                        return result.setStreamArn(stream.name().arn()).build();
                       }));
         });
   }

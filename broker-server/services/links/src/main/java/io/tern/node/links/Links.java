@@ -116,7 +116,7 @@ public final class Links implements Service {
     table.add("DeleteLink", DeleteLinkRequest.class, blocking(linkApi::delete));
     table.add(
         "DescribeLink", DescribeLinkRequest.class, blocking((_, asked) -> linkApi.describe(asked)));
-    table.add("ListLinks", ListLinksRequest.class, blocking((_, asked) -> linkApi.list(asked)));
+    table.add("ListLinks", ListLinksRequest.class, blocking((_, _) -> linkApi.list()));
     return table;
   }
 

@@ -1,0 +1,159 @@
+package io.tern.node.stats;
+
+import io.tern.node.api.Caller;
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.ResourceType;
+import io.tern.proto.console.GetOverviewRequest;
+import io.tern.proto.console.GetOverviewResult;
+import io.tern.proto.console.GetTopologyRequest;
+import io.tern.proto.console.GetTopologyResult;
+import io.tern.proto.console.ListResourcesRequest;
+import io.tern.proto.console.ListResourcesResult;
+import io.tern.proto.console.Place;
+import io.tern.proto.console.QueueFigures;
+import io.tern.proto.console.Severity;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.TernException;
+import io.tern.state.Arn;
+import io.tern.state.QueueName;
+import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.TopologyLimits;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** ListResources, and the overview and the topology with the resources of all services. */
+public final class ResourceApi {
+  private final Operation getTopology =
+      Objects.requireNonNull(OperationTable.console().byAction("GetTopology"));
+  private final StatsApi stats;
+  private final StatsPorts ports;
+  private final ResourceList resources;
+  private final OperationHandlers ofTopics;
+
+  /**
+   * @param ofTopics answers GetTopology for topics and queues
+   */
+  public ResourceApi(StatsApi stats, List<ResourceType<?>> types, OperationHandlers ofTopics) {
+    this.stats = stats;
+    this.ports = stats.ports();
+    this.resources = new ResourceList(types, ports, stats.thread());
+    this.ofTopics = ofTopics;
+  }
+
+  public void addTo(OperationHandlers table) {
+    table.and(ofTopics);
+    table.add("GetTopology", GetTopologyRequest.class, this::topology);
+    table.add("GetOverview", GetOverviewRequest.class, this::overview);
+    table.add("ListResources", ListResourcesRequest.class, this::list);
+  }
+
+  private CompletableFuture<ListResourcesResult> list(Caller caller, ListResourcesRequest request) {
+    if (!caller.signed() && ports.authorizer().isClosed()) {
+      throw new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
+    }
+    // It has no action of its own, so rate limits count it like the other views.
+    ports.authorizer().count(getTopology.needs(), caller, request);
+    return stats.look(caller, () -> resources.page(caller, request));
+  }
+
+  private CompletableFuture<GetTopologyResult> topics(Caller caller, GetTopologyRequest request) {
+    return ofTopics.handle(getTopology, caller, request).thenApply(GetTopologyResult.class::cast);
+  }
+
+  private CompletableFuture<GetOverviewResult> overview(Caller caller, GetOverviewRequest request) {
+    if (!request.getWithProblems()) {
+      return stats.view(caller, viewer -> stats.overview(viewer, request.getDay()));
+    }
+    CompletableFuture<GetTopologyResult> topics =
+        ports.authorizer().allows(caller, "sns:ListSubscriptions")
+            ? topics(caller, GetTopologyRequest.getDefaultInstance())
+            : CompletableFuture.completedFuture(GetTopologyResult.getDefaultInstance());
+    return stats.view(
+        caller,
+        viewer -> {
+          CompletableFuture<GetOverviewResult> queues = stats.overview(viewer, request.getDay());
+          return CompletableFuture.allOf(queues, topics)
+              .thenCombineAsync(
+                  resources.connectors(caller),
+                  (_, connectors) -> {
+                    GetOverviewResult.Builder result =
+                        Problems.added(queues.join(), topics.join(), connectors.getResourcesList());
+                    result.getTotalsBuilder().putAllResources(resources.counts(caller));
+                    return result.build();
+                  },
+                  stats.thread());
+        });
+  }
+
+  private CompletableFuture<GetTopologyResult> topology(Caller caller, GetTopologyRequest request) {
+    if (!request.getWithConnectors()) {
+      return topics(caller, request);
+    }
+    String around = request.getAround();
+    boolean isOfTopics = Arn.queue(around).isPresent() || Arn.topic(around).isPresent();
+    int hops = request.getHops() == 0 ? TopologyLimits.USUAL_HOPS : request.getHops();
+    CompletableFuture<GetTopologyResult> topics =
+        topics(caller, isOfTopics ? request : request.toBuilder().clearAround().build());
+    return stats.view(
+        caller,
+        viewer ->
+            topics.thenCombineAsync(
+                resources.connectors(caller),
+                (base, connectors) -> {
+                  ConnectorGraph graph =
+                      new ConnectorGraph(base, connectors, address -> place(viewer, address));
+                  return around.isEmpty()
+                      ? graph.everything()
+                      : graph.around(
+                          isOfTopics ? base.getPlaces(0).getArn() : around, hops, isOfTopics);
+                },
+                stats.thread()));
+  }
+
+  /** The source or target of a connector. */
+  private Place place(CallerView viewer, String address) {
+    Caller caller = viewer.caller();
+    Place.Builder place =
+        Place.newBuilder()
+            .setName(BackgroundWork.shortName(address))
+            .setArn(Arn.begins(address) ? TypeView.canonical(caller, address) : "");
+    boolean isOwn =
+        Arn.split(address).filter(arn -> arn.account().equals(caller.account())).isPresent();
+    Optional<String> noun = resources.noun(address);
+    Optional<QueueName> queue = Arn.queue(address);
+    if (!isOwn || noun.isEmpty()) {
+      place.setKind(Place.Kind.EXTERNAL);
+    } else if (queue.isPresent()) {
+      ports
+          .directory()
+          .mirror()
+          .find(queue.get())
+          .map(viewer::figures)
+          .ifPresentOrElse(
+              figures -> show(figures, place),
+              () ->
+                  place
+                      .setGone(true)
+                      .setSeverity(Severity.BAD)
+                      .setNote("the queue does not exist"));
+    } else if (Arn.topic(address).isPresent()) {
+      place.setKind(Place.Kind.TOPIC);
+    } else {
+      place.setKind(Place.Kind.RESOURCE).setNoun(noun.get());
+    }
+    return place.build();
+  }
+
+  private static void show(QueueFigures queue, Place.Builder place) {
+    if (!queue.getUnknown()) {
+      place
+          .setCount(queue.getVisible())
+          .setSeverity(queue.getSeverity())
+          .setNote(queue.getReasonsCount() == 0 ? "" : queue.getReasons(0).getText());
+    }
+  }
+}
