@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.stats.ResourceApi;
 import io.tern.node.stats.StatsApi;
 import io.tern.proto.access.CheckAccessRequest;
 import io.tern.proto.access.DescribeAccessRequest;
@@ -24,8 +25,12 @@ final class NodeConsole {
     // Messages as they lie in a queue.
     apis.sqs().addBrowsingTo(table, queues, apis.directory(), apis.authorizer());
 
-    // Topics, and what feeds what.
-    table.and(services.sns().consoleOperations(apis.authorizer(), figures::of));
+    // Topics, the resources of all services, and what feeds what.
+    new ResourceApi(
+            figures,
+            services.resourceTypes(),
+            services.sns().consoleOperations(apis.authorizer(), figures::of))
+        .addTo(table);
 
     // What the console's page shows of users, keys and policies.
     table.add(

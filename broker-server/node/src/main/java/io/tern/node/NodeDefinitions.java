@@ -3,6 +3,7 @@ package io.tern.node;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.tern.definitions.Definitions;
+import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.grpc.LocalChannel;
@@ -28,8 +29,7 @@ final class NodeDefinitions {
   /** Longer than the minute for which the name of a deleted queue is blocked. */
   private static final long PATIENCE_SECONDS = 120;
 
-  private static final long FIRST_PAUSE_MILLIS = 5;
-  private static final long LONGEST_PAUSE_MILLIS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(5, 1_000);
 
   /** Errors of a cluster that is still forming, or whose other nodes apply the same file. */
   private static final Set<String> TEMPORARY =
@@ -80,7 +80,8 @@ final class NodeDefinitions {
       return;
     }
     long deadline = clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+    for (int attempt = 1; ; attempt++) {
+      long pause = BACKOFF.millis(attempt);
       try {
         barrier.get().join();
         definitions.apply(node, isClosed);
@@ -90,7 +91,7 @@ final class NodeDefinitions {
         if (!isTemporary(failure) || clock.monotonicNanos() - deadline >= 0) {
           throw new CommandFailure(Exit.FAILED, "--definitions: " + cause, failure);
         }
-        if (pause == LONGEST_PAUSE_MILLIS) {
+        if (pause > BACKOFF.longestMillis() / 2) {
           LOG.info("waiting to apply the definitions reason={}", Printable.cell(cause));
         }
       }

@@ -248,7 +248,7 @@ public final class TernNode {
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
     apis.operations().and(NodeConsole.operations(services, members, readings, apis));
-    readings.start(raft, tenants);
+    readings.start(raft, tenants, services);
     nodeHealth.joined();
     NodeDefinitions definitions = new NodeDefinitions(file, apis, this::caughtUp, clock);
     definitions.applyAtStart();

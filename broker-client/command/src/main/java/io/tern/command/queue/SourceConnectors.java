@@ -5,12 +5,12 @@ import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
-import io.tern.command.rpc.Session;
 import io.tern.command.values.Seconds;
 import io.tern.proto.console.ConnectorStatus;
 import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ResourceSummary;
+import io.tern.support.rpc.Session;
 import java.util.ArrayList;
 import java.util.List;
 

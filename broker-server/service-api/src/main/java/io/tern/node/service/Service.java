@@ -66,6 +66,11 @@ public interface Service extends TimedWork, AutoCloseable {
     return List.of();
   }
 
+  /** The warnings that the overview derives from its metrics. */
+  default List<AlertRule> alerts() {
+    return List.of();
+  }
+
   /** Registers its metrics. Requests are counted and timed for every service anyway. */
   default void registerMetrics(NodeMetrics metrics) {}
 

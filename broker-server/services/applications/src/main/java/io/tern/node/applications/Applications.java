@@ -5,6 +5,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.dynamodb.LeaseTables;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.Service;
 import io.tern.node.streams.RepeatedTask;
 import io.tern.node.streams.Streams;
@@ -28,6 +29,11 @@ public final class Applications implements Service, Tenant {
   @Override
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     return new ApplicationApi(finder, authorizer).handlers();
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return LagMetric.ALERTS;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.node.destinations.Destinations;
 import io.tern.node.kinesis.KinesisService;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
@@ -56,12 +57,21 @@ public final class FirehoseService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(new ResourceType<>(DeliveryStreamName.TYPE, deliveryStreams.directory()::list));
+    return List.of(
+        new ResourceType<>(
+            DeliveryStreamName.TYPE,
+            deliveryStreams.directory()::list,
+            new DeliveryStreamWork(deliveryStreams)));
   }
 
   @Override
   public ResourceResolver resolver() {
     return new DeliveryStreamResolver(deliveryStreams.directory(), hasGateway);
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return FirehoseMeters.ALERTS;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -82,6 +83,11 @@ public final class KinesisService implements Service {
   @Override
   public ResourceResolver resolver() {
     return new StreamResolver(streams.directory(), streams.node().clock());
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return StreamMetric.ALERTS;
   }
 
   @Override

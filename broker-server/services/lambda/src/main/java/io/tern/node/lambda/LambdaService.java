@@ -5,9 +5,11 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.mappings.Mapping;
+import io.tern.node.mappings.MappingMetric;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
@@ -48,12 +50,18 @@ public final class LambdaService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(new ResourceType<>(Mapping.TYPE, mappings.directory()::list));
+    return List.of(
+        new ResourceType<>(Mapping.TYPE, mappings.directory()::list, new MappingWork(mappings)));
   }
 
   @Override
   public ResourceResolver resolver() {
     return new MappingResolver(mappings.directory(), node.connectors());
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return MappingMetric.ALERTS;
   }
 
   @Override

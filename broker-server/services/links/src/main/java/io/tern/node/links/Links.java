@@ -7,6 +7,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -71,7 +72,10 @@ public final class Links implements Service {
   public List<ResourceType<?>> resourceTypes() {
     return List.of(
         new ResourceType<>(REMOTE, caller -> visible(caller, remotes(caller))),
-        new ResourceType<>(LinkDefinition.TYPE, caller -> visible(caller, directory.links())));
+        new ResourceType<>(
+            LinkDefinition.TYPE,
+            caller -> visible(caller, directory.links()),
+            new LinkWork(node, runner)));
   }
 
   private List<Resource.Plain> remotes(Caller caller) {
@@ -93,6 +97,11 @@ public final class Links implements Service {
   @Override
   public List<OperationTable> grpcTables() {
     return List.of(OperationTable.of(LinksGrpc.getServiceDescriptor()));
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return LinkMetric.ALERTS;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
@@ -48,12 +49,19 @@ public final class WebhookService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(new ResourceType<>(WebhookName.TYPE, directory::list));
+    return List.of(
+        new ResourceType<>(
+            WebhookName.TYPE, directory::list, new WebhookWork(node, directory, traffic)));
   }
 
   @Override
   public ResourceResolver resolver() {
     return new WebhookResolver(node.directory());
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return WebhookMetric.ALERTS;
   }
 
   @Override
