@@ -32,6 +32,8 @@ def lead_in_seconds(row, server):
 def run(row, server, queue, duration, lead_in):
     if row.is_idle():
         return idle(server, duration)
+    if server.kind == "tern" and server.recording:
+        server.record(row, queue)
     before = server.counters()
     if server.kind == "rabbitmq":
         line = perf_test(row, server, queue, duration, lead_in)

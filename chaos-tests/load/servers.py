@@ -48,6 +48,8 @@ KINDS = {
     "tern-3": partial(tern, node_count=3),
     "tern-1-relaxed": partial(tern, node_count=1, relaxed=True),
     "tern-3-relaxed": partial(tern, node_count=3, relaxed=True),
+    "tern-1-recording": partial(tern, node_count=1, recording=True),
+    "tern-3-recording": partial(tern, node_count=3, recording=True),
     "tern-1-closed": partial(tern, node_count=1, closed=True),
     "tern-3-closed": partial(tern, node_count=3, closed=True),
     "tern-1-tls": partial(tern, node_count=1, closed=True, tls=True),

@@ -18,9 +18,26 @@ HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node t
 class Tern(Server):
     """A server that can be asked about its partitions, unless it is closed."""
 
-    def __init__(self, admin_urls, **server):
+    def __init__(self, admin_urls, recording, **server):
         super().__init__(**server)
         self.admin_urls = admin_urls
+        self.recording = recording
+
+    def record(self, row, name):
+        """Creates the row's queue or topic before the load generator does, and records it."""
+        if row.is_publish():
+            self.console("RecordTopic", topicArn=self.console("CreateTopic", Name=name)["TopicArn"], seconds=3600)
+            return
+        fifo = {"FifoQueue": "true"} if row.arguments[0].startswith("fifo") else {}
+        queue = self.console("CreateQueue", QueueName=name + (".fifo" if fifo else ""), Attributes=fifo)
+        self.console("RecordQueue", queueUrl=queue["QueueUrl"], seconds=3600)
+
+    def console(self, operation, **members):
+        url = self.admin_urls[0]
+        headers = {"Origin": url, "Content-Type": "application/json"}
+        request = urllib.request.Request(f"{url}/console/api/{operation}", json.dumps(members).encode(), headers)
+        with urllib.request.urlopen(request, timeout=30) as reply:
+            return json.load(reply)
 
     def pages(self, path):
         for url in self.admin_urls:
@@ -79,7 +96,7 @@ def tern_command(checkout, node, cluster, data, relaxed):
     return command + ["--relaxed"] if relaxed else command
 
 
-def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False):
+def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False, recording=False):
     checkout = first_release() if first else ROOT
     if not (checkout / JAR).exists():
         raise ServerFailed(f"{checkout / JAR} is missing. Build it with: make build")
@@ -105,7 +122,7 @@ def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=Fa
     urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
     grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
     return Tern(
-        [f"http://127.0.0.1:{member['admin']}" for member in cluster],
+        [f"http://127.0.0.1:{member['admin']}" for member in cluster], recording,
         name=name, kind="tern", durability=durability + ("; the first release" if first else ""),
         nodes=nodes, urls=urls, grpc=grpc, closing=closing, folders=[data / member["id"] for member in cluster],
     )  # fmt: skip

@@ -11,6 +11,7 @@ const SERVICES = [
   "sqs.Sqs",
   "sns.Sns",
   "kinesis.Kinesis",
+  "trace.Trace",
 ];
 /** The types of these packages begin with its name. */
 const PREFIXED = ["sqs", "sns", "kinesis"];

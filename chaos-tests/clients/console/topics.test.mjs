@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { FILTERS, newHook, newQueue, newShop, newTopic, subscribe } from "./fan-out.mjs";
 import { api, axe, nodes, sns, sqs, test, unique, until } from "./harness.mjs";
 import "./subscriptions.mjs";
+import "./trace.mjs";
 import { attributesOf, choose, confirm, figuresOf, fill, press, see, subscriptionsOf } from "./topic-steps.mjs";
 
 const SCRIPT = "<img src=x onerror=alert(1)>";

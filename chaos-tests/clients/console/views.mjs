@@ -22,6 +22,7 @@ export const SCREENS = [
   ],
   ["topology", "#/topology", "[class^=topo-] a"],
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
+  ["trace", "#/trace/5fea7756-0ea4-451a-a703-a558b933e274", "text=/^Searched/"],
   ["links", "#/links", "text=To create or delete remotes"],
   ["users", "#/access", "text=No users yet"],
   ["check", "#/access/check", "text=Source IP address"],

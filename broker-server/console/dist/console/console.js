@@ -459,6 +459,7 @@ var SHAPES = {
   KinesisListStreamConsumersResult: { Consumers: [[], "KinesisStreamConsumer"] },
   KinesisListTagsForResourceResult: { Tags: [[], "KinesisTag"] },
   KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
+  TraceMessageResult: { topicArn: [""], copies: [[], "TracedCopy"], warnings: [[]], lookedAt: [0], total: [0], nextToken: [""], recorded: [!1] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
@@ -469,7 +470,7 @@ var SHAPES = {
   NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1], certificateExpiryMillis: [0] },
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
-  BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0] },
+  BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], publishedId: [""], topicArn: [""] },
   SkippedMessage: { number: [0], why: [""], tryAgain: [!1] },
   TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1] },
   SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1] },
@@ -486,6 +487,7 @@ var SHAPES = {
   Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
   LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
   KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
+  TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
@@ -502,6 +504,7 @@ var SHAPES = {
   IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""], ca: [""], keysFromKubernetes: [!1] },
   AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
   LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
+  TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
   Replica: { nodeId: [""], healing: [!1] },
   Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
   CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
@@ -3514,7 +3517,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
 }
 
 // src/frame/screen.tsx
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3536,6 +3539,8 @@ function Screen({ path: [place, name, tab], overview }) {
       return a3(Cluster, {});
     case "links":
       return a3(Links2, {});
+    case "trace":
+      return a3(Trace, { id: name });
     case "access":
       return a3(Access2, { tab: name });
     default:
@@ -3705,6 +3710,7 @@ export {
   Count,
   Rate,
   Time,
+  Progress,
   Empty,
   Notice,
   ErrorNotice,

@@ -38,6 +38,7 @@ import {
   d,
   duration,
   fromWire,
+  href,
   hrefWith,
   moment,
   nameOf,
@@ -72,6 +73,16 @@ function FailedDelivery({ queue, message }) {
       " more"
     ] })
   ] }) });
+}
+function FailedFunction({ messageId }) {
+  let { data } = usePoll("TraceMessage", { messageId }, { everyMillis: 0 }), failure = data?.copies[0]?.events.findLast(({ state }) => state === "FAILED");
+  return failure ? a(Notice, { tone: "warn", children: [
+    "Last error: ",
+    a(Text, { children: failure.reason }),
+    " (",
+    a(Time, { millis: failure.millis }),
+    ")"
+  ] }) : null;
 }
 function Subscription({ link: { place, subscriptionArn } }) {
   let request = useMay(place.arn, ["sns:ListSubscriptionsByTopic"])("sns:ListSubscriptionsByTopic") ? { topicArn: place.arn } : void 0, row = usePoll("ListSubscriptionFigures", request).data?.subscriptions.find(
@@ -375,6 +386,7 @@ function Detail({
       skipped.length > 0 && a(Skipped, { messages: skipped, onClose: () => setSkipped([]) }),
       a(Loaded, { poll, children: () => row ? a($, { children: [
         figures?.takesDeadLetters && a(FailedDelivery, { queue: name, message: row.message }),
+        row.message.Attributes.DeadLetterQueueSourceArn && a(FailedFunction, { messageId: row.message.MessageId }),
         a(Body, { body: row.message.Body, fileName: `message-${open}.txt` }, row.message.MessageId),
         a(Attributes, { row }),
         a(Past, { row: listed ?? row, trace: row.message.Attributes.AWSTraceHeader, figures })
@@ -423,6 +435,7 @@ function Past({ row, trace, figures }) {
           a("span", { class: "unit", children: ago(Number(millis)) })
         ] }, label)
       ),
+      a(Fact, { label: "History", children: a("a", { href: href(["trace", MessageId]), children: "Trace" }) }),
       a(Fact, { label: "Size", children: bytes(row.sizeBytes) }),
       Object.entries(names).map(
         ([label, text]) => text && a(Fact, { label, children: a("code", { children: a(Text, { children: text }) }) }, label)

@@ -15,6 +15,7 @@ const Connectors = lazy(async () => (await import("../screens/connectors/connect
 const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
 const Links = lazy(async () => (await import("../screens/links/links.lazy")).Links);
+const Trace = lazy(async () => (await import("../screens/trace/trace.lazy")).Trace);
 const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
 
 export function Screen({ path: [place, name, tab], overview }: { path: string[]; overview: Poll<GetOverviewResult> }) {
@@ -42,6 +43,8 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return <Cluster />;
     case "links":
       return <Links />;
+    case "trace":
+      return <Trace id={name} />;
     case "access":
       return <Access tab={name} />;
     default:

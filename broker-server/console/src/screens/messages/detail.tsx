@@ -6,10 +6,10 @@ import { fromWire } from "../../draft";
 import { ago, bytes, count, moment } from "../../format";
 import { Button, Card, CopyButton, Empty, Fact, Facts, Loaded, Text } from "../../parts";
 import { useLoad } from "../../poll";
-import { queueHref, setParams } from "../../route";
+import { href, queueHref, setParams } from "../../route";
 import { nameOf, queueUrl } from "../../session";
 import { Body } from "./body";
-import { FailedDelivery, SNS_SENDER } from "./failed-delivery";
+import { FailedDelivery, FailedFunction, SNS_SENDER } from "./failed-delivery";
 import { type Row, rowsOf } from "./scan";
 import { SendDialog } from "./send";
 import { State } from "./state";
@@ -104,6 +104,9 @@ export function Detail({
             row ? (
               <>
                 {figures?.takesDeadLetters && <FailedDelivery queue={name} message={row.message} />}
+                {row.message.Attributes.DeadLetterQueueSourceArn && (
+                  <FailedFunction messageId={row.message.MessageId} />
+                )}
                 <Body key={row.message.MessageId} body={row.message.Body} fileName={`message-${open}.txt`} />
                 <Attributes row={row} />
                 <Past row={listed ?? row} trace={row.message.Attributes.AWSTraceHeader} figures={figures} />
@@ -188,6 +191,9 @@ function Past({ row, trace, figures }: { row: Row; trace?: string; figures?: Que
               </Fact>
             ),
         )}
+        <Fact label="History">
+          <a href={href(["trace", MessageId])}>Trace</a>
+        </Fact>
         <Fact label="Size">{bytes(row.sizeBytes)}</Fact>
         {Object.entries(names).map(
           ([label, text]) =>

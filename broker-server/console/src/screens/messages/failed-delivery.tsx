@@ -1,4 +1,4 @@
-// Explains a message that a subscription sent to its dead-letter queue: the topic, the endpoint and its last error.
+// Explains a dead letter: the subscription or the mapping that failed, and its last error.
 import type { SqsMessage } from "../../api";
 import { envelopeOf } from "../../decode";
 import { Fact, Facts, Notice, Text, Time } from "../../parts";
@@ -34,6 +34,18 @@ export function FailedDelivery({ queue, message }: { queue: string; message: Sqs
         ))}
         {failed.length > MOST_SHOWN && <p>and {failed.length - MOST_SHOWN} more</p>}
       </div>
+    </Notice>
+  );
+}
+
+/** The first step of a trace has all recorded errors. */
+export function FailedFunction({ messageId }: { messageId: string }) {
+  const { data } = usePoll("TraceMessage", { messageId }, { everyMillis: 0 });
+  const failure = data?.copies[0]?.events.findLast(({ state }) => state === "FAILED");
+  if (!failure) return null;
+  return (
+    <Notice tone="warn">
+      Last error: <Text>{failure.reason}</Text> (<Time millis={failure.millis} />)
     </Notice>
   );
 }

@@ -30,6 +30,8 @@ run tern-topic-test
 says '"kind" is "tea", not "coffee"'
 run tern-topology
 says billing
+run tern-recording-start tern-recording-list tern-recording-stop tern-trace
+says 'copies found: 0'
 run tern-subscription-delete tern-topic-delete
 run tern-stream-create tern-stream-put tern-stream-update tern-stream-reshard
 says '2 -> 4 -> 8 shards'

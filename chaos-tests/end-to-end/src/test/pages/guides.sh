@@ -26,3 +26,8 @@ tern queue receive undelivered --wait 20s >output
 says 'a lost parcel'
 run fifo-topics-and-replay
 says 'room 7'
+
+page docs/message-trace.md
+run an-example
+says '"amount" is 3, not > 100'
+says 'received by'

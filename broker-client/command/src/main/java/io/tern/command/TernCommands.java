@@ -67,6 +67,10 @@ import io.tern.command.topic.ListTopics;
 import io.tern.command.topic.PublishMessage;
 import io.tern.command.topic.ShowTopology;
 import io.tern.command.topic.TryMessage;
+import io.tern.command.trace.ListRecordings;
+import io.tern.command.trace.StartRecording;
+import io.tern.command.trace.StopRecording;
+import io.tern.command.trace.TraceMessage;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import io.tern.support.Version;
@@ -106,6 +110,8 @@ public final class TernCommands {
     all.add(topic());
     all.add(subscription());
     all.add(Branch.Leaf.of("topology", () -> new ShowTopology(console)));
+    all.add(Branch.Leaf.of("trace", () -> new TraceMessage(console)));
+    all.add(recording());
     all.add(stream());
     all.add(ConnectorCommands.firehose(console));
     all.add(ConnectorCommands.mapping(console));
@@ -200,6 +206,16 @@ public final class TernCommands {
             Branch.Leaf.of("list", () -> new ListSubscriptions(console)),
             Branch.Leaf.of("describe", () -> new DescribeSubscription(console)),
             Branch.Leaf.of("delete", () -> new DeleteSubscription(console))));
+  }
+
+  private Branch recording() {
+    return new Branch.Group(
+        "recording",
+        "Records what happens to messages, for tern trace.",
+        List.of(
+            Branch.Leaf.of("start", () -> new StartRecording(console)),
+            Branch.Leaf.of("list", () -> new ListRecordings(console)),
+            Branch.Leaf.of("stop", () -> new StopRecording(console))));
   }
 
   private Branch stream() {

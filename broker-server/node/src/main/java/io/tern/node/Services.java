@@ -24,6 +24,7 @@ import io.tern.node.partition.Tenant;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.Recorder;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
@@ -33,6 +34,7 @@ import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
+import io.tern.node.trace.MessageTraces;
 import io.tern.node.webhooks.WebhookService;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
@@ -91,6 +93,8 @@ final class Services implements AutoCloseable {
     KinesisService kinesis = new KinesisService(node);
     FirehoseService firehose = new FirehoseService(node, kinesis);
     Links links = new Links(node, () -> sqs().queues());
+    MessageTraces traces = new MessageTraces(node, () -> sns().notifications());
+    Recorder recorder = traces.recorder();
     sns =
         new SnsService(
             node,
@@ -98,9 +102,12 @@ final class Services implements AutoCloseable {
             access.deliveries(),
             firehose.deliveryStreams()::write,
             links::linkSubscribed,
+            recorder,
             parts.signingKey(),
             parts.slowWork());
-    sqs = new SqsService(node, parts.routes(), parts.oldest(), sns.notifications(), parts.stats());
+    sqs =
+        new SqsService(
+            node, parts.routes(), parts.oldest(), sns.notifications(), parts.stats(), recorder);
 
     // The first answers requests that no service claims, and each may use those before it.
     List<Service> services = new ArrayList<>();
@@ -119,6 +126,7 @@ final class Services implements AutoCloseable {
     services.add(new CloudWatchService());
     services.add(new Applications(kinesis.streams()));
     services.add(links);
+    services.add(traces);
     services.forEach(Services::requireListed);
     for (Service.Factory factory : additional) {
       services.add(factory.create(node));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ public final class MessageSearch {
       JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
   private static final Pattern COMPARISON =
       Pattern.compile("(?:\\$\\.?|\\.)?([^\\s=]+)\\s*==?\\s*(.+)");
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
   private static final Pattern STEP = Pattern.compile("[^.\\[\\]]+|\\[\\d+]");
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,6})?");
 
@@ -35,10 +37,12 @@ public final class MessageSearch {
   private final List<String> path;
   private final String value;
   private final boolean quoted;
+  private final boolean isId;
   private final @Nullable BigDecimal number;
 
   public MessageSearch(String asked) {
     text = asked.toLowerCase(Locale.ROOT);
+    isId = ID.matcher(text).matches();
     Matcher comparison = COMPARISON.matcher(asked.strip());
     boolean compares = comparison.matches();
     name = compares ? comparison.group(1) : "";
@@ -47,6 +51,11 @@ public final class MessageSearch {
     quoted = written.length() > 1 && written.startsWith("\"") && written.endsWith("\"");
     value = quoted ? written.substring(1, written.length() - 1) : written;
     number = NUMBER.matcher(written).matches() ? new BigDecimal(written) : null;
+  }
+
+  /** The text in lower case, if it has the form of a message ID. */
+  public Optional<String> id() {
+    return isId ? Optional.of(text) : Optional.empty();
   }
 
   /** Whether the message is one that is looked for; its id and its group count only as a whole. */

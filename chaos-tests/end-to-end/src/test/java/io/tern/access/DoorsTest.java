@@ -13,6 +13,7 @@ import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
 import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
@@ -67,6 +68,8 @@ class DoorsTest {
           AccessGrpc.getServiceDescriptor(),
           "links",
           LinksGrpc.getServiceDescriptor(),
+          "trace",
+          TraceGrpc.getServiceDescriptor(),
           "cluster",
           ClusterGrpc.getServiceDescriptor());
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,6 +112,51 @@ class ControlCallsTest {
     assertThat(node.peek("orders")).hasSize(1);
     node.advance("61m");
     assertThat(node.peek("orders")).isEmpty();
+  }
+
+  @Test
+  void aTraceShowsExpiryWithoutARecordingUntilTheReset() {
+    String id =
+        sqs.sendMessage(to -> to.queueUrl(orders).messageBody("tea").delaySeconds(900)).messageId();
+    assertThat(trace(id)).contains("delayed");
+    node.advance("5d");
+    assertThat(trace(id)).contains("expired").doesNotContain("warning");
+    node.reset();
+    assertThat(trace(id)).contains("copies found: 0");
+  }
+
+  @Test
+  void aTraceShowsTheExpiryOfADeadLetter() {
+    String policy = "{\"maxReceiveCount\":1,\"deadLetterTargetArn\":\"" + ORDERS_ARN + "\"}";
+    String work =
+        sqs.createQueue(
+                to -> to.queueName("work").attributesWithStrings(Map.of("RedrivePolicy", policy)))
+            .queueUrl();
+    String id = sqs.sendMessage(to -> to.queueUrl(work).messageBody("tea")).messageId();
+    sqs.receiveMessage(from -> from.queueUrl(work));
+    node.advance("3d");
+    sqs.receiveMessage(from -> from.queueUrl(work));
+    node.advance("2d");
+    assertThat(trace(id)).contains("dead-lettered", "expired").doesNotContain("deleted");
+  }
+
+  @Test
+  void aTraceOfABodyFilterQuotesNoBody() {
+    String topic = sns.createTopic(given -> given.name("drinks")).topicArn();
+    Supplier<String> publish =
+        () -> sns.publish(to -> to.topicArn(topic).message("{\"kind\":\"oolong\"}")).messageId();
+    assertThat(trace(publish.get())).contains("no confirmed subscription");
+    Map<String, String> filter =
+        Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", "{\"kind\":[\"coffee\"]}");
+    sns.subscribe(to -> to.topicArn(topic).protocol("sqs").endpoint(ORDERS_ARN).attributes(filter));
+    assertThat(trace(publish.get())).contains("filtered-out", "coffee").doesNotContain("oolong");
+  }
+
+  private static String trace(String id) {
+    return Tern.inProcess("127.0.0.1:" + node.ready().get("grpcPort"))
+        .run("trace", id)
+        .done()
+        .out();
   }
 
   @Test

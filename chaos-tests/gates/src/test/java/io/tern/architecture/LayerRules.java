@@ -45,6 +45,7 @@ final class LayerRules {
           "items",
           "cloudwatch",
           "links",
+          "trace",
           "sns",
           "delivery",
           "topics",

@@ -57,7 +57,11 @@ public enum Logic {
       "A connector's definition may say whom it acts as, and have filters beyond SNS's limits."),
   CLUSTER_IDENTITY(
       20, "2026-12-28", "The catalogue may hold the ID of the cluster, which a restore removes."),
-  STREAM_CLOCK(21, "2026-12-28", "Streams store the retention clock, and expire by it alone.");
+  STREAM_CLOCK(21, "2026-12-28", "Streams store the retention clock, and expire by it alone."),
+  MESSAGE_TRACE(
+      22,
+      "2026-12-28",
+      "The catalogue may hold recordings, and a redriven message its earlier IDs.");
 
   private final int level;
   private final String since;

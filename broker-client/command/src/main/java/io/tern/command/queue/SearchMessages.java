@@ -12,6 +12,7 @@ import io.tern.proto.messaging.PeekedMessage;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
+import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -126,7 +127,7 @@ public final class SearchMessages implements Callable<Integer> {
       parts = page.getParts();
       lookedAt += page.getLookedAt();
       for (BrowsedMessage message : page.getMessagesList()) {
-        show(message.getPeeked(), request.getPart(), items);
+        show(message, request.getPart(), items);
       }
       request.setBeyond(page.getNext());
     } while (page.getNext() > 0 && found < max);
@@ -135,12 +136,24 @@ public final class SearchMessages implements Callable<Integer> {
     blocked |= page.getIncomplete();
   }
 
-  private void show(PeekedMessage message, int part, ItemStream items) throws IOException {
+  private void show(BrowsedMessage browsed, int part, ItemStream items) throws IOException {
+    PeekedMessage message = browsed.getPeeked();
+    boolean isPublished = !browsed.getPublishedId().isEmpty();
+    String origin =
+        isPublished
+            ? "  published to "
+                + TopicNames.of(browsed.getTopicArn())
+                + " as "
+                + browsed.getPublishedId()
+            : "";
     ReceivedMessage printed = new ReceivedMessage(message.getMessage());
     String place = (parts > 1 ? "  part " + part : "") + "  number " + message.getNumber();
     items.item(
-        printed.lines(PeekMessages.state(message) + place),
-        PeekMessages.value(message, printed).with("part", part));
+        printed.lines(PeekMessages.state(message) + place + origin),
+        PeekMessages.value(message, printed)
+            .with("part", part)
+            .withIf(isPublished, "publishedId", browsed.getPublishedId())
+            .withIf(isPublished, "topicArn", browsed.getTopicArn()));
     found++;
   }
 }

@@ -17,6 +17,7 @@ import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
+import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -145,6 +146,11 @@ public final class Session implements AutoCloseable {
   /** For figures, and looks at messages and topics. */
   public ConsoleGrpc.ConsoleBlockingStub console() {
     return ConsoleGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For traces and recordings. */
+  public TraceGrpc.TraceBlockingStub trace() {
+    return TraceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   /** For calls that last as long as they need. */

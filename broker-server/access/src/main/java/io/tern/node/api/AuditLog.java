@@ -8,6 +8,8 @@ import io.tern.proto.cluster.BackupStep;
 import io.tern.proto.console.ResetApplicationRequest;
 import io.tern.proto.console.ResetPosition;
 import io.tern.proto.console.TakeOutRequest;
+import io.tern.proto.trace.RecordQueueRequest;
+import io.tern.proto.trace.RecordTopicRequest;
 import io.tern.protocols.ClaimedOperation;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
@@ -90,6 +92,11 @@ public final class AuditLog {
     StringBuilder line = new StringBuilder(role == null ? CALL : CALL_FOR_ROLE);
     Map<String, String> fields = new LinkedHashMap<>(IamAuditFields.of(call, request, response));
     fields.putAll(LinkAuditFields.of(request));
+    if (request instanceof RecordQueueRequest queue) {
+      fields.put("seconds", Integer.toString(queue.getSeconds()));
+    } else if (request instanceof RecordTopicRequest topic) {
+      fields.put("seconds", Integer.toString(topic.getSeconds()));
+    }
     fields.forEach((name, value) -> {
       line.append(' ').append(name).append("={}");
       values.add(value);

@@ -6,6 +6,7 @@ import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleSessionGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.links.LinksGrpc;
+import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.Operation;
@@ -39,17 +40,18 @@ final class ConsoleOperations {
                   ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
                   DescribeAccess CheckAccess ListDeniedRequests
                   GetShardIterator GetRecords ListTagsForStream
-              ListLinks ListRemotes
+              ListLinks ListRemotes TraceMessage ListRecordings
               """,
           ConsoleMode.CHANGE,
               """
-                  CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
-                  SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
-                  SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
-                  SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
-                  ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
-                  IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
-              UpdateLink
+                      CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
+                      SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
+                      SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
+                      SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
+                      ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
+                      IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
+                  UpdateLink
+              RecordQueue RecordTopic
               """);
 
   private static final List<Offered> ALL = all();
@@ -83,6 +85,7 @@ final class ConsoleOperations {
                 OperationTable.of(ClusterGrpc.getServiceDescriptor()),
                 OperationTable.of(AccessGrpc.getServiceDescriptor()),
                 OperationTable.of(LinksGrpc.getServiceDescriptor()),
+                OperationTable.of(TraceGrpc.getServiceDescriptor()),
                 OperationTable.sqs(),
                 OperationTable.sns(),
                 OperationTable.of(KinesisGrpc.getServiceDescriptor()),

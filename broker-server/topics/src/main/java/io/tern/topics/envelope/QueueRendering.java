@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
+import io.tern.proto.content.TopicMessage;
 import io.tern.state.limits.Limits;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -70,12 +71,17 @@ public final class QueueRendering {
 
   /** The id the queue's receivers see; SNS's own id is another one. */
   public static UUID messageId(Notice notice) {
+    return messageId(notice.message(), notice.subscription().number(), notice.replayed());
+  }
+
+  /** The same without a notice. */
+  public static UUID messageId(TopicMessage message, long subscription, boolean replayed) {
     ByteBuffer name =
         ByteBuffer.allocate(3 * Long.BYTES + 1)
-            .putLong(notice.message().getIdHigh())
-            .putLong(notice.message().getIdLow())
-            .putLong(notice.subscription().number());
-    if (notice.replayed()) {
+            .putLong(message.getIdHigh())
+            .putLong(message.getIdLow())
+            .putLong(subscription);
+    if (replayed) {
       name.put((byte) 1);
     }
     return UUID.nameUUIDFromBytes(Arrays.copyOf(name.array(), name.position()));

@@ -60,6 +60,7 @@ final class QueueBatch {
 
   private final Mapping mapping;
   private final EventFilter filter;
+  private final BatchTrace trace;
   private final Reservation memory;
   private final QueueDefinition queue;
   private final QueuePoller.Ports ports;
@@ -88,6 +89,7 @@ final class QueueBatch {
     this.ports = ports;
     this.shared = shared;
     this.filter = filter;
+    this.trace = new BatchTrace(ports.queues().recorder(), mapping, queue);
     this.memory = ports.memory().reservation(mapping.uuid(), mapping.function(), shared.health());
     this.visibilityMillis =
         1_000 * QueueAttributes.number(queue.attributes(), QueueAttributes.VISIBILITY_TIMEOUT);
@@ -145,6 +147,7 @@ final class QueueBatch {
     }
     gone.addAll(filtered);
     waiting.removeIf(gone::contains);
+    trace.filteredOut(filtered.stream().map(Item::message));
     var _ = execute(filtered, Item::delete);
     count(MappingMetric.FILTERED, filtered.size());
   }
@@ -284,6 +287,7 @@ final class QueueBatch {
     List<EventRecord> records = items.stream().map(this::event).toList();
     CallOutcome outcome =
         ports.functions().call(mapping, records, RandomIds.next().toString(), timeoutMillis);
+    trace.called(records, index -> items.get(index).message(), outcome);
     boolean failedEntirely =
         records.stream().allMatch(each -> outcome.failed().contains(each.id()));
     shared.concurrency().learn(outcome, failedEntirely);

@@ -202,6 +202,10 @@ final class QueuePoller {
     // Not interruptible: messages that arrive as it is stopped have to be given back.
     List<HeldMessage> messages = HeldMessage.of(ports.queues(), queue, answer.join());
     poll = CompletableFuture.completedFuture(null);
+    ports
+        .queues()
+        .recorder()
+        .received(queue, answer.join(), () -> "event source mapping " + mapping.uuid());
     batch.add(messages);
     return !messages.isEmpty();
   }

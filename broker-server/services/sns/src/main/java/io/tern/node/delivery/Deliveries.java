@@ -12,6 +12,7 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueLeaderTask;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.Recorder;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.TopicTraffic;
 import io.tern.proto.peer.HomeAnswer;
@@ -74,6 +75,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
       QueueRoutes routes,
       Notifications notifications,
       TopicTraffic traffic,
+      Recorder recorder,
       NodeMetrics metrics,
       Function<CatalogueCommand, CompletableFuture<Reply>> catalogue)
       throws IOException {
@@ -102,6 +104,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
             metrics.deliveries(),
             traffic,
             metrics.tracing(),
+            recorder,
             clock,
             timer,
             work,

@@ -5,6 +5,8 @@ import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.Recorder;
+import io.tern.node.topics.DropLog;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.TopicTraffic;
 import io.tern.node.tracing.RequestTrace;
@@ -36,10 +38,12 @@ public record DeliveryPorts(
     DeliveryMetrics metrics,
     TopicTraffic traffic,
     Tracing tracing,
+    Recorder recorder,
     WallClock clock,
     ScheduledExecutorService timer,
     Executor work,
     DoubleSupplier chance,
+    DropLog drops,
     Permits permits) {
 
   /** How many deliveries the node may have under way, each kind by itself. */
@@ -55,6 +59,7 @@ public record DeliveryPorts(
       DeliveryMetrics metrics,
       TopicTraffic traffic,
       Tracing tracing,
+      Recorder recorder,
       WallClock clock,
       ScheduledExecutorService timer,
       Executor work,
@@ -69,10 +74,12 @@ public record DeliveryPorts(
         metrics,
         traffic,
         tracing,
+        recorder,
         clock,
         timer,
         work,
         chance,
+        new DropLog(notifications, clock),
         new Permits(
             new DeliveryPermits(DeliveryLimits.MAILS_UNDER_WAY),
             new DeliveryPermits(DeliveryLimits.STREAM_RECORDS_UNDER_WAY),

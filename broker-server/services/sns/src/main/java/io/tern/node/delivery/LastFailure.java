@@ -9,7 +9,8 @@ import io.tern.state.limits.TopologyLimits;
 final class LastFailure {
   private DeliveryReading last = DeliveryReading.getDefaultInstance();
 
-  synchronized void ended(Outcome outcome, WallClock clock) {
+  /** Returns the reading as of this attempt. */
+  synchronized DeliveryReading ended(Outcome outcome, WallClock clock) {
     last =
         switch (outcome) {
           case Outcome.Delivered _ ->
@@ -21,6 +22,7 @@ final class LastFailure {
           case Outcome.Forbidden(String reason) ->
               failure("its address is not allowed by --delivery-allow", reason, clock);
         };
+    return last;
   }
 
   synchronized DeliveryReading read() {

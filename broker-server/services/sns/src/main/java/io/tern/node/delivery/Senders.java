@@ -134,7 +134,11 @@ public final class Senders implements Sender, AutoCloseable {
       case RenderedDelivery.PushMessage message ->
           push == null ? missing("gateway for push notifications") : push.send(values(message));
       case RenderedDelivery.StreamRecord line ->
-          streams == null ? missing("destination for delivery streams") : streams.send(line);
+          streams == null
+              ? CompletableFuture.completedFuture(
+                  new Outcome.Refused(
+                      0, "the delivery stream " + line.stream() + " does not exist"))
+              : streams.send(line);
     };
   }
 

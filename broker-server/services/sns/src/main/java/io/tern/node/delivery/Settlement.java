@@ -4,8 +4,12 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.ReceivedNotification;
+import io.tern.node.topics.PublishEvents;
 import io.tern.proto.content.TopicMessage;
 import io.tern.proto.peer.DeliveryReading;
+import io.tern.proto.peer.MessageEvent;
+import io.tern.proto.trace.TraceState;
+import io.tern.state.Arn;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.MoveTarget;
@@ -14,7 +18,9 @@ import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
 import io.tern.topics.envelope.TextOf;
+import io.tern.topics.policy.Protocol;
 import io.tern.topics.policy.Protocol.EndpointClass;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -53,7 +59,12 @@ final class Settlement {
       Outcome outcome,
       DeliveryMetrics.@Nullable OfSubscription meters) {
     Delivery delivery = message.delivery();
-    lastFailure.ended(outcome, ports.clock());
+    DeliveryReading result = lastFailure.ended(outcome, ports.clock());
+    if (result.getFailing()) {
+      record(to, message, TraceState.FAILED, result.getFailure(), result.getDetail());
+    } else if (ports.recorder().records(queue)) {
+      record(to, message, TraceState.DELIVERED, "", "");
+    }
     return switch (outcome) {
       case Outcome.Delivered _ -> {
         if (meters != null) {
@@ -72,11 +83,16 @@ final class Settlement {
             ? queues.submit(
                 new Command.ChangeVisibility(
                     queue, delivery.number(), delivery.receiveCount(), delay.getAsLong()))
-            : giveUp(to, delivery, meters);
+            : giveUp(to, message, result.getFailure(), meters);
       }
       case Outcome.Refused _, Outcome.Forbidden _ -> {
         failed(to, message, outcome, meters, true);
-        yield giveUp(to, delivery, meters);
+        // Other details can quote the endpoint's answer or a recipient, which the log must not.
+        boolean isOwnText =
+            to.protocol() == Protocol.FIREHOSE
+                && outcome instanceof Outcome.Refused refused
+                && refused.status() == 0;
+        yield giveUp(to, message, isOwnText ? result.getDetail() : result.getFailure(), meters);
       }
     };
   }
@@ -98,12 +114,16 @@ final class Settlement {
   }
 
   private CompletableFuture<Reply> giveUp(
-      DeliveryTarget to, Delivery delivery, DeliveryMetrics.@Nullable OfSubscription meters) {
+      DeliveryTarget to,
+      ReceivedNotification message,
+      String reason,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    Delivery delivery = message.delivery();
     oldest.gone(delivery.number());
     QueueName name = to.deadLetter();
     if (name == null) {
       ports.metrics().dropped();
-      ports.traffic().lost(to.topic().topic());
+      lost(to, message, reason);
       return giveUp(delivery, null);
     }
     Optional<MoveTarget> known = ports.routes().find(name);
@@ -118,7 +138,7 @@ final class Settlement {
                 meters.redriven(target.isPresent());
               }
               if (target.isEmpty() && reply instanceof Reply.Done) {
-                ports.traffic().lost(to.topic().topic());
+                lost(to, message, reason);
               }
               return reply;
             }));
@@ -127,6 +147,31 @@ final class Settlement {
   private CompletableFuture<Reply> giveUp(Delivery delivery, @Nullable MoveTarget target) {
     return queues.submit(
         new TopicCommand.GiveUpMessage(queue, delivery.number(), delivery.receiveCount(), target));
+  }
+
+  private void lost(DeliveryTarget to, ReceivedNotification message, String reason) {
+    ports.traffic().lost(to.topic().topic());
+    ports.drops().undelivered(Arn.of(to.topic().name()), to.subscription().subscription(), reason);
+    record(to, message, TraceState.DROPPED, "the subscription has no dead-letter queue", "");
+  }
+
+  private void record(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      TraceState state,
+      String summary,
+      String detail) {
+    MessageEvent event =
+        PublishEvents.about(message.content())
+            .setState(state)
+            .setQueue(queue.number())
+            .setNumber(message.delivery().number())
+            .setSummary(summary)
+            .setDetail(detail)
+            .build();
+    ports
+        .recorder()
+        .record(to.topic().partition(), event.getSerializedSize(), () -> List.of(event));
   }
 
   private void tell(

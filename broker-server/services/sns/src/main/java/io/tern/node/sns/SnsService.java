@@ -14,6 +14,7 @@ import io.tern.node.delivery.DeliveryStreamWriter;
 import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.Recorder;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -92,6 +93,7 @@ public final class SnsService implements Service {
       QueuePermissions permissions,
       DeliveryStreamWriter deliveryStreams,
       RemoteQueues remoteQueues,
+      Recorder recorder,
       @Nullable SigningKey signingKey,
       Executor slowWork)
       throws IOException {
@@ -108,6 +110,7 @@ public final class SnsService implements Service {
             permissions,
             metrics,
             node.metrics().tracing(),
+            recorder,
             node.clock());
     boolean isTest = node.config().testMode();
     this.deliveries =
@@ -122,6 +125,7 @@ public final class SnsService implements Service {
             routes,
             notifications,
             matcher.traffic(),
+            recorder,
             node.metrics(),
             command -> node.router().send(PartitionId.CATALOGUE, command));
     this.signingKeys = new SigningKeys(signingKey, mirror, slowWork, node.clock().real());

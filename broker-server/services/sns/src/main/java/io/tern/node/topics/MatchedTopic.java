@@ -27,7 +27,9 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ final class MatchedTopic {
   private final Map<Long, Filtered> filtered;
   private final TopicFilter filter;
   private volatile @Nullable TargetRoutes routes;
+
+  /** Parsed on demand while the topic is recorded. */
+  private final Map<Filtered, FilterPolicy> parsed = new ConcurrentHashMap<>();
 
   private MatchedTopic(
       TopicName name,
@@ -95,6 +100,17 @@ final class MatchedTopic {
 
   long version() {
     return version;
+  }
+
+  List<TopicSubscriber> subscribers() {
+    return subscribers;
+  }
+
+  /** The policy of a subscriber that has one. */
+  FilterPolicy filterPolicy(TopicSubscriber subscriber) {
+    return parsed.computeIfAbsent(
+        Objects.requireNonNull(filtered.get(subscriber.subscription().number())),
+        MatchedTopic::policy);
   }
 
   /** Those of that protocol, filtered or not. */

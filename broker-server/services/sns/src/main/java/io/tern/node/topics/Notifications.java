@@ -112,7 +112,7 @@ public final class Notifications implements NotificationRendering {
 
   /** The id under which a queue's receivers see the message. */
   public static UUID queueMessageId(TopicMessage message, SubscriptionId subscription) {
-    return QueueRendering.messageId(new Notice(message, 0, subscription, "", false, false, ""));
+    return QueueRendering.messageId(message, subscription.number(), false);
   }
 
   /** Whether the signing key need neither be waited for nor read. */

@@ -5,9 +5,11 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.queues.Deduplications;
+import io.tern.node.queues.Recorder;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
+import io.tern.proto.peer.MessageEvent;
 import io.tern.state.MessageId;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Publish;
@@ -44,10 +46,11 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
   private final TopicMetrics metrics;
   private final TopicTraffic traffic;
   private final Tracing tracing;
+  private final Recorder recorder;
   private final WallClock clock;
   private final Deduplications deduplications;
   private final AtomicLong nextDoubtNanos;
-  private final MissingQueueLog missingQueues;
+  private final DropLog missingQueues;
 
   /** The topics asked for last. */
   private final LinkedHashMap<TopicId, MatchedTopic> topics = new LinkedHashMap<>(16, 0.75f, true);
@@ -59,7 +62,9 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
       QueuePermissions rights,
       TopicMetrics metrics,
       Tracing tracing,
+      Recorder recorder,
       WallClock clock) {
+    this.recorder = recorder;
     this.mirror = mirror;
     this.deduplications = new Deduplications(mirror.keyring());
     this.barrier = barrier;
@@ -67,7 +72,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     this.rights = rights;
     this.metrics = metrics;
     this.traffic = new TopicTraffic(clock);
-    this.missingQueues = new MissingQueueLog(notifications, clock);
+    this.missingQueues = new DropLog(notifications, clock);
     this.tracing = tracing;
     this.clock = clock;
     this.nextDoubtNanos = new AtomicLong(clock.monotonicNanos());
@@ -128,7 +133,22 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
             topic.version(),
             targets),
         missing && mayDoubt(),
-        () -> trace.end("", () -> count(publish.topic(), topic, matching, chosen)));
+        () -> {
+          trace.end("", () -> count(publish.topic(), topic, matching, chosen));
+          if (recorder.records(publish.topic())) {
+            record(
+                publish,
+                () ->
+                    PublishEvents.of(
+                        topic, matching.message, chosen.subscribers(), routes, matching::prospect));
+          }
+        });
+  }
+
+  private void record(Publish publish, Supplier<List<MessageEvent>> events) {
+    mirror
+        .topic(publish.topic())
+        .ifPresent(topic -> recorder.record(topic.partition(), publish.content().size(), events));
   }
 
   private void count(

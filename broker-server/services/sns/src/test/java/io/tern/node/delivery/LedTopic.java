@@ -7,6 +7,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.ReceivedNotification;
+import io.tern.node.queues.Recorder;
 import io.tern.node.queues.StoredNotifications;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.topics.Notifications;
@@ -203,6 +204,7 @@ final class LedTopic implements LedQueues, AutoCloseable {
                 new DeliveryMetrics(meters),
                 new TopicTraffic(WallClock.system()),
                 Tracing.OFF,
+                Recorder.OFF,
                 WallClock.system(),
                 timer,
                 work,

@@ -83,7 +83,7 @@ class SendersTest {
             assertThat(senders.send(each).join())
                 .isInstanceOf(Outcome.Refused.class)
                 .asString()
-                .containsAnyOf("is configured", "not a valid HTTP or HTTPS URL"));
+                .containsAnyOf("is configured", "does not exist", "not a valid HTTP or HTTPS URL"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.tern.node.access.QueuePermissions;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.TopicMetrics;
+import io.tern.node.queues.Recorder;
 import io.tern.node.topics.PublishMatcher.Matched;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.ContentAttribute;
@@ -63,6 +64,7 @@ class TopicMatcherTest {
           QueuePermissions.ALL,
           new TopicMetrics(meters),
           Tracing.OFF,
+          Recorder.OFF,
           WallClock.system());
   private long version;
 
@@ -347,17 +349,11 @@ class TopicMatcherTest {
 
   private void define(long newVersion) {
     version = newVersion;
+    TopicName name = new TopicName("us-east-1", ACCOUNT, "topic");
     apply(
         new TopicDefined(
             new TopicDefinition(
-                TOPIC,
-                new TopicName("us-east-1", ACCOUNT, "topic"),
-                newVersion,
-                1,
-                HOME,
-                new TreeMap<>(),
-                new TreeMap<>(),
-                0)));
+                TOPIC, name, newVersion, 1, HOME, new TreeMap<>(), new TreeMap<>(), 0)));
   }
 
   private void subscribe(

@@ -9,6 +9,7 @@ import io.tern.disk.StoredMessage;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.secrets.EncryptedMessages;
 import io.tern.proto.content.MessageContent;
+import io.tern.proto.content.MessageOrigin;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.protocols.MessageSearch;
@@ -123,7 +124,7 @@ final class Browse {
             ? bodies.plain(queue, row.message()).orElse(null)
             : null;
     readBytes += (stored == null ? row.message() : stored).content().bytes();
-    if (stored == null || !isSought(stored)) {
+    if (stored == null || !isSought(row, stored)) {
       return;
     }
     UnknownFieldSet fields = contents.fieldsOfQueue(stored.plainContent());
@@ -133,10 +134,13 @@ final class Browse {
     StoredMessage shown =
         call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, preview(fields, body));
     foundBytes += shown.content().bytes();
+    MessageOrigin origin = origin(row, shown);
     answer
         .addMessagesBuilder()
         .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
         .setBodyBytes(body.size())
+        .setPublishedId(origin.getPublishedId())
+        .setTopicArn(origin.getTopicArn())
         .setSubscription(subscriptionOf(row.message().content()));
   }
 
@@ -150,9 +154,17 @@ final class Browse {
   }
 
   /** Only a search makes text of a whole body, which takes longer than reading it. */
-  private boolean isSought(StoredMessage stored) {
+  private boolean isSought(PeekedRow row, StoredMessage stored) {
     return call.getContains().isEmpty()
-        || search.finds(contents.ofQueue(stored.plainContent()), stored.group());
+        || search.finds(contents.ofQueue(stored.plainContent()), stored.group())
+        || search.id().filter(id -> Origins.includes(origin(row, stored), id)).isPresent();
+  }
+
+  private MessageOrigin origin(PeekedRow row, StoredMessage plain) {
+    return bodies
+        .notification(row.message().content())
+        .map(whole -> Origins.of(whole.getMessage(), whole.getSubscription()))
+        .orElseGet(() -> contents.ofQueue(plain.plainContent()).getOrigin());
   }
 
   private boolean isInState(PeekedMessages.Message message) {

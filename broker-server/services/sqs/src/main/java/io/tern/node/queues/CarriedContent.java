@@ -5,6 +5,8 @@ import io.tern.disk.StoredMessage;
 import io.tern.node.secrets.EncryptedMessages;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
+import io.tern.proto.content.MessageOrigin;
+import io.tern.proto.content.NotificationContent;
 import io.tern.state.Bytes;
 import io.tern.state.crossing.Crossing.ParkedMessage;
 import java.util.UUID;
@@ -16,9 +18,11 @@ import java.util.UUID;
 final class CarriedContent {
   private final NotificationRendering rendering;
   private final Keyring keyring;
+  private final Recorder recorder;
   private final EncryptedMessages messages;
 
-  CarriedContent(NotificationRendering rendering, Keyring keyring) {
+  CarriedContent(NotificationRendering rendering, Keyring keyring, Recorder recorder) {
+    this.recorder = recorder;
     this.rendering = rendering;
     this.keyring = keyring;
     this.messages = keyring.messages();
@@ -40,7 +44,10 @@ final class CarriedContent {
 
   private Bytes of(ParkedMessage parked, String group, Bytes content) {
     return switch (parked.reason()) {
-      case REDRIVE -> withNewId(content);
+      case REDRIVE -> {
+        MessageContent message = messages.ofQueue(content);
+        yield withNewId(message, message.getOrigin());
+      }
       case DEAD_LETTER -> group.isEmpty() ? messages.again(content) : knownByItsId(content);
       case UNDELIVERED, REDELIVERY, RETURN -> messages.again(content);
     };
@@ -49,18 +56,25 @@ final class CarriedContent {
   /** A redriven notification is a message like any other from then on; a redelivered one is not. */
   private Bytes ofNotification(ParkedMessage parked, Bytes inline) {
     return switch (parked.reason()) {
-      case REDRIVE ->
-          withNewId(rendering.plain(messages.open(StoredNotifications.content(inline))));
+      case REDRIVE -> {
+        NotificationContent whole = messages.open(StoredNotifications.content(inline));
+        yield withNewId(
+            messages.ofQueue(rendering.plain(whole)),
+            Origins.of(whole.getMessage(), whole.getSubscription()));
+      }
       case DEAD_LETTER, UNDELIVERED, REDELIVERY, RETURN ->
           keyring.seals() ? messages.seal(StoredNotifications.content(inline)) : inline;
     };
   }
 
-  private Bytes withNewId(Bytes content) {
+  private Bytes withNewId(MessageContent message, MessageOrigin origin) {
+    MessageContent.Builder next = message.toBuilder();
+    if (recorder.isAvailable()) {
+      next.setOrigin(Origins.redriven(origin, Origins.id(message)));
+    }
     UUID id = UUID.randomUUID();
     return messages.seal(
-        messages.ofQueue(content).toBuilder()
-            .setIdHigh(id.getMostSignificantBits())
+        next.setIdHigh(id.getMostSignificantBits())
             .setIdLow(id.getLeastSignificantBits())
             .clearFirstSentMillis()
             .build());

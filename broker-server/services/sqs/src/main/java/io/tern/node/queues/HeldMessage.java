@@ -2,6 +2,8 @@ package io.tern.node.queues;
 
 import io.tern.disk.PeekedRows;
 import io.tern.node.partition.PartitionRouter;
+import io.tern.proto.peer.MessageEvent;
+import io.tern.proto.trace.TraceState;
 import io.tern.protocols.TernException;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
@@ -64,6 +66,14 @@ public final class HeldMessage {
   /** Empty if it has none. */
   public String group() {
     return message.stored().group();
+  }
+
+  /** An event about this message, for the {@link Recorder}. */
+  public MessageEvent.Builder event(TraceState state) {
+    return MessageEvent.newBuilder()
+        .setState(state)
+        .setQueue(part().number())
+        .setNumber(delivery().number());
   }
 
   public int contentBytes() {

@@ -157,24 +157,29 @@ final class MessageBodies {
   }
 
   private Optional<NotificationContent> whole(QueueId queue, StoredMessage stored) {
+    Optional<NotificationContent> whole = notification(stored.content());
+    if (whole.isEmpty()
+        && stored.content() instanceof StoredContent.Reference(Notification notification)) {
+      LOG.error(
+          "a notification's body is missing queue={} number={} topic={} body={}",
+          queue.number(),
+          stored.number(),
+          notification.topic().number(),
+          notification.body());
+    }
+    return whole;
+  }
+
+  /** Empty for a plain message, and if the body is gone. It may read the disk. */
+  Optional<NotificationContent> notification(StoredContent content) {
     EncryptedMessages messages = ports.keyring().messages();
-    return switch (stored.content()) {
+    return switch (content) {
       case StoredContent.Plain _ -> Optional.empty();
       case StoredContent.Inline inline ->
           Optional.of(messages.open(StoredNotifications.content(inline.content())));
-      case StoredContent.Reference reference -> {
-        Notification notification = reference.notification();
-        Optional<Bytes> body = body(notification);
-        if (body.isEmpty()) {
-          LOG.error(
-              "a notification's body is missing queue={} number={} topic={} body={}",
-              queue.number(),
-              stored.number(),
-              notification.topic().number(),
-              notification.body());
-        }
-        yield body.map(found -> StoredNotifications.content(notification, messages.ofTopic(found)));
-      }
+      case StoredContent.Reference(Notification notification) ->
+          body(notification)
+              .map(found -> StoredNotifications.content(notification, messages.ofTopic(found)));
     };
   }
 

@@ -35,7 +35,8 @@ public record PeekedMessages(List<Message> messages, boolean complete) {
     return new PeekedMessages(all, complete && other.complete);
   }
 
-  static Message of(PeekedRow row, StoredMessage stored, long queueMillis) {
+  /** The state of a row at that time. */
+  public static Message of(PeekedRow row, StoredMessage stored, long queueMillis) {
     MessageHidden hidden = row.delivery();
     long visibleAtMillis = hidden == null ? row.visibleAtMillis() : hidden.visibleAtMillis();
     long hiddenMillis = Math.max(0, visibleAtMillis - queueMillis);

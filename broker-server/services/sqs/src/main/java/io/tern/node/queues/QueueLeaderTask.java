@@ -1,12 +1,14 @@
 package io.tern.node.queues;
 
 import io.tern.disk.PeekedRows;
+import io.tern.disk.StoredContent;
 import io.tern.node.partition.AdmissionControl;
 import io.tern.node.partition.CommandBatcher;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PendingEntry;
 import io.tern.node.raft.RaftFailure;
+import io.tern.proto.content.NotificationContent;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.state.AppliedEntry;
@@ -61,7 +63,7 @@ public final class QueueLeaderTask implements LeaderTask {
         .add(
             new ParkedPayload(
                 (destination, number) -> term.rows().parked(destination, number),
-                new CarriedContent(ports.rendering(), ports.keyring()),
+                new CarriedContent(ports.rendering(), ports.keyring(), ports.recorder()),
                 deadLetters));
   }
 
@@ -191,6 +193,11 @@ public final class QueueLeaderTask implements LeaderTask {
   /** A published message of this partition, if it is still in memory. */
   public Optional<Bytes> recentBody(TopicId topic, long number) {
     return bodies.recentBody(topic, number);
+  }
+
+  /** The notification in a row with its message, if it is one. It may read the disk. */
+  public Optional<NotificationContent> notification(StoredContent content) {
+    return bodies.notification(content);
   }
 
   /** The time that visibility runs on. */

@@ -12,4 +12,5 @@ record QueuePorts(
     NotificationRendering rendering,
     Keyring keyring,
     QueueTraffic traffic,
-    BrowseLane browses) {}
+    BrowseLane browses,
+    Recorder recorder) {}

@@ -30,9 +30,15 @@ public final class QueueRouter {
   private final PartitionRouter router;
   private final RoutedLeaders leaders;
   private final SpreadPolls polls;
+  private final Recorder recorder;
   private final PartRotation turns = new PartRotation();
 
   public QueueRouter(PartitionRouter router, ScheduledExecutorService timer) {
+    this(router, timer, Recorder.OFF);
+  }
+
+  public QueueRouter(PartitionRouter router, ScheduledExecutorService timer, Recorder recorder) {
+    this.recorder = recorder;
     this.router = router;
     this.leaders = new RoutedLeaders(router);
     this.polls = new SpreadPolls(leaders, timer);
@@ -162,6 +168,11 @@ public final class QueueRouter {
   /** Ends held polls early with nothing: the node is about to stop, or to be reset. */
   public void answerPolls() {
     polls.answerAll();
+  }
+
+  /** Where consumers report what they do with messages. */
+  public Recorder recorder() {
+    return recorder;
   }
 
   PartitionRouter partitions() {

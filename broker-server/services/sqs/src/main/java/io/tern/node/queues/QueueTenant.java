@@ -28,7 +28,13 @@ public final class QueueTenant implements Tenant {
       NodeMetrics metrics) {
     this.router = queues.partitions();
     this.ports =
-        new QueuePorts(routes, rendering, mirror.keyring(), new QueueTraffic(), new BrowseLane());
+        new QueuePorts(
+            routes,
+            rendering,
+            mirror.keyring(),
+            new QueueTraffic(),
+            new BrowseLane(),
+            queues.recorder());
     this.readings =
         new QueueReadings(
             mirror,

@@ -123,7 +123,12 @@ final class BrowseApi {
             .setIncomplete(answer.getIncomplete())
             .setParts(queue.parts());
     for (BrowseAnswer.Found found : answer.getMessagesList()) {
-      result.addMessagesBuilder().setPeeked(shown(queue, found)).setSizeBytes(found.getBodyBytes());
+      result
+          .addMessagesBuilder()
+          .setPeeked(shown(queue, found))
+          .setSizeBytes(found.getBodyBytes())
+          .setPublishedId(found.getPublishedId())
+          .setTopicArn(found.getTopicArn());
     }
     return result.build();
   }

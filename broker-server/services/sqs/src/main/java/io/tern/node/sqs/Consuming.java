@@ -178,6 +178,7 @@ public final class Consuming {
   /** What was received as the consumer sees it. */
   public List<Received> render(
       Caller caller, QueueDefinition queue, Options options, ReceivedMessages.Messages messages) {
+    queues.recorder().received(queue, messages, caller.identity());
     return render(queue, options.selection, caller.trace(), messages);
   }
 

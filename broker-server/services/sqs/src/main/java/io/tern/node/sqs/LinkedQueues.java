@@ -78,6 +78,7 @@ public final class LinkedQueues {
    * @throws TernException if it was refused
    */
   public List<HeldMessage> held(QueueDefinition queue, ReceivedMessages found) {
+    queues.recorder().received(queue, found, () -> "a link");
     return HeldMessage.of(queues, queue, found);
   }
 

@@ -131,8 +131,10 @@ public final class MessageApi {
             caller, queue, new ReceiveRequest(queue.queue(), most, visibility, wait, attemptId))
         .thenApply(found ->
             switch (found) {
-              case ReceivedMessages.Messages messages ->
-                  result(queue, messages, selection, caller.trace());
+              case ReceivedMessages.Messages messages -> {
+                queues.recorder().received(queue, messages, caller.identity());
+                yield result(queue, messages, selection, caller.trace());
+              }
               case ReceivedMessages.Refused refused -> throw refusal(refused, attemptId);
             });
   }

@@ -11,6 +11,7 @@ import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.QueueTenant;
+import io.tern.node.queues.Recorder;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -46,9 +47,10 @@ public final class SqsService implements Service {
       QueueRoutes routes,
       OldestMessages oldest,
       NotificationRendering notifications,
-      QueueObserver observer) {
+      QueueObserver observer,
+      Recorder recorder) {
     this.node = node;
-    this.queues = new QueueRouter(node.router(), node.timer());
+    this.queues = new QueueRouter(node.router(), node.timer(), recorder);
     this.tenant =
         new QueueTenant(
             queues, node.mirror(), routes, notifications, oldest, observer, node.metrics());

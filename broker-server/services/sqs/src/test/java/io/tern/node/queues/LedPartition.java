@@ -114,7 +114,8 @@ public final class LedPartition implements AutoCloseable {
                           LedPartition::plain,
                           new Keyring(),
                           traffic,
-                          browses)));
+                          browses,
+                          Recorder.OFF)));
               otherTenant.apply(diskReads).join(next);
               next.begin(machine);
               term = next;

@@ -70,7 +70,7 @@ class OutboxCourierTest {
     relay.add(
         new ParkedPayload(
             (_, number) -> Optional.ofNullable(rows.get(number)),
-            new CarriedContent(LedPartition::plain, new Keyring()),
+            new CarriedContent(LedPartition::plain, new Keyring(), Recorder.OFF),
             new DeadLetterWaits()));
   }
 

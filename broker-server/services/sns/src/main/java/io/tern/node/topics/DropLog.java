@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names the subscriptions that lose notifications because their queue is not in the cluster. {@link
- * TopicMatcher} reports every loss; the log gets a bounded number of lines in each period.
+ * Names the subscriptions that lose notifications. It is told of every loss, and writes a bounded
+ * number of lines in each period.
  */
-final class MissingQueueLog {
-  private static final Logger LOG = LoggerFactory.getLogger(MissingQueueLog.class);
+public final class DropLog {
+  private static final Logger LOG = LoggerFactory.getLogger(DropLog.class);
   private static final long PERIOD_NANOS =
       TimeUnit.MILLISECONDS.toNanos(DeliveryLimits.MISSING_QUEUE_LOG_MILLIS);
 
@@ -24,7 +24,7 @@ final class MissingQueueLog {
   private final Set<SubscriptionId> named = new HashSet<>();
   private long periodBeganNanos;
 
-  MissingQueueLog(Notifications notifications, WallClock clock) {
+  public DropLog(Notifications notifications, WallClock clock) {
     this.notifications = notifications;
     this.clock = clock;
     this.periodBeganNanos = clock.monotonicNanos();
@@ -39,6 +39,16 @@ final class MissingQueueLog {
           notifications.arn(topicArn, subscriber.subscription()),
           queue.account(),
           queue.name());
+    }
+  }
+
+  /** A delivery was given up, and no dead-letter queue takes it. */
+  public void undelivered(String topicArn, SubscriptionId subscription, String reason) {
+    if (isDue(subscription)) {
+      LOG.warn(
+          "notifications are dropped: delivery failed and there is no dead-letter queue subscription={} reason={}",
+          notifications.arn(topicArn, subscription),
+          reason);
     }
   }
 

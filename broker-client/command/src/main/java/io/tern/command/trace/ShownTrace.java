@@ -1,0 +1,115 @@
+package io.tern.command.trace;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
+import io.tern.proto.trace.TraceEvent;
+import io.tern.proto.trace.TraceMessageResult;
+import io.tern.proto.trace.TraceState;
+import io.tern.proto.trace.TracedCopy;
+import io.tern.support.Printable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The result of {@link TraceMessage} as tables and as JSON. */
+final class ShownTrace {
+  private ShownTrace() {}
+
+  static Answer answer(String id, TraceMessageResult result) {
+    List<String> lines = new ArrayList<>();
+    if (!result.getTopicArn().isEmpty()) {
+      lines.addAll(List.of("published to " + Printable.cell(result.getTopicArn()), ""));
+    }
+    for (Table table : List.of(copies(result.getCopiesList()), events(result.getCopiesList()))) {
+      if (!table.isEmpty()) {
+        lines.addAll(table.lines());
+        lines.add("");
+      }
+    }
+    lines.add(
+        "copies found: %d; messages searched: %d"
+            .formatted(result.getCopiesCount(), result.getLookedAt()));
+    if (!result.getRecorded()) {
+      lines.add(
+          "Copies that are gone appear only if they were recorded: see tern recording start.");
+    }
+    result.getWarningsList().forEach(each -> lines.add("warning: " + Printable.cell(each)));
+    return new Answer(
+        lines,
+        Value.fields()
+            .with("id", id)
+            .withIf(!result.getTopicArn().isEmpty(), "topicArn", result.getTopicArn())
+            .with("copies", result.getCopiesList().stream().map(ShownTrace::value).toList())
+            .with("lookedAt", result.getLookedAt())
+            .with("recorded", result.getRecorded())
+            .with("complete", result.getWarningsCount() == 0)
+            .with("warnings", Value.texts(result.getWarningsList())));
+  }
+
+  static Table copies(List<TracedCopy> copies) {
+    return new Table(
+        List.of("WHERE", "STATE", "DETAILS"),
+        copies.stream()
+            .map(each -> List.of(name(each.getLocation()), word(each.getState()), each.getReason()))
+            .toList());
+  }
+
+  /** All copies share the publish, which is listed once. */
+  private static Table events(List<TracedCopy> copies) {
+    Set<String> topics = new HashSet<>();
+    return new Table(
+        List.of("TIME", "WHERE", "EVENT", "DETAILS"),
+        copies.stream()
+            .flatMap(copy -> copy.getEventsList().stream())
+            .sorted(Comparator.comparingLong(TraceEvent::getMillis))
+            .filter(
+                each -> each.getState() != TraceState.PUBLISHED || topics.add(each.getLocation()))
+            .map(each ->
+                List.of(
+                    time(each.getMillis()),
+                    name(each.getLocation()),
+                    word(each.getState()),
+                    each.getReason()))
+            .toList());
+  }
+
+  private static Value value(TracedCopy copy) {
+    Value.Fields fields =
+        Value.fields()
+            .with("location", copy.getLocation())
+            .with("state", word(copy.getState()))
+            .withIf(!copy.getReason().isEmpty(), "reason", copy.getReason())
+            .with("messageId", copy.getMessageId())
+            .withIf(
+                !copy.getSubscriptionArn().isEmpty(), "subscriptionArn", copy.getSubscriptionArn());
+    return (copy.getNumber() == 0
+            ? fields
+            : fields.with("part", copy.getPart()).with("number", copy.getNumber()))
+        .with("events", copy.getEventsList().stream().map(ShownTrace::value).toList());
+  }
+
+  private static Value value(TraceEvent event) {
+    return Value.fields()
+        .with("time", time(event.getMillis()))
+        .with("event", word(event.getState()))
+        .with("location", event.getLocation())
+        .withIf(!event.getReason().isEmpty(), "reason", event.getReason());
+  }
+
+  static String time(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+
+  private static String word(TraceState state) {
+    return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static String name(String location) {
+    return location.replaceFirst("^arn:([^:]*:){4}", "");
+  }
+}

@@ -1,0 +1,128 @@
+import {
+  $,
+  Badge,
+  Button,
+  Card,
+  Empty,
+  Loaded,
+  Notice,
+  Page,
+  Progress,
+  Table,
+  Text,
+  a,
+  asApiError,
+  call,
+  count,
+  moment,
+  nameOf,
+  plural,
+  queueArn,
+  queueHref,
+  s,
+  sentence,
+  topicArn,
+  topicHref,
+  y
+} from "./console.js";
+
+// src/screens/trace/trace.lazy.tsx
+var TONES = {
+  DELETED: "ok",
+  DELIVERED: "ok",
+  WAITING: "info",
+  DELAYED: "info",
+  IN_FLIGHT: "info",
+  DEAD_LETTERED: "warn",
+  FAILED: "warn",
+  DROPPED: "bad",
+  EXPIRED: "bad"
+};
+function Location({ location, part, number }) {
+  let name = nameOf(location);
+  return location === topicArn(name) ? a("a", { href: topicHref(name), children: name }) : location !== queueArn(name) ? a(Text, { children: location }) : a("a", { href: number ? queueHref(name, "messages", { part, message: number }) : queueHref(name), children: name });
+}
+var columns = (label) => [
+  { label: "Where", kind: "wrap", cell: (row) => a(Location, { ...row }) },
+  {
+    label,
+    cell: ({ state }) => a(Badge, { tone: TONES[state], children: state[0] + state.slice(1).toLowerCase().replace("_", " ") })
+  },
+  { label: "Details", kind: "wrap", cell: ({ reason }) => reason && a(Text, { children: sentence(reason) }) }
+];
+function useTrace(messageId) {
+  let [state, setState] = s({}), [round, setRound] = s(0);
+  return y(() => {
+    let stopper = new AbortController(), data;
+    async function search() {
+      setState({});
+      do
+        data = await call("TraceMessage", { messageId, nextToken: data?.nextToken }, stopper.signal), setState({ data });
+      while (data.nextToken);
+    }
+    return search().catch((thrown) => stopper.signal.aborted || setState({ data, error: asApiError(thrown) })), () => stopper.abort();
+  }, [messageId, round]), { ...state, loading: !state.data, refresh: () => setRound(round + 1) };
+}
+function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicArn: topicArn2 }) {
+  let all = copies.flatMap((copy) => copy.events).sort((a2, b) => a2.millis - b.millis), publish = all.find(({ state }) => state === "PUBLISHED"), events = all.filter((event) => event === publish || event.state !== "PUBLISHED"), progress = nextToken ? a($, { children: [
+    a(Progress, { label: "Search", value: lookedAt, max: total }),
+    " Searching: ",
+    count(lookedAt),
+    " of ",
+    count(total)
+  ] }) : `Searched ${plural(lookedAt, "message")}.`;
+  return a("div", { class: "stack", children: [
+    warnings.map((warning) => a(Notice, { tone: "warn", children: warning }, warning)),
+    a(
+      Card,
+      {
+        flush: !0,
+        title: "Copies",
+        about: topicArn2 && a($, { children: [
+          "Published to ",
+          a(Location, { location: topicArn2 })
+        ] }),
+        footer: progress,
+        children: a(
+          Table,
+          {
+            label: "Copies",
+            columns: [...columns("State")],
+            rows: copies,
+            rowKey: (copy) => copies.indexOf(copy),
+            empty: a(Empty, { icon: "search", title: nextToken ? "No copy found yet" : "No copy found" })
+          }
+        )
+      }
+    ),
+    events.length > 0 && a(Card, { flush: !0, title: "Events", children: a(
+      Table,
+      {
+        label: "Events",
+        rows: events,
+        rowKey: (event) => events.indexOf(event),
+        columns: [{ label: "Time", hide: "narrow", cell: ({ millis }) => moment(millis) }, ...columns("Event")]
+      }
+    ) }),
+    !recorded && a("p", { class: "hint", children: [
+      "Copies that are gone appear only if they were recorded. To record, use ",
+      a("code", { children: "tern recording start" }),
+      "."
+    ] })
+  ] });
+}
+function Trace({ id = "" }) {
+  let poll = useTrace(id);
+  return a(
+    Page,
+    {
+      title: "Message trace",
+      about: a(Text, { children: id }),
+      actions: a(Button, { icon: "refresh", onClick: poll.refresh, children: "Search again" }),
+      children: a(Loaded, { poll, children: (result) => a(Found, { ...result }) })
+    }
+  );
+}
+export {
+  Trace
+};

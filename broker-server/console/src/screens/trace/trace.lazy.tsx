@@ -1,0 +1,142 @@
+// Where each copy of a message is, and what was recorded of it. Every answer has all that was found so far.
+import { useEffect, useState } from "preact/hooks";
+import {
+  type ApiError,
+  asApiError,
+  call,
+  type TracedCopy,
+  type TraceEvent,
+  type TraceMessageResult,
+  type TraceState,
+} from "../../api";
+import { count, moment, plural, sentence } from "../../format";
+import { Badge, Button, Card, Empty, Loaded, Notice, Page, Progress, Table, Text, type Tone } from "../../parts";
+import { queueHref, topicHref } from "../../route";
+import { nameOf, queueArn, topicArn } from "../../session";
+
+const TONES: Partial<Record<TraceState, Tone>> = {
+  DELETED: "ok",
+  DELIVERED: "ok",
+  WAITING: "info",
+  DELAYED: "info",
+  IN_FLIGHT: "info",
+  DEAD_LETTERED: "warn",
+  FAILED: "warn",
+  DROPPED: "bad",
+  EXPIRED: "bad",
+};
+
+type Row = Pick<TracedCopy, "location" | "state" | "reason">;
+
+function Location({ location, part, number }: { location: string; part?: number; number?: number }) {
+  const name = nameOf(location);
+  if (location === topicArn(name)) return <a href={topicHref(name)}>{name}</a>;
+  if (location !== queueArn(name)) return <Text>{location}</Text>;
+  return <a href={number ? queueHref(name, "messages", { part, message: number }) : queueHref(name)}>{name}</a>;
+}
+
+const columns = (label: string) =>
+  [
+    { label: "Where", kind: "wrap", cell: (row: Row) => <Location {...row} /> },
+    {
+      label,
+      cell: ({ state }: Row) => (
+        <Badge tone={TONES[state]}>{state[0] + state.slice(1).toLowerCase().replace("_", " ")}</Badge>
+      ),
+    },
+    { label: "Details", kind: "wrap", cell: ({ reason }: Row) => reason && <Text>{sentence(reason)}</Text> },
+  ] as const;
+
+function useTrace(messageId: string) {
+  const [state, setState] = useState<{ data?: TraceMessageResult; error?: ApiError }>({});
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    const stopper = new AbortController();
+    let data: TraceMessageResult | undefined;
+    async function search() {
+      setState({});
+      do {
+        data = await call("TraceMessage", { messageId, nextToken: data?.nextToken }, stopper.signal);
+        setState({ data });
+      } while (data.nextToken);
+    }
+    search().catch((thrown) => stopper.signal.aborted || setState({ data, error: asApiError(thrown) }));
+    return () => stopper.abort();
+  }, [messageId, round]);
+  return { ...state, loading: !state.data, refresh: () => setRound(round + 1) };
+}
+
+function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicArn }: TraceMessageResult) {
+  const all = copies.flatMap((copy) => copy.events).sort((a, b) => a.millis - b.millis);
+  // All copies share the publish.
+  const publish = all.find(({ state }) => state === "PUBLISHED");
+  const events = all.filter((event) => event === publish || event.state !== "PUBLISHED");
+  const progress = nextToken ? (
+    <>
+      <Progress label="Search" value={lookedAt} max={total} /> Searching: {count(lookedAt)} of {count(total)}
+    </>
+  ) : (
+    `Searched ${plural(lookedAt, "message")}.`
+  );
+  return (
+    <div class="stack">
+      {warnings.map((warning) => (
+        <Notice key={warning} tone="warn">
+          {warning}
+        </Notice>
+      ))}
+      <Card
+        flush
+        title="Copies"
+        about={
+          topicArn && (
+            <>
+              Published to <Location location={topicArn} />
+            </>
+          )
+        }
+        footer={progress}
+      >
+        <Table<TracedCopy, number>
+          label="Copies"
+          columns={[...columns("State")]}
+          rows={copies}
+          rowKey={(copy) => copies.indexOf(copy)}
+          empty={<Empty icon="search" title={nextToken ? "No copy found yet" : "No copy found"} />}
+        />
+      </Card>
+      {events.length > 0 && (
+        <Card flush title="Events">
+          <Table<TraceEvent, number>
+            label="Events"
+            rows={events}
+            rowKey={(event) => events.indexOf(event)}
+            columns={[{ label: "Time", hide: "narrow", cell: ({ millis }) => moment(millis) }, ...columns("Event")]}
+          />
+        </Card>
+      )}
+      {!recorded && (
+        <p class="hint">
+          Copies that are gone appear only if they were recorded. To record, use <code>tern recording start</code>.
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function Trace({ id = "" }: { id?: string }) {
+  const poll = useTrace(id);
+  return (
+    <Page
+      title="Message trace"
+      about={<Text>{id}</Text>}
+      actions={
+        <Button icon="refresh" onClick={poll.refresh}>
+          Search again
+        </Button>
+      }
+    >
+      <Loaded poll={poll}>{(result) => <Found {...result} />}</Loaded>
+    </Page>
+  );
+}
