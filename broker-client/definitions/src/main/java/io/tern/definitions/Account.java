@@ -1,5 +1,8 @@
 package io.tern.definitions;
 
+import io.tern.proto.messaging.GetAccountRequest;
+import io.tern.proto.messaging.GetAccountResult;
+import io.tern.support.rpc.Session;
 import java.util.Optional;
 
 /** The account and region that resources are created in. Templates build names and ARNs of them. */
@@ -12,6 +15,12 @@ public record Account(String id, String region) {
     return parts.length == ARN_PARTS && parts[0].equals("arn")
         ? Optional.of(new Account(parts[4], parts[3]))
         : Optional.empty();
+  }
+
+  /** Those of the caller. */
+  public static Account of(Session session) {
+    GetAccountResult own = session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
+    return new Account(own.getAccount(), own.getRegion());
   }
 
   String arn(String service, String resource) {

@@ -4,9 +4,15 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.wire.WireProto;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Reads a part of a definitions file that is written as the JSON of an API's request. */
+/**
+ * Reads and writes a part of a definitions file that is written as the JSON of an API's request.
+ */
 final class ApiMembers {
   private ApiMembers() {}
 
@@ -26,15 +32,23 @@ final class ApiMembers {
       Element value = given.get(field.getJsonName());
       if (value.isPresent()) {
         set(shape, field, value);
-      } else if (field.getJsonName().equals("RoleARN")
-          && field.getOptions().getExtension(WireProto.constraint).getRequired()) {
+      } else if (isRequiredRole(field)) {
         shape.setField(field, DeliveryStreamSetup.ANY_ROLE);
       }
     }
     return shape.build();
   }
 
-  static void set(Message.Builder shape, FieldDescriptor field, Element value) {
+  /** Sets the members with these names, as far as the element has them. */
+  static void setAll(Message.Builder shape, Element given, List<String> names) {
+    for (FieldDescriptor field : shape.getDescriptorForType().getFields()) {
+      if (names.contains(field.getJsonName()) && given.has(field.getJsonName())) {
+        set(shape, field, given.get(field.getJsonName()));
+      }
+    }
+  }
+
+  private static void set(Message.Builder shape, FieldDescriptor field, Element value) {
     if (field.isMapField()) {
       List<FieldDescriptor> parts = field.getMessageType().getFields();
       value
@@ -57,9 +71,59 @@ final class ApiMembers {
   private static Object single(Message.Builder shape, FieldDescriptor field, Element value) {
     return switch (field.getJavaType()) {
       case MESSAGE -> read(value, shape.newBuilderForField(field));
-      case INT -> value.number();
+      case INT -> Integer.valueOf((int) number(value, Integer.MAX_VALUE));
+      case LONG -> Long.valueOf(number(value, Long.MAX_VALUE));
       case BOOLEAN -> value.isTrue();
       default -> value.text();
+    };
+  }
+
+  /** The APIs write -1 for no limit. */
+  private static long number(Element value, long most) {
+    String digits = value.text().strip();
+    if (!digits.matches("-1|\\d{1,19}")
+        || new BigInteger(digits).compareTo(BigInteger.valueOf(most)) > 0) {
+      throw value.mistake(value.name() + " must be a whole number, not \"" + digits + "\"");
+    }
+    return Long.parseLong(digits);
+  }
+
+  private static boolean isRequiredRole(FieldDescriptor field) {
+    return field.getJsonName().equals("RoleARN")
+        && field.getOptions().getExtension(WireProto.constraint).getRequired();
+  }
+
+  /** The reverse of {@link #read}. */
+  static Map<String, Object> write(Message message) {
+    Map<String, Object> members = new LinkedHashMap<>();
+    message
+        .getAllFields()
+        .forEach((field, value) -> {
+          if (field.isMapField()) {
+            members.put(field.getJsonName(), entries((List<?>) value));
+          } else if (!isRequiredRole(field) || !value.equals(DeliveryStreamSetup.ANY_ROLE)) {
+            members.put(field.getJsonName(), plain(value));
+          }
+        });
+    return members;
+  }
+
+  /** Messages whose two fields are a key and a value, such as tags, sorted by key. */
+  static Map<String, Object> entries(List<?> pairs) {
+    Map<String, Object> entries = new TreeMap<>();
+    for (Object each : pairs) {
+      Message pair = (Message) each;
+      List<FieldDescriptor> parts = pair.getDescriptorForType().getFields();
+      entries.put(pair.getField(parts.getFirst()).toString(), pair.getField(parts.getLast()));
+    }
+    return entries;
+  }
+
+  private static Object plain(Object value) {
+    return switch (value) {
+      case Message message -> write(message);
+      case List<?> list -> list.stream().map(ApiMembers::plain).toList();
+      default -> value;
     };
   }
 }

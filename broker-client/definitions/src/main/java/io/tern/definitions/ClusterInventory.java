@@ -1,6 +1,5 @@
 package io.tern.definitions;
 
-import io.grpc.StatusRuntimeException;
 import io.tern.proto.sns.GetSubscriptionAttributesRequest;
 import io.tern.proto.sns.GetTopicAttributesRequest;
 import io.tern.proto.sns.ListTagsForResourceRequest;
@@ -14,13 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The queues and topics of the cluster that the command is connected to. */
-public final class ClusterInventory implements Inventory {
+final class ClusterInventory implements Inventory {
   private final Session session;
 
-  public ClusterInventory(Session session) {
+  ClusterInventory(Session session) {
     this.session = session;
   }
 
@@ -37,14 +35,14 @@ public final class ClusterInventory implements Inventory {
   @Override
   public Optional<Resource> queue(String url) {
     ListQueueTagsRequest tags = ListQueueTagsRequest.newBuilder().setQueueUrl(url).build();
-    return unlessDeleted(() ->
+    return Failures.unlessMissing(() ->
         new Resource(
             QueueNames.attributes(session, url), session.sqs().listQueueTags(tags).getTagsMap()));
   }
 
   @Override
   public Optional<Topic> topic(String arn) {
-    return unlessDeleted(() -> {
+    return Failures.unlessMissing(() -> {
       Map<String, String> attributes =
           session
               .sns()
@@ -73,17 +71,7 @@ public final class ClusterInventory implements Inventory {
   public Optional<Map<String, String>> subscription(String arn) {
     GetSubscriptionAttributesRequest request =
         GetSubscriptionAttributesRequest.newBuilder().setSubscriptionArn(arn).build();
-    return unlessDeleted(() -> session.sns().getSubscriptionAttributes(request).getAttributesMap());
-  }
-
-  private static <T> Optional<T> unlessDeleted(Supplier<T> calls) {
-    try {
-      return Optional.of(calls.get());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return Failures.unlessMissing(
+        () -> session.sns().getSubscriptionAttributes(request).getAttributesMap());
   }
 }

@@ -57,6 +57,20 @@ final class Concurrently {
     return begun;
   }
 
+  /** The same, but it throws the first failure. */
+  <S, R> List<R> results(List<S> subjects, Function<S, R> work) {
+    List<R> results = new ArrayList<>();
+    for (Future<R> each : run(subjects, work)) {
+      if (each.state() == Future.State.FAILED) {
+        throw each.exceptionNow() instanceof RuntimeException failure
+            ? failure
+            : new IllegalStateException(each.exceptionNow());
+      }
+      results.add(each.resultNow());
+    }
+    return results;
+  }
+
   private synchronized void advance() {
     progress.show(verb, ++done, total);
   }

@@ -150,7 +150,12 @@ public final class ConfigurationFile {
     PlanChecks.check(plan);
     Optional<Account> origin = TernFile.origin(document);
     return account ->
-        origin.map(from -> new Relocation(from, account.get()).apply(plan)).orElse(plan);
+        origin
+            .filter(from -> !from.equals(account.get()))
+            .map(from -> new Relocation(from, account.get()))
+            .map(
+                move -> TernFile.read(move.apply(document), folder).withNotes(List.of(move.note())))
+            .orElse(plan);
   }
 
   private static Optional<Source> complete(Plan plan) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +124,15 @@ record Element(String name, String place, Content content) {
     };
   }
 
+  @Nullable Boolean truthIfPresent() {
+    return isPresent() ? Boolean.valueOf(isTrue()) : null;
+  }
+
+  /** A list of single values. */
+  List<String> itemTexts() {
+    return items().stream().map(Element::text).toList();
+  }
+
   List<Element> items() {
     return switch (content) {
       case Absent _ -> List.of();
@@ -186,6 +196,10 @@ record Element(String name, String place, Content content) {
             throw value.mistake(owner + " has the unknown key \"" + key + "\"");
           }
         });
+  }
+
+  void allowOnly(String owner, List<String> keys, String... others) {
+    allowOnly(owner, Stream.concat(keys.stream(), Stream.of(others)).toArray(String[]::new));
   }
 
   static Optional<String> spelling(String word, Collection<String> known) {

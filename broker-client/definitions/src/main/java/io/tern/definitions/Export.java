@@ -16,8 +16,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Future;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the queues and topics of an {@link Inventory} whose names have a prefix, and the queues
@@ -32,26 +34,35 @@ public final class Export {
   /** The attributes of subscriptions, by ARN. */
   private final Map<String, Map<String, String>> subscriptions = new HashMap<>();
 
-  private Export(Inventory inventory, Progress progress) {
+  private boolean hasSns;
+
+  Export(Inventory inventory, Concurrently reading) {
     this.inventory = inventory;
-    this.reading = new Concurrently(ImportLimits.CONCURRENT_READS, progress, "read");
+    this.reading = reading;
   }
 
   public static ExportedFile read(Inventory inventory, String prefix, Progress progress) {
     try {
-      return new Export(inventory, progress).read(prefix);
+      Export export =
+          new Export(inventory, new Concurrently(ImportLimits.CONCURRENT_READS, progress, "read"));
+      export.collect((_, name) -> name.startsWith(prefix));
+      return export.file(null, Map.of());
     } finally {
       progress.end();
     }
   }
 
-  private ExportedFile read(String prefix) {
+  /**
+   * @param isWanted is given "queue" or "topic", and a name
+   */
+  void collect(BiPredicate<String, String> isWanted) {
     Map<String, String> queueUrls = byName(inventory.queueUrls());
     Optional<List<String>> listed = inventory.topicArns();
+    hasSns = listed.isPresent();
     Map<String, String> topicArns = byName(listed.orElse(List.of()));
-    topicArns.keySet().removeIf(name -> !name.startsWith(prefix));
+    topicArns.keySet().removeIf(name -> !isWanted.test("topic", name));
     Set<String> wanted = new TreeSet<>(queueUrls.keySet());
-    wanted.removeIf(name -> !name.startsWith(prefix));
+    wanted.removeIf(name -> !isWanted.test("queue", name));
     reading.expect(topicArns.size() + wanted.size());
     topics.putAll(
         each(topicArns.keySet(), name -> inventory.topic(topicArns.getOrDefault(name, ""))));
@@ -72,9 +83,18 @@ public final class Export {
       wanted.clear();
       referred = deadLetterArns(read.values().stream().map(Resource::attributes).toList());
     } while (!referred.isEmpty());
+  }
 
-    ExportedFile file = new ExportedFile(queues, topics, subscriptions);
-    if (listed.isEmpty()) {
+  List<String> titles() {
+    return Stream.concat(
+            queues.keySet().stream().map(name -> ExportedEntry.title("queue", name)),
+            topics.keySet().stream().map(name -> ExportedEntry.title("topic", name)))
+        .toList();
+  }
+
+  ExportedFile file(@Nullable Account account, Map<String, Object> others) {
+    ExportedFile file = new ExportedFile(queues, topics, subscriptions, account, others);
+    if (!hasSns) {
       file.note("the source does not offer SNS, so there are no topics");
     }
     return file;
@@ -125,17 +145,11 @@ public final class Export {
   /** What was deleted meanwhile has no entry. */
   private <T> Map<String, T> each(Collection<String> keys, Function<String, Optional<T>> read) {
     List<String> ordered = List.copyOf(keys);
-    List<Future<Optional<T>>> results = reading.run(ordered, read);
+    List<Optional<T>> results = reading.results(ordered, read);
     Map<String, T> found = new HashMap<>();
     for (int i = 0; i < results.size(); i++) {
       String key = ordered.get(i);
-      Future<Optional<T>> result = results.get(i);
-      if (result.state() == Future.State.FAILED) {
-        throw result.exceptionNow() instanceof RuntimeException failure
-            ? failure
-            : new IllegalStateException(result.exceptionNow());
-      }
-      result.resultNow().ifPresent(value -> found.put(key, value));
+      results.get(i).ifPresent(value -> found.put(key, value));
     }
     return found;
   }

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -64,6 +65,7 @@ public final class ExportedFile {
   private final SortedMap<String, Resource> queues;
   private final Map<String, Map<String, String>> subscriptions;
   private final Optional<Account> origin;
+  private final Map<String, Object> others;
   private final Map<String, Object> document = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
@@ -72,11 +74,16 @@ public final class ExportedFile {
 
   /**
    * @param subscriptions their attributes, by ARN
+   * @param own the source's account; null to take it from the ARN of a queue or topic
+   * @param others the keys that follow the topics
    */
   ExportedFile(
       SortedMap<String, Resource> queues,
       SortedMap<String, Inventory.Topic> topics,
-      Map<String, Map<String, String>> subscriptions) {
+      Map<String, Map<String, String>> subscriptions,
+      @Nullable Account own,
+      Map<String, Object> others) {
+    this.others = others;
     this.queues = queues;
     this.subscriptions = subscriptions;
     this.origin =
@@ -85,7 +92,8 @@ public final class ExportedFile {
             .map(Resource::attributes)
             .flatMap(each -> Stream.ofNullable(each.getOrDefault("QueueArn", each.get("TopicArn"))))
             .flatMap(arn -> Account.of(arn).stream())
-            .findFirst();
+            .findFirst()
+            .or(() -> Optional.ofNullable(own));
     document.put("format", TernFile.FORMAT);
     origin.ifPresent(account ->
         document.put(
@@ -97,9 +105,10 @@ public final class ExportedFile {
     Map<String, Object> shownTopics = new TreeMap<>();
     topics.forEach((name, topic) -> shownTopics.put(name, topic(name, topic)));
     document.put("topics", shownTopics);
+    document.putAll(others);
   }
 
-  /** Maps, lists and strings. */
+  /** Maps, lists and single values. */
   public Map<String, Object> document() {
     return document;
   }
@@ -142,7 +151,7 @@ public final class ExportedFile {
         && !subscription.owner().equals(ofTopic.get().id())) {
       return Optional.of("it belongs to account " + subscription.owner());
     }
-    if (subscription.endpoint().contains(":****@")) {
+    if (subscription.endpoint().contains(Secrets.MASK)) {
       return Optional.of("the source does not reveal its password");
     }
     return subscription.protocol().equals("application")
@@ -247,6 +256,11 @@ public final class ExportedFile {
     Map<String, Object> shown = new LinkedHashMap<>();
     if (isLocalQueue) {
       shown.put("queue", QueueNames.of(endpoint));
+    } else if (subscription.protocol().equals("firehose")
+        && !isElsewhere(endpoint)
+        && others.get("deliveryStreams") instanceof Map<?, ?> copied
+        && copied.containsKey(QueueNames.of(endpoint))) {
+      shown.put("deliveryStream", QueueNames.of(endpoint));
     } else {
       shown.put("protocol", subscription.protocol());
       shown.put("endpoint", endpoint);

@@ -1,5 +1,9 @@
 package io.tern.definitions;
 
+import java.util.stream.Stream;
+import java.util.function.BiConsumer;
+import io.tern.definitions.setup.Named;
+import io.tern.definitions.setup.Setup;
 import io.grpc.StatusRuntimeException;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.MappingSetup;
@@ -11,6 +15,7 @@ import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.support.CommandFailure;
+import io.tern.support.Printable;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.RpcLimits;
@@ -38,7 +43,7 @@ import java.util.function.Supplier;
 public final class Importing {
   /** The order of the results. */
   private static final List<String> KINDS =
-      List.of("queue", "topic", "subscription", "stream", "delivery stream", "mapping", "webhook");
+      Stream.concat(Stream.of("queue", "topic", "subscription", "stream"), Stream.of(Setup.Kind.values()).map(Setup.Kind::words)).toList();
 
   /** What became of one thing of the plan. */
   public enum Outcome {
@@ -54,7 +59,7 @@ public final class Importing {
   }
 
   /** One resource, and what became of it. */
-  public record Step(String kind, String name, Outcome outcome) {}
+public record Step(String kind, String name, Outcome outcome) {}
 
   /** The calls for one resource. */
   private record Task(String title, Supplier<Step> calls) {}
@@ -103,19 +108,13 @@ public final class Importing {
         plan.streams().forEach(each -> tasks.add(new Task(Plan.title(each), () -> stream(each))));
       }
       if (stage == subscribing) {
-        runTogether(
-            plan.deliveryStreams().stream()
-                .map(each -> new Task(each.title(), () -> deliveryStream(each)))
-                .toList());
+        Stream.of(Setup.Kind.values()).filter(Setup.Kind::precedesSubscriptions).forEach(this::setUp);
         plan.subscriptions()
             .forEach(each -> tasks.add(new Task(each.title(), () -> subscription(each))));
       }
       runTogether(tasks);
     }
-    runTogether(
-        plan.mappings().stream().map(each -> new Task(each.title(), () -> mapping(each))).toList());
-    runTogether(
-        plan.webhooks().stream().map(each -> new Task(each.title(), () -> webhook(each))).toList());
+    Stream.of(Setup.Kind.values()).filter(kind -> !kind.precedesSubscriptions()).forEach(this::setUp);
     steps.sort(Comparator.comparingInt(step -> KINDS.indexOf(step.kind())));
     return steps;
   }
@@ -130,22 +129,16 @@ public final class Importing {
         throw nowhere(Plan.Queue.redriveTitle(queue.name()), "dead-letter queue", target);
       }
     }
-    record User(String title, String queue, String topic) {}
-    List<User> users = new ArrayList<>();
-    plan.subscriptions().forEach(it -> users.add(new User(it.title(), it.queue(), it.topic())));
-    plan.webhooks().forEach(it -> users.add(new User(it.title(), it.queue(), it.topic())));
-    for (User each : users) {
-      if (!each.queue().isEmpty()
-          && queues.add(each.queue())
-          && findQueue(each.queue()).isEmpty()) {
-        throw nowhere(each.title(), "queue", each.queue());
-      }
-      if (!each.topic().isEmpty()
-          && topics.add(each.topic())
-          && findTopic(each.topic()).isEmpty()) {
-        throw nowhere(each.title(), "topic", each.topic());
-      }
-    }
+    BiConsumer<String, Named> require = (user, needed) -> {
+String name = needed.name();
+boolean isNowhere = needed.kind() == Named.Kind.QUEUE ? queues.add(name) && findQueue(name).isEmpty() : topics.add(name) && findTopic(name).isEmpty();
+if (isNowhere) { throw nowhere(user, needed.kind().word(), name); }
+};
+for (Plan.Subscription each : plan.subscriptions()) {
+if (!each.queue().isEmpty()) { require.accept(each.title(), new Named(Named.Kind.QUEUE, each.queue())); }
+require.accept(each.title(), new Named(Named.Kind.TOPIC, each.topic()));
+}
+plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.title(), it)));
   }
 
   private CommandFailure nowhere(String user, String kind, String name) {
@@ -280,17 +273,7 @@ public final class Importing {
         _ -> !(dryRun ? setup.differences() : setup.update()).isEmpty());
   }
 
-  private Step deliveryStream(DeliveryStreamSetup setup) {
-    Optional<DeliveryStreamDescription> present = DeliveryStreamSetup.find(session, setup.name());
-    if (present.isEmpty() && !dryRun) {
-      var _ = setup.create(session);
-    }
-    return step(
-        "delivery stream",
-        setup.name(),
-        present.map(DeliveryStreamDescription::getDeliveryStreamArn),
-        _ -> setup.update(session, present.orElseThrow(), dryRun));
-  }
+  
 
   /** Our own file names a delivery stream, and the others give its ARN. */
   private Optional<String> deliveryStreamArn(Plan.Subscription subscription) {
@@ -306,38 +289,21 @@ public final class Importing {
     return arn;
   }
 
-  private Step mapping(MappingSetup mapping) {
-    return step(
-        "mapping",
-        mapping.name(),
-        mapping.ensure(session, dryRun),
-        uuid -> mapping.adjust(session, uuid, dryRun));
-  }
+  private void setUp(Setup.Kind kind) {
+runTogether(plan.setups().stream().filter(each -> each.kind() == kind).map(each -> new Task(each.title(), () -> apply(each))).toList());
+}
 
-  private Step webhook(WebhookPlan webhook) {
-    // Empty if a dry run would create the target.
-    String target = queueArn(webhook.queue()).orElse(topicArns.getOrDefault(webhook.topic(), ""));
-    Optional<String> arn = webhook.find(session);
-    if (arn.isEmpty() && !dryRun) {
-      webhook.create(session, target);
-    }
-    return step(
-        "webhook",
-        webhook.name(),
-        arn,
-        _ -> target.isEmpty() || webhook.update(session, target, dryRun));
-  }
+private Step apply(Setup setup) {
+return new Step(setup.kind().words(), setup.name(), outcome(setup.apply(session, dryRun)));
+}
 
   /** What exists is changed here, if the file is one that may. */
   private Step step(String kind, String name, Optional<String> there, Predicate<String> change) {
-    Outcome outcome;
-    if (there.isEmpty()) {
-      outcome = dryRun ? Outcome.WOULD_CREATE : Outcome.CREATED;
-    } else if (plan.changesWhatExists() && change.test(there.get())) {
-      outcome = dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED;
-    } else {
-      outcome = Outcome.EXISTS;
-    }
-    return new Step(kind, name, outcome);
-  }
+    Setup.Found found = there.map(it -> Setup.Found.differing(plan.changesWhatExists() && change.test(it))).orElse(Setup.Found.NOTHING);
+return new Step(kind, name, outcome(found)); }
+
+private Outcome outcome(Setup.Found found) {
+return switch (found) { case NOTHING -> dryRun ? Outcome.WOULD_CREATE : Outcome.CREATED; case DIFFERENT -> dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED; case SAME -> Outcome.EXISTS; };
+}
+
 }

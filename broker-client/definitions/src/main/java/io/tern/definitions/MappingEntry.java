@@ -21,6 +21,7 @@ final class MappingEntry {
         OWNER,
         "queue",
         "stream",
+        "consumer",
         "function",
         "from",
         "enabled",
@@ -35,8 +36,18 @@ final class MappingEntry {
         "maxRecordAgeSeconds",
         "bisect",
         "onFailure",
+        "MetricsConfig",
+        "ProvisionedPollerConfig",
         "tags");
     Named source = oneOf(entry, OWNER, Named.Kind.QUEUE, Named.Kind.STREAM);
+    if (entry.has("consumer")) {
+      source =
+          new Named(
+              Named.Kind.STREAM,
+              entry.require("stream", "the mapping of a consumer").text()
+                  + Named.CONSUMER
+                  + entry.get("consumer").text());
+    }
     String function = entry.require("function", OWNER).text();
     String from = entry.get("from").text();
     MappingSettings settings = settings(entry);
@@ -51,22 +62,20 @@ final class MappingEntry {
     MappingSettings settings = new MappingSettings();
     UpdateEventSourceMappingRequest.Builder values = settings.values();
     settings.tags().putAll(entry.get("tags").texts());
-    ifGiven(truth(entry.get("enabled")), values::setEnabled);
+    ifGiven(entry.get("enabled").truthIfPresent(), values::setEnabled);
     ifGiven(entry.get("batchSize").numberIfPresent(), values::setBatchSize);
     ifGiven(
         entry.get("windowSeconds").numberIfPresent(), values::setMaximumBatchingWindowInSeconds);
-    ifGiven(truth(entry.get("reportFailures")), settings::reportFailures);
+    ifGiven(entry.get("reportFailures").truthIfPresent(), settings::reportFailures);
     ifGiven(entry.get("timeoutSeconds").numberIfPresent(), settings::timeoutSeconds);
     ifGiven(entry.get("concurrency").numberIfPresent(), settings::concurrency);
     ifGiven(entry.get("parallelization").numberIfPresent(), values::setParallelizationFactor);
     ifGiven(limit(entry.get("retries")), values::setMaximumRetryAttempts);
     ifGiven(limit(entry.get("maxRecordAgeSeconds")), values::setMaximumRecordAgeInSeconds);
-    ifGiven(truth(entry.get("bisect")), values::setBisectBatchOnFunctionError);
+    ifGiven(entry.get("bisect").truthIfPresent(), values::setBisectBatchOnFunctionError);
+    ApiMembers.setAll(values, entry, List.of("MetricsConfig", "ProvisionedPollerConfig"));
     if (entry.has("filters")) {
-      settings.filters(
-          entry.get("filters").items().stream()
-              .map(each -> each.content() instanceof Element.Text ? each.text() : each.json())
-              .toList());
+      settings.filters(entry.get("filters").items().stream().map(MappingEntry::pattern).toList());
     }
     if (entry.has("onFailure")) {
       Element given = entry.get("onFailure");
@@ -75,6 +84,10 @@ final class MappingEntry {
           oneOf(given, "onFailure", Named.Kind.QUEUE, Named.Kind.TOPIC, Named.Kind.BUCKET));
     }
     return settings;
+  }
+
+  static String pattern(Element given) {
+    return given.content() instanceof Element.Text ? given.text() : given.json();
   }
 
   private static Named oneOf(Element map, String owner, Named.Kind... kinds) {
@@ -86,10 +99,6 @@ final class MappingEntry {
               + String.join(", ", Stream.of(kinds).map(Named.Kind::word).toList()));
     }
     return new Named(given.getFirst(), map.get(given.getFirst().word()).text());
-  }
-
-  private static @Nullable Boolean truth(Element value) {
-    return value.isPresent() ? Boolean.valueOf(value.isTrue()) : null;
   }
 
   /** A number, or -1 for none. */

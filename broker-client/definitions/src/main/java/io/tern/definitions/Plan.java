@@ -1,5 +1,6 @@
 package io.tern.definitions;
 
+import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.MappingSetup;
 import io.tern.definitions.setup.StreamSettings;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * What a definitions file asks for, in terms of the API. The readers make it, {@link Importing}
  * carries it out.
  *
+ * @param setups the resources of all other kinds
  * @param notes what the file says and Tern cannot do, a sentence each
  * @param lostDenies those of the notes that leave a resource less protected than the file does
  * @param places where each resource is in the file, by its title
@@ -28,9 +30,7 @@ public record Plan(
     List<Topic> topics,
     List<Subscription> subscriptions,
     List<StreamSettings> streams,
-    List<DeliveryStreamSetup> deliveryStreams,
-    List<MappingSetup> mappings,
-    List<WebhookPlan> webhooks,
+    List<Setup> setups,
     List<String> notes,
     List<String> lostDenies,
     Map<String, String> places) {
@@ -41,9 +41,7 @@ public record Plan(
     topics = List.copyOf(topics);
     subscriptions = List.copyOf(subscriptions);
     streams = List.copyOf(streams);
-    deliveryStreams = List.copyOf(deliveryStreams);
-    mappings = List.copyOf(mappings);
-    webhooks = List.copyOf(webhooks);
+    setups = List.copyOf(setups);
     notes = List.copyOf(notes);
     lostDenies = List.copyOf(lostDenies);
     places = Map.copyOf(places);
@@ -63,9 +61,7 @@ public record Plan(
         topics,
         subscriptions,
         streams,
-        deliveryStreams,
-        mappings,
-        webhooks,
+        setups,
         all,
         lostDenies,
         places);
@@ -90,9 +86,7 @@ public record Plan(
         + topics.size()
         + subscriptions.size()
         + streams.size()
-        + deliveryStreams.size()
-        + mappings.size()
-        + webhooks.size();
+        + setups.size();
   }
 
   static String title(StreamSettings stream) {

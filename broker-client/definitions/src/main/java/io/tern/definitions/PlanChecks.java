@@ -54,7 +54,7 @@ final class PlanChecks {
     plan.queues().forEach(checks::queue);
     plan.topics().forEach(checks::topic);
     plan.streams().forEach(checks::stream);
-    plan.mappings().forEach(mapping -> checks.once(mapping.title()));
+    plan.setups().forEach(setup -> checks.once(setup.title()));
     if (!checks.mistakes.isEmpty()) {
       int more = checks.mistakes.size() - SHOWN;
       throw new IllegalArgumentException(

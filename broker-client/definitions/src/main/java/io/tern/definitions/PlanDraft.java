@@ -1,5 +1,6 @@
 package io.tern.definitions;
 
+import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.MappingSetup;
 import io.tern.definitions.setup.StreamSettings;
@@ -16,9 +17,7 @@ final class PlanDraft {
   private final List<Plan.Topic> topics = new ArrayList<>();
   private final List<Plan.Subscription> subscriptions = new ArrayList<>();
   private final List<StreamSettings> streams = new ArrayList<>();
-  private final List<DeliveryStreamSetup> deliveryStreams = new ArrayList<>();
-  private final List<MappingSetup> mappings = new ArrayList<>();
-  private final List<WebhookPlan> webhooks = new ArrayList<>();
+  private final List<Setup> setups = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<String> lostDenies = new ArrayList<>();
   private final Map<String, String> places = new HashMap<>();
@@ -91,20 +90,7 @@ final class PlanDraft {
     places.put(Plan.title(stream), at.place());
   }
 
-  void deliveryStream(Element at, DeliveryStreamSetup stream) {
-    deliveryStreams.add(stream);
-    places.put(stream.title(), at.place());
-  }
-
-  void mapping(Element at, MappingSetup mapping) {
-    mappings.add(mapping);
-    places.put(mapping.title(), at.place());
-  }
-
-  void webhook(Element at, WebhookPlan webhook) {
-    webhooks.add(webhook);
-    places.put(webhook.title(), at.place());
-  }
+  void setup(Element at, Setup setup) { setups.add(setup); places.put(setup.title(), at.place()); }
 
   void note(String sentence) {
     notes.add(sentence);
@@ -122,9 +108,7 @@ final class PlanDraft {
         topics,
         subscriptions,
         streams,
-        deliveryStreams,
-        mappings,
-        webhooks,
+        setups,
         notes,
         lostDenies,
         places);

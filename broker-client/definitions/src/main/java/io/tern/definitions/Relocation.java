@@ -3,7 +3,7 @@ package io.tern.definitions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,13 +12,14 @@ import java.util.regex.Pattern;
  * resource there, so that they would neither allow nor deny anything.
  */
 final class Relocation {
-  private static final Set<String> POLICIES =
-      Set.of(Attributes.POLICY, Attributes.REDRIVE_POLICY, "RedriveAllowPolicy");
+  /** The keys whose values are policies, or name the role or function of a delivery stream. */
+  private static final Pattern KEYS =
+      Pattern.compile("(?i)(Redrive|RedriveAllow)?Policy|RoleARN|streamRole|ParameterValue");
 
   private final Account from;
   private final Account to;
 
-  /** The start of a queue's or topic's ARN, or else the account as a whole value or in any ARN. */
+  /** The start of a resource's ARN, or else the account as a whole value or in any ARN. */
   private final Pattern reference;
 
   Relocation(Account from, Account to) {
@@ -26,50 +27,40 @@ final class Relocation {
     this.to = to;
     this.reference =
         Pattern.compile(
-            "arn:aws[a-z-]*:(sqs|sns):%s:%s:|(?<=[\":])%2$s(?=:|(?<=\"%2$s)\")"
+            "arn:aws[a-z-]*:(sqs|sns|kinesis|firehose):%s:%s:|(?<=[\":])%2$s(?=:|(?<=\"%2$s)\")"
                 .formatted(Pattern.quote(from.region()), Pattern.quote(from.id())));
   }
 
-  Plan apply(Plan plan) {
-    if (from.equals(to)) {
-      return plan;
-    }
-    String note =
-        "policies now refer to the cluster's account %s and region %s, instead of %s and %s"
-            .formatted(to.id(), to.region(), from.id(), from.region());
-    return new Plan(
-            plan.format(),
-            plan.queues().stream()
-                .map(each ->
-                    new Plan.Queue(
-                        each.name(), moved(each.attributes()), each.deadLetters(), each.tags()))
-                .toList(),
-            plan.topics().stream()
-                .map(each -> new Plan.Topic(each.name(), moved(each.attributes()), each.tags()))
-                .toList(),
-            plan.subscriptions().stream()
-                .map(each ->
-                    new Plan.Subscription(
-                        each.topic(),
-                        each.queue(),
-                        each.protocol(),
-                        each.endpoint(),
-                        moved(each.attributes())))
-                .toList(),
-            plan.streams(),
-            plan.deliveryStreams(),
-            plan.mappings(),
-            plan.webhooks(),
-            plan.notes(),
-            plan.lostDenies(),
-            plan.places())
-        .withNotes(List.of(note));
+  String note() {
+    return "policies now refer to the cluster's account %s and region %s, instead of %s and %s"
+        .formatted(to.id(), to.region(), from.id(), from.region());
   }
 
-  private Map<String, String> moved(Map<String, String> attributes) {
-    Map<String, String> moved = new LinkedHashMap<>(attributes);
-    moved.replaceAll((name, value) -> POLICIES.contains(name) ? moved(value) : value);
-    return moved;
+  /** For a document in Tern's own format, whose second level has the names of resources. */
+  Element apply(Element document) {
+    return mapped(document, section -> mapped(section, each -> mapped(each, this::setting)));
+  }
+
+  private Element setting(Element value) {
+    if (value.name().equalsIgnoreCase("tags") || !value.isPresent()) {
+      return value;
+    }
+    return KEYS.matcher(value.name()).matches()
+        ? value.withText(moved(YamlDocument.json(value.plain())))
+        : mapped(value, this::setting);
+  }
+
+  private static Element mapped(Element parent, UnaryOperator<Element> change) {
+    return switch (parent.content()) {
+      case Element.Items(List<Element> items) ->
+          parent.with(new Element.Items(items.stream().map(change).toList()));
+      case Element.Fields(Map<String, Element> fields) -> {
+        Map<String, Element> changed = new LinkedHashMap<>(fields);
+        changed.replaceAll((_, value) -> change.apply(value));
+        yield parent.with(new Element.Fields(changed));
+      }
+      case Element.Text _, Element.Absent _, Element.Unknown _ -> parent;
+    };
   }
 
   private String moved(String policy) {

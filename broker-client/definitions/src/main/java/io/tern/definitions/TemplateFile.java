@@ -357,6 +357,6 @@ final class TemplateFile {
             property(stream, "MaxRecordSizeInKiB", Element::number).orElse(null),
             tags(stream),
             additions.policy.map(Element::text).orElse(null),
-            additions.consumers));
+            additions.consumers, StreamSettings.Advanced.NONE));
   }
 }

@@ -1,26 +1,42 @@
 package io.tern.definitions;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.tern.definitions.setup.ConsumerSetup;
 import io.tern.definitions.setup.DeliveryStreamSetup;
+import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamMode;
 import io.tern.definitions.setup.StreamSettings;
-import io.tern.proto.firehose.CreateDeliveryStreamRequest;
+import io.tern.definitions.setup.TableSetup;
+import io.tern.proto.dynamodb.CreateTableRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads our own list of queues, topics and streams, in YAML or JSON; the Helm chart writes one.
- * Attributes have their names of the API. What it says of access is for {@code tern access apply}.
- * For ConfigurationFile.
+ * Reads our own list of resources, in YAML or JSON; the Helm chart writes one. Attributes have
+ * their names of the API. What it says of access is for {@code tern access apply}. For
+ * ConfigurationFile.
  */
 final class TernFile {
   static final String FORMAT = "tern";
   static final String ORIGIN = "exportedFrom";
+
+  private static final List<String> TABLE_MEMBERS =
+      List.of(
+          "AttributeDefinitions",
+          "KeySchema",
+          "GlobalSecondaryIndexes",
+          "BillingMode",
+          "ProvisionedThroughput",
+          "OnDemandThroughput",
+          "WarmThroughput",
+          "TableClass",
+          "DeletionProtectionEnabled",
+          "SSESpecification");
 
   private final PlanDraft draft = new PlanDraft();
 
@@ -49,21 +65,30 @@ final class TernFile {
         "deliveryStreams",
         "mappings",
         "webhooks",
+        "tables",
+        "remotes",
+        "links",
         "access");
     TernFile file = new TernFile();
     document.get("queues").fields().forEach(file::queue);
     document.get("topics").fields().forEach(file::topic);
     document.get("streams").fields().forEach(file::stream);
-    document.get("deliveryStreams").fields().forEach(file::deliveryStream);
+    file.addAll(
+        document.get("deliveryStreams"),
+        (name, each) -> DeliveryStreamEntry.read(name, each, folder));
     document
         .get("mappings")
         .items()
-        .forEach(each -> file.draft.mapping(each, MappingEntry.read(each)));
-    document
-        .get("webhooks")
-        .fields()
-        .forEach((name, each) -> file.draft.webhook(each, WebhookPlan.read(name, each, folder)));
+        .forEach(each -> file.draft.setup(each, MappingEntry.read(each)));
+    file.addAll(document.get("webhooks"), (name, each) -> WebhookPlan.read(name, each, folder));
+    file.addAll(document.get("tables"), TernFile::table);
+    file.addAll(document.get("remotes"), (name, each) -> RemotePlan.read(name, each, folder));
+    file.addAll(document.get("links"), LinkPlan::read);
     return file.draft.plan(FORMAT);
+  }
+
+  private void addAll(Element section, BiFunction<String, Element, Setup> reader) {
+    section.fields().forEach((name, each) -> draft.setup(each, reader.apply(name, each)));
   }
 
   /** The account and region that the file's policies refer to, if it says so. */
@@ -137,7 +162,25 @@ final class TernFile {
         "maxRecordSizeKiB",
         "tags",
         "policy",
-        "consumers");
+        "consumers",
+        "kmsKeyId",
+        "shardMetrics",
+        "recordDistribution");
+    List<String> consumers = new ArrayList<>();
+    for (Element each : stream.get("consumers").items()) {
+      if (each.content() instanceof Element.Fields) {
+        each.allowOnly("a consumer", "name", "tags", "policy");
+        draft.setup(
+            each,
+            new ConsumerSetup(
+                name,
+                each.require("name", "a consumer").text(),
+                each.get("tags").texts(),
+                policy(each)));
+      } else {
+        consumers.add(each.text());
+      }
+    }
     draft.stream(
         stream,
         new StreamSettings(
@@ -147,8 +190,16 @@ final class TernFile {
             stream.get("retentionHours").numberIfPresent(),
             stream.get("maxRecordSizeKiB").numberIfPresent(),
             stream.get("tags").texts(),
-            stream.has("policy") ? YamlDocument.json(stream.get("policy").plain()) : null,
-            stream.get("consumers").items().stream().map(Element::text).toList()));
+            policy(stream),
+            consumers,
+            new StreamSettings.Advanced(
+                stream.get("kmsKeyId").text(),
+                stream.get("shardMetrics").itemTexts(),
+                stream.get("recordDistribution").text())));
+  }
+
+  private static @Nullable String policy(Element owner) {
+    return owner.has("policy") ? YamlDocument.json(owner.get("policy").plain()) : null;
   }
 
   private void deliveryStreamSubscription(String topic, Element given, String where) {
@@ -158,25 +209,20 @@ final class TernFile {
     draft.subscription(given, topic, "firehose", given.get("deliveryStream").text(), attributes);
   }
 
-  private void deliveryStream(String name, Element stream) {
-    CreateDeliveryStreamRequest.Builder request =
-        CreateDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name);
-    List<String> keys = new ArrayList<>(List.of("stream", "tags"));
-    for (FieldDescriptor field : CreateDeliveryStreamRequest.getDescriptor().getFields()) {
-      if (field.getJsonName().endsWith("DestinationConfiguration")) {
-        keys.add(field.getJsonName());
-        if (stream.has(field.getJsonName())) {
-          ApiMembers.set(request, field, stream.get(field.getJsonName()));
-        }
-      }
-    }
-    stream.allowOnly("delivery stream \"" + name + "\"", keys.toArray(String[]::new));
-    stream
+  private static TableSetup table(String name, Element table) {
+    String owner = "table \"" + name + "\"";
+    table.allowOnly(owner, TABLE_MEMBERS, "tags", "timeToLive", "recoveryDays");
+    var _ = table.require("KeySchema", owner);
+    CreateTableRequest.Builder request = CreateTableRequest.newBuilder().setTableName(name);
+    ApiMembers.setAll(request, table, TABLE_MEMBERS);
+    table
         .get("tags")
         .texts()
         .forEach((key, value) -> request.addTagsBuilder().setKey(key).setValue(value));
-    draft.deliveryStream(
-        stream, new DeliveryStreamSetup(request.build(), stream.get("stream").text()));
+    return new TableSetup(
+        request.build(),
+        table.get("timeToLive").text(),
+        table.has("recoveryDays") ? table.get("recoveryDays").number() : 0);
   }
 
   static @Nullable StreamMode mode(Element mode) {

@@ -1,33 +1,30 @@
 package io.tern.definitions;
 
-import io.grpc.StatusRuntimeException;
+import io.tern.definitions.setup.Named;
+import io.tern.definitions.setup.Setup;
 import io.tern.proto.webhooks.CreateWebhookRequest;
 import io.tern.proto.webhooks.DescribeWebhookRequest;
 import io.tern.proto.webhooks.UpdateWebhookRequest;
 import io.tern.proto.webhooks.WebhookSettings;
-import io.tern.support.CommandFailure;
-import io.tern.support.SecretFile;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A webhook that a definitions file asks for, and the calls that set it up.
  *
- * @param queue empty if its target is a topic
  * @param settings without the target
  */
-record WebhookPlan(
-    String name, String queue, String topic, WebhookSettings settings, String token) {
+record WebhookPlan(String name, Named target, WebhookSettings settings, String token)
+    implements Setup {
   /**
    * @param folder of the definitions file
    * @throws IllegalArgumentException with the line, if the element makes no sense
    */
   static WebhookPlan read(String name, Element webhook, Path folder) {
-    String owner = title(name);
+    String owner = "webhook \"" + name + "\"";
     webhook.allowOnly(owner, "queue", "topic", "format", "headers", "token", "tokenFile");
     if (webhook.has("queue") == webhook.has("topic")) {
       throw webhook.mistake(owner + " must have either a queue or a topic");
@@ -38,14 +35,14 @@ record WebhookPlan(
     WebhookSettings.Builder settings =
         WebhookSettings.newBuilder().setFormat(format(webhook.get("format")));
     webhook.get("headers").items().forEach(header -> settings.addHeaders(header.text()));
+    Named.Kind kind = webhook.has("queue") ? Named.Kind.QUEUE : Named.Kind.TOPIC;
     return new WebhookPlan(
         name,
-        webhook.get("queue").text(),
-        webhook.get("topic").text(),
+        new Named(kind, webhook.get(kind.word()).text()),
         settings.build(),
         webhook.has("token")
             ? webhook.get("token").text()
-            : token(webhook.get("tokenFile"), folder));
+            : Secrets.read(webhook.get("tokenFile"), folder));
   }
 
   private static WebhookSettings.Format format(Element format) {
@@ -56,36 +53,31 @@ record WebhookPlan(
     };
   }
 
-  private static String token(Element file, Path folder) {
-    try {
-      return SecretFile.read(folder.resolve(file.text()));
-    } catch (IOException | CommandFailure unreadable) {
-      throw file.mistake(String.valueOf(unreadable.getMessage()));
-    }
+  @Override
+  public Kind kind() {
+    return Kind.WEBHOOK;
   }
 
-  private static String title(String name) {
-    return "webhook \"" + name + "\"";
+  @Override
+  public List<Named> needs() {
+    return List.of(target);
   }
 
-  String title() {
-    return title(name);
-  }
-
-  /** The ARN of the webhook, if it exists. */
-  Optional<String> find(Session session) {
-    try {
-      DescribeWebhookRequest request = DescribeWebhookRequest.newBuilder().setName(name).build();
-      return Optional.of(session.webhooks().describeWebhook(request).getWebhook().getArn());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    DescribeWebhookRequest request = DescribeWebhookRequest.newBuilder().setName(name).build();
+    if (Failures.unlessMissing(() -> session.webhooks().describeWebhook(request)).isEmpty()) {
+      if (!dryRun) {
+        create(session, target.arn(session));
       }
-      throw refusal;
+      return Found.NOTHING;
     }
+    // A dry run has not created the target.
+    return Found.differing(
+        target.find(session).map(arn -> update(session, arn, dryRun)).orElse(true));
   }
 
-  void create(Session session, String targetArn) {
+  private void create(Session session, String targetArn) {
     var _ =
         session
             .webhooks()
@@ -98,7 +90,7 @@ record WebhookPlan(
   }
 
   /** Whether it was different. */
-  boolean update(Session session, String targetArn, boolean dryRun) {
+  private boolean update(Session session, String targetArn, boolean dryRun) {
     return session
         .webhooks()
         .updateWebhook(

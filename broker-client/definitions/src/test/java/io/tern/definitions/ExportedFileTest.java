@@ -46,7 +46,8 @@ class ExportedFileTest {
   private ExportedFile file() {
     Inventory.Topic topic =
         new Inventory.Topic(new Resource(Map.of("TopicArn", TOPIC), topicTags), listed);
-    return new ExportedFile(queues, new TreeMap<>(Map.of("news", topic)), subscriptions);
+    return new ExportedFile(
+        queues, new TreeMap<>(Map.of("news", topic)), subscriptions, null, Map.of());
   }
 
   @Test

@@ -250,7 +250,8 @@ class TemplateFileTest {
                 null,
                 Map.of(),
                 "{\"Statement\":[{\"Effect\":\"Deny\"}]}",
-                List.of("billing")));
+                List.of("billing"),
+                StreamSettings.Advanced.NONE));
     assertThat(plan.notes())
         .containsExactly(
             "line 14: StreamEncryption of Clicks is skipped: Tern does not apply this property");

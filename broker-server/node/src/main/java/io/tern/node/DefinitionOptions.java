@@ -19,7 +19,7 @@ final class DefinitionOptions {
       names = "--definitions",
       paramLabel = "FILE",
       description =
-          "Creates the queues, topics, subscriptions and streams in this file before the node"
+          "Creates the queues, topics, streams and other resources in this file before the node"
               + " serves. It can be in any format that tern import reads: Tern's own,"
               + " CloudFormation, ElasticMQ or goaws.")
   private @Nullable Path file;

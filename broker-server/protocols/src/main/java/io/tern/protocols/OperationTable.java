@@ -113,6 +113,19 @@ public final class OperationTable {
     throw new IllegalArgumentException("A marshaller without a Protobuf prototype");
   }
 
+  /** The same service without the operations that read or write users' data. */
+  public OperationTable withoutDataEvents() {
+    var rest =
+        io.grpc.ServiceDescriptor.newBuilder(grpc.getName())
+            .setSchemaDescriptor(grpc.getSchemaDescriptor());
+    for (MethodDescriptor<?, ?> method : grpc.getMethods()) {
+      if (!protoMethod(method).getOptions().getExtension(WireProto.operation).getDataEvent()) {
+        rest.addMethod(method);
+      }
+    }
+    return of(rest.build());
+  }
+
   /** All operations in the order of the service's description. */
   public Collection<Operation> operations() {
     return byAction.values();

@@ -5,8 +5,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Documents;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.definitions.ClusterInventory;
-import io.tern.definitions.Export;
+import io.tern.definitions.ClusterExport;
 import io.tern.definitions.ExportedFile;
 import io.tern.definitions.ImportLimits;
 import java.io.IOException;
@@ -19,10 +18,10 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "export",
     description = {
-      "Prints queues, topics and subscriptions as a definitions file.",
-      "The file has their attributes, policies and tags, but no messages. 'tern import' and"
-          + " 'tern serve --definitions' read it. The command reads the cluster, or with --from any"
-          + " other SQS and SNS endpoint. It reports on standard error what it leaves out."
+      "Prints the cluster's resources as a definitions file.",
+      "The file has their settings, policies and tags, but no messages and no secrets. 'tern import'"
+          + " and 'tern serve --definitions' read it. With --from, the command reads the queues and"
+          + " topics of any other SQS and SNS endpoint. It reports on standard error what it leaves out."
     },
     footer = {
       "  tern export > definitions.yaml",
@@ -44,8 +43,7 @@ public final class ExportCommand implements Callable<Integer> {
     ProgressBar progress = ProgressBar.on(console);
     return source.isGiven()
         ? print(source.read(System.getenv(), client.timeoutSeconds(), progress))
-        : client.run(session ->
-            print(Export.read(new ClusterInventory(session), source.prefix(), progress)));
+        : client.run(session -> print(ClusterExport.read(session, source.prefix(), progress)));
   }
 
   private int print(ExportedFile file) throws IOException {

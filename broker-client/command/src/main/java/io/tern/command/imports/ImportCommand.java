@@ -1,13 +1,16 @@
 package io.tern.command.imports;
 
+import io.tern.command.output.Value;
+import java.util.List;
+import java.util.ArrayList;
+import io.tern.command.output.Table;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
-import io.tern.command.output.Table;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.Account;
 import io.tern.definitions.ConfigurationFile;
+import io.tern.definitions.Element;
 import io.tern.definitions.ExportedFile;
 import io.tern.definitions.Importing;
 import io.tern.definitions.Plan;
@@ -15,13 +18,12 @@ import io.tern.definitions.ReadOptions;
 import io.tern.proto.messaging.GetAccountRequest;
 import io.tern.proto.messaging.GetAccountResult;
 import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ import picocli.CommandLine;
     name = "import",
     customSynopsis = {"tern import FILE [OPTIONS]", "   or: tern import --from URL [OPTIONS]"},
     description = {
-      "Creates queues, topics, subscriptions and streams from a file or another server.",
+      "Creates queues, topics, streams and other resources from a file or another server.",
       "The file can be in Tern's own format, which begins with 'format: tern', or a"
           + " CloudFormation or SAM template. Existing resources then get the attributes that it"
           + " lists. It can also come from ElasticMQ or goaws, and then existing resources are left"
@@ -109,13 +111,13 @@ public final class ImportCommand implements Callable<Integer> {
   private ConfigurationFile.Source fromServer() throws IOException {
     ExportedFile read =
         server.read(System.getenv(), client.timeoutSeconds(), ProgressBar.on(console));
-    return ConfigurationFile.of(read, server.sqsUrl());
+return ConfigurationFile.of(read, server.sqsUrl());
   }
 
   private Answer apply(Session session, ConfigurationFile.Source source) {
     ProgressBar progress = ProgressBar.on(console);
     try {
-      Plan plan = source.plan(() -> account(session));
+      Plan plan = source.plan(() -> Account.of(session));
       plan.requireDenies(() -> !own(session).getAllowsEverything());
       return answer(plan, new Importing(session, plan, dryRun, progress).run());
     } finally {
@@ -123,10 +125,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private static Account account(Session session) {
-    GetAccountResult own = own(session);
-    return new Account(own.getAccount(), own.getRegion());
-  }
+  
 
   private static GetAccountResult own(Session session) {
     return session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
@@ -162,4 +161,5 @@ public final class ImportCommand implements Callable<Integer> {
     }
     return new Answer(lines, answer.document());
   }
+
 }

@@ -80,7 +80,7 @@ final class SourceOptions {
       names = "--prefix",
       paramLabel = "TEXT",
       description =
-          "Reads only queues and topics whose names start with this text, and the queues that"
+          "Reads only the resources whose names start with this text, and those that"
               + " they refer to.")
   private String prefix = "";
 

@@ -60,7 +60,16 @@ final class StreamOptions {
     }
     Integer hours = retention == null ? null : retention.count() / HOUR_SECONDS;
     StreamSettings settings =
-        new StreamSettings(name, shards, mode(), hours, maxRecordKib, tags, null, List.of());
+        new StreamSettings(
+            name,
+            shards,
+            mode(),
+            hours,
+            maxRecordKib,
+            tags,
+            null,
+            List.of(),
+            StreamSettings.Advanced.NONE);
     if (!settings.mistakes().isEmpty()) {
       throw CommandFailure.usage(String.join("; ", settings.mistakes()));
     }

@@ -1,5 +1,8 @@
 package io.tern.definitions.setup;
 
+import io.tern.node.sns.TopologyWalk.Found;
+import io.tern.node.metrics.ResourceMeters.Kind;
+import io.tern.proto.firehose.StartDeliveryStreamEncryptionRequest;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -27,51 +30,46 @@ import java.util.Optional;
  *
  * @param source the name of the Kinesis stream that it reads; empty for direct put
  */
-public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String source) {
+public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String source) implements Setup {
   /** The API requires roles, and Tern does not assume them. */
   public static final String ANY_ROLE = "arn:aws:iam::000000000000:role/unused";
 
-  public String name() {
+  @Override public Kind kind() { return Kind.DELIVERY_STREAM; }
+
+@Override public String name() {
     return request.getDeliveryStreamName();
   }
 
-  public String title() {
-    return "delivery stream \"" + name() + "\"";
-  }
+  @Override public Found apply(Session session, boolean dryRun) {
+Optional<DeliveryStreamDescription> present = find(session, name());
+if (present.isEmpty() && !dryRun) { var _ = create(session); }
+return present.map(found -> Found.differing(update(session, found, dryRun))).orElse(Found.NOTHING);
+}
+
+/** The request may hold secrets. */
+@Override public String toString() { return title(); }
 
   /** Empty if there is no such delivery stream. */
   public static Optional<DeliveryStreamDescription> find(Session session, String name) {
-    try {
-      return Optional.of(
+    return Failures.unlessMissing(() -> 
           session
               .firehose()
               .describeDeliveryStream(
                   DescribeDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name).build())
               .getDeliveryStreamDescription());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
   }
 
   /** Creates it, and returns its ARN. */
   public String create(Session session) {
     CreateDeliveryStreamRequest.Builder create = request.toBuilder();
     if (!source.isEmpty()) {
-      String arn =
-          session
-              .kinesis()
-              .describeStreamSummary(
-                  DescribeStreamSummaryRequest.newBuilder().setStreamName(source).build())
-              .getStreamDescriptionSummary()
-              .getStreamArn();
+      String arn = new RemoteStream(session, source).summary().getStreamArn();
+String role = request.getKinesisStreamSourceConfiguration().getRoleArn();
       create
           .setDeliveryStreamType("KinesisStreamAsSource")
           .getKinesisStreamSourceConfigurationBuilder()
           .setKinesisStreamArn(arn)
-          .setRoleArn(ANY_ROLE);
+          .setRoleArn(role.isEmpty() ? ANY_ROLE : role);
     }
     return session.firehose().createDeliveryStream(create.build()).getDeliveryStreamArn();
   }
@@ -82,7 +80,7 @@ public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String so
    *
    * @throws CommandFailure if it has another source
    */
-  public boolean update(Session session, DeliveryStreamDescription present, boolean dryRun) {
+  private boolean update(Session session, DeliveryStreamDescription present, boolean dryRun) {
     String arn = present.getSource().getKinesisStreamSourceDescription().getKinesisStreamArn();
     if (!source.equals(arn.substring(arn.indexOf('/') + 1))) {
       throw CommandFailure.refused(
@@ -103,7 +101,12 @@ public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String so
                   .addAllTags(request.getTagsList())
                   .build());
     }
-    return update.isPresent() || lacksTags;
+    var encryption = request.getDeliveryStreamEncryptionConfigurationInput();
+boolean lacksEncryption = !covers(as(encryption.newBuilderForType(), present.getDeliveryStreamEncryptionConfiguration()), encryption);
+if (lacksEncryption && !dryRun) {
+session.firehose().startDeliveryStreamEncryption(StartDeliveryStreamEncryptionRequest.newBuilder().setDeliveryStreamName(name()).setDeliveryStreamEncryptionConfigurationInput(encryption).build());
+}
+return update.isPresent() || lacksTags || lacksEncryption;
   }
 
   public static List<Tag> tags(Session session, String name) {
@@ -144,7 +147,7 @@ public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String so
   /**
    * Whether the stored value has all that is wanted. The node adds defaults, also to parameters.
    */
-  private static boolean covers(Object stored, Object wanted) {
+  static boolean covers(Object stored, Object wanted) {
     if (stored instanceof Message has && wanted instanceof Message wants) {
       return wants.getAllFields().entrySet().stream()
           .allMatch(each -> covers(has.getField(each.getKey()), each.getValue()));
@@ -157,7 +160,7 @@ public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String so
   }
 
   /** The shapes of a destination have the same field numbers. */
-  private static Message as(Message.Builder shape, Message message) {
+  public static Message as(Message.Builder shape, Message message) {
     try {
       return shape.mergeFrom(message.toByteString()).build();
     } catch (InvalidProtocolBufferException impossible) {

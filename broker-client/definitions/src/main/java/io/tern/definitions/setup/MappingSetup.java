@@ -3,7 +3,6 @@ package io.tern.definitions.setup;
 import io.grpc.StatusRuntimeException;
 import io.tern.proto.lambda.CreateEventSourceMappingRequest;
 import io.tern.proto.lambda.EventSourceMappingConfiguration;
-import io.tern.proto.lambda.GetEventSourceMappingRequest;
 import io.tern.proto.lambda.ListEventSourceMappingsRequest;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
@@ -17,7 +16,8 @@ import java.util.Optional;
  *
  * @param from where in a stream it begins: start, latest or a time; empty for start
  */
-public record MappingSetup(Named source, String function, String from, MappingSettings settings) {
+public record MappingSetup(Named source, String function, String from, MappingSettings settings)
+    implements Setup {
   /**
    * @throws IllegalArgumentException if the starting point makes no sense
    */
@@ -38,7 +38,7 @@ public record MappingSetup(Named source, String function, String from, MappingSe
         default ->
             request
                 .setStartingPosition("AT_TIMESTAMP")
-                .setStartingPositionTimestamp(Instant.parse(from).toEpochMilli());
+                .setStartingPositionTimestamp(instant(from).toEpochMilli());
       };
     } catch (DateTimeParseException | ArithmeticException noTime) {
       throw new IllegalArgumentException(
@@ -46,34 +46,41 @@ public record MappingSetup(Named source, String function, String from, MappingSe
     }
   }
 
+  /** YAML writers put a space before the time, and some tools no colon into the offset. */
+  private static Instant instant(String text) {
+    return Instant.parse(text.replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.MAPPING;
+  }
+
+  @Override
   public String title() {
     return "mapping of " + source + " to " + function;
   }
 
   /** For a row of results. */
+  @Override
   public String name() {
     return source.name() + " -> " + function;
   }
 
-  /** The UUID if it exists; if not, it is created. */
-  public Optional<String> ensure(Session session, boolean dryRun) {
-    Optional<String> uuid = find(session).map(EventSourceMappingConfiguration::getUuid);
-    if (uuid.isEmpty() && !dryRun) {
-      var _ = create(session);
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    Optional<EventSourceMappingConfiguration> present = find(session);
+    if (present.isEmpty()) {
+      if (!dryRun) {
+        var _ = create(session);
+      }
+      return Found.NOTHING;
     }
-    return uuid;
-  }
-
-  /** Gives the existing mapping the settings, and returns whether any was different. */
-  public boolean adjust(Session session, String uuid, boolean dryRun) {
-    GetEventSourceMappingRequest request =
-        GetEventSourceMappingRequest.newBuilder().setUuid(uuid).build();
-    boolean differs =
-        !settings.differences(session, session.lambda().getEventSourceMapping(request)).isEmpty();
+    boolean differs = !settings.differences(session, present.get()).isEmpty();
     if (differs && !dryRun) {
-      settings.update(session, uuid);
+      settings.update(session, present.get().getUuid());
     }
-    return differs;
+    return Found.differing(differs);
   }
 
   /** Empty also if the source does not exist. */

@@ -1,17 +1,23 @@
 package io.tern.definitions.setup;
 
-import io.grpc.StatusRuntimeException;
-import io.tern.proto.kinesis.DescribeStreamSummaryRequest;
+import io.tern.proto.kinesis.StreamDescriptionSummary;
 import io.tern.support.CommandFailure;
-import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
 import io.tern.support.rpc.TopicNames;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The source or the failure destination of a mapping, by its name or its ARN. */
+/** What a connector reads or writes, by its name or its ARN. */
 public record Named(Kind kind, String name) {
+  /** Stands between the names of a stream and its consumer, which together name a source. */
+  public static final String CONSUMER = "/consumer/";
+
+  private static final Pattern ARN =
+      Pattern.compile("arn:[^:]+:(sqs|sns|kinesis|s3):[^:]*:[^:]*:(.+)");
+
   /** What it is. */
   public enum Kind {
     QUEUE,
@@ -25,8 +31,34 @@ public record Named(Kind kind, String name) {
     }
   }
 
+  /** By its name, whatever the account and region; empty for the ARN of anything else. */
+  public static Optional<Named> ofArn(String arn) {
+    return Optional.of(ARN.matcher(arn))
+        .filter(Matcher::matches)
+        .map(parts ->
+            switch (parts.group(1)) {
+              case "sqs" -> new Named(Kind.QUEUE, parts.group(2));
+              case "sns" -> new Named(Kind.TOPIC, parts.group(2));
+              case "s3" -> new Named(Kind.BUCKET, parts.group(2));
+              default -> new Named(Kind.STREAM, parts.group(2).replaceAll("^stream/|:\\d+$", ""));
+            });
+  }
+
+  /** The same, but for a consumer its stream. */
+  public Named withoutConsumer() {
+    int at = name.indexOf(CONSUMER);
+    return kind != Kind.STREAM || at < 0 ? this : new Named(kind, name.substring(0, at));
+  }
+
+  /** Empty unless it is a consumer of a stream. */
+  public String consumer() {
+    return equals(withoutConsumer())
+        ? ""
+        : name.substring(name.indexOf(CONSUMER) + CONSUMER.length());
+  }
+
   /** Empty if it does not exist. An ARN is not looked up. */
-  Optional<String> find(Session session) {
+  public Optional<String> find(Session session) {
     if (name.startsWith("arn:")) {
       return Optional.of(name);
     }
@@ -43,20 +75,11 @@ public record Named(Kind kind, String name) {
   }
 
   private Optional<String> findStream(Session session) {
-    try {
-      return Optional.of(
-          session
-              .kinesis()
-              .describeStreamSummary(
-                  DescribeStreamSummaryRequest.newBuilder().setStreamName(name).build())
-              .getStreamDescriptionSummary()
-              .getStreamArn());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    RemoteStream stream = new RemoteStream(session, withoutConsumer().name());
+    Optional<String> arn = stream.find().map(StreamDescriptionSummary::getStreamArn);
+    return consumer().isEmpty()
+        ? arn
+        : arn.map(found -> stream.consumerArns(found).get(consumer()));
   }
 
   @Override

@@ -4,14 +4,16 @@ import io.grpc.StatusRuntimeException;
 import io.tern.proto.console.GetStreamStatsRequest;
 import io.tern.proto.console.GetStreamStatsResult;
 import io.tern.proto.kinesis.DescribeStreamSummaryRequest;
+import io.tern.proto.kinesis.GetResourcePolicyRequest;
 import io.tern.proto.kinesis.ListShardsRequest;
 import io.tern.proto.kinesis.ListShardsResult;
 import io.tern.proto.kinesis.ListStreamConsumersRequest;
 import io.tern.proto.kinesis.ListTagsForResourceRequest;
+import io.tern.proto.kinesis.PutResourcePolicyRequest;
 import io.tern.proto.kinesis.Shard;
-import io.tern.proto.kinesis.StreamConsumer;
 import io.tern.proto.kinesis.StreamDescriptionSummary;
 import io.tern.proto.kinesis.Tag;
+import io.tern.proto.kinesis.TagResourceRequest;
 import io.tern.proto.kinesis.UpdateShardCountRequest;
 import io.tern.support.CommandFailure;
 import io.tern.support.Pause;
@@ -19,23 +21,18 @@ import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.RpcLimits;
 import io.tern.support.rpc.Session;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One stream of the cluster, by its name: the calls that several commands need. */
 public record RemoteStream(Session session, String name) {
 
   public Optional<StreamDescriptionSummary> find() {
-    try {
-      return Optional.of(summary());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return Failures.unlessMissing(this::summary);
   }
 
   public StreamDescriptionSummary summary() {
@@ -91,15 +88,53 @@ public record RemoteStream(Session session, String name) {
         .collect(Collectors.toMap(Tag::getKey, Tag::getValue));
   }
 
-  /** The names of its registered consumers, which always fit on one page. */
+  /** The names of its registered consumers. */
   public List<String> consumers(String arn) {
-    return session
+    return List.copyOf(consumerArns(arn).keySet());
+  }
+
+  /** Their ARNs by name. They always fit on one page. */
+  public Map<String, String> consumerArns(String arn) {
+    Map<String, String> arns = new LinkedHashMap<>();
+    session
         .kinesis()
         .listStreamConsumers(ListStreamConsumersRequest.newBuilder().setStreamArn(arn).build())
         .getConsumersList()
-        .stream()
-        .map(StreamConsumer::getConsumerName)
-        .toList();
+        .forEach(each -> arns.put(each.getConsumerName(), each.getConsumerArn()));
+    return arns;
+  }
+
+  /** The policy of the stream or of a consumer; "{}" if it has none. */
+  public String policy(String arn) {
+    return session
+        .kinesis()
+        .getResourcePolicy(GetResourcePolicyRequest.newBuilder().setResourceArn(arn).build())
+        .getPolicy();
+  }
+
+  /** The call that gives the stream or a consumer this policy; empty if none is needed. */
+  Optional<Runnable> policyChange(String arn, @Nullable String policy) {
+    return policy == null || policy.strip().equals(policy(arn).strip())
+        ? Optional.empty()
+        : Optional.of(() ->
+            session
+                .kinesis()
+                .putResourcePolicy(
+                    PutResourcePolicyRequest.newBuilder()
+                        .setResourceArn(arn)
+                        .setPolicy(policy)
+                        .build()));
+  }
+
+  /** The same for tags. */
+  Optional<Runnable> tagChange(String arn, Map<String, String> tags) {
+    return tags.isEmpty() || tags(arn).entrySet().containsAll(tags.entrySet())
+        ? Optional.empty()
+        : Optional.of(() ->
+            session
+                .kinesis()
+                .tagResource(
+                    TagResourceRequest.newBuilder().setResourceArn(arn).putAllTags(tags).build()));
   }
 
   /**

@@ -21,8 +21,14 @@ public record StreamSettings(
     @Nullable Integer maxRecordKib,
     Map<String, String> tags,
     @Nullable String policy,
-    List<String> consumers) {
+    List<String> consumers,
+    Advanced advanced) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,128}");
+
+  /** The settings that only Tern's own file format has, as the API spells their values. */
+  public record Advanced(String kmsKeyId, List<String> shardMetrics, String distribution) {
+    public static final Advanced NONE = new Advanced("", List.of(), "");
+  }
 
   public StreamSettings {
     tags = new LinkedHashMap<>(tags);

@@ -2,14 +2,14 @@ package io.tern.definitions.setup;
 
 import io.tern.proto.kinesis.CreateStreamRequest;
 import io.tern.proto.kinesis.DecreaseStreamRetentionPeriodRequest;
-import io.tern.proto.kinesis.GetResourcePolicyRequest;
+import io.tern.proto.kinesis.EnableEnhancedMonitoringRequest;
 import io.tern.proto.kinesis.IncreaseStreamRetentionPeriodRequest;
-import io.tern.proto.kinesis.PutResourcePolicyRequest;
 import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
+import io.tern.proto.kinesis.StartStreamEncryptionRequest;
 import io.tern.proto.kinesis.StreamDescriptionSummary;
-import io.tern.proto.kinesis.TagResourceRequest;
 import io.tern.proto.kinesis.UpdateMaxRecordSizeRequest;
 import io.tern.proto.kinesis.UpdateStreamModeRequest;
+import io.tern.proto.kinesis.UpdateStreamRecordDistributionStrategyRequest;
 import io.tern.support.rpc.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,12 +93,7 @@ public final class StreamSetup {
               .build();
       changes.add(new Change("record size", () -> session.kinesis().updateMaxRecordSize(request)));
     }
-    if (!wanted.tags().isEmpty()
-        && !stream.tags(arn).entrySet().containsAll(wanted.tags().entrySet())) {
-      TagResourceRequest request =
-          TagResourceRequest.newBuilder().setResourceArn(arn).putAllTags(wanted.tags()).build();
-      changes.add(new Change("tags", () -> session.kinesis().tagResource(request)));
-    }
+    stream.tagChange(arn, wanted.tags()).ifPresent(call -> changes.add(new Change("tags", call)));
     changes.addAll(laterChanges(present));
     return changes;
   }
@@ -111,12 +106,10 @@ public final class StreamSetup {
     if (hours != null && hours != present.getRetentionPeriodHours()) {
       changes.add(new Change("retention", () -> retain(hours, present.getRetentionPeriodHours())));
     }
-    String policy = wanted.policy();
-    if (policy != null && !policy.strip().equals(policy(arn).strip())) {
-      PutResourcePolicyRequest request =
-          PutResourcePolicyRequest.newBuilder().setResourceArn(arn).setPolicy(policy).build();
-      changes.add(new Change("policy", () -> session.kinesis().putResourcePolicy(request)));
-    }
+    stream
+        .policyChange(arn, wanted.policy())
+        .ifPresent(call -> changes.add(new Change("policy", call)));
+    changes.addAll(advancedChanges(present, wanted.advanced()));
     List<String> missing = new ArrayList<>(wanted.consumers());
     if (!missing.isEmpty()) {
       missing.removeAll(stream.consumers(arn));
@@ -134,11 +127,43 @@ public final class StreamSetup {
     return changes;
   }
 
-  private String policy(String arn) {
-    return session
-        .kinesis()
-        .getResourcePolicy(GetResourcePolicyRequest.newBuilder().setResourceArn(arn).build())
-        .getPolicy();
+  private List<Change> advancedChanges(
+      StreamDescriptionSummary present, StreamSettings.Advanced given) {
+    String arn = present.getStreamArn();
+    List<Change> changes = new ArrayList<>();
+    if (!given.kmsKeyId().isEmpty() && !given.kmsKeyId().equals(present.getKeyId())) {
+      var request =
+          StartStreamEncryptionRequest.newBuilder()
+              .setStreamArn(arn)
+              .setEncryptionType("KMS")
+              .setKeyId(given.kmsKeyId())
+              .build();
+      changes.add(new Change("encryption", () -> session.kinesis().startStreamEncryption(request)));
+    }
+    if (!present
+        .getEnhancedMonitoring(0)
+        .getShardLevelMetricsList()
+        .containsAll(given.shardMetrics())) {
+      var request =
+          EnableEnhancedMonitoringRequest.newBuilder()
+              .setStreamArn(arn)
+              .addAllShardLevelMetrics(given.shardMetrics())
+              .build();
+      changes.add(new Change("metrics", () -> session.kinesis().enableEnhancedMonitoring(request)));
+    }
+    if (!given.distribution().isEmpty()
+        && !given.distribution().equals(present.getRecordDistributionStrategy())) {
+      var request =
+          UpdateStreamRecordDistributionStrategyRequest.newBuilder()
+              .setStreamArn(arn)
+              .setRecordDistributionStrategy(given.distribution())
+              .build();
+      changes.add(
+          new Change(
+              "distribution",
+              () -> session.kinesis().updateStreamRecordDistributionStrategy(request)));
+    }
+    return changes;
   }
 
   private void retain(int hours, int presentHours) {

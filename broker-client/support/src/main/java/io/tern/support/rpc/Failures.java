@@ -8,6 +8,7 @@ import io.tern.support.Credentials;
 import io.tern.support.Exit;
 import io.tern.support.Printable;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Turns what gRPC reports into one line and an exit code. */
 public final class Failures {
@@ -22,7 +23,7 @@ public final class Failures {
     return trailers == null ? Optional.empty() : Optional.ofNullable(trailers.get(CODE));
   }
 
-  /** Whether the queue, topic or subscription is not there. */
+  /** Whether the resource is not there. */
   public static boolean isMissing(StatusRuntimeException refusal) {
     return refusal.getStatus().getCode() == Status.Code.NOT_FOUND
         || code(refusal)
@@ -30,8 +31,27 @@ public final class Failures {
                 code.endsWith("NonExistentQueue")
                     || code.endsWith("QueueDoesNotExist")
                     || code.equals("NotFound")
-                    || code.equals("NotFoundException"))
+                    || code.equals("NotFoundException")
+                    || code.matches("(Resource|Table)NotFoundException"))
             .isPresent();
+  }
+
+  /** The result of the calls; empty if what they ask about does not exist. */
+  public static <T> Optional<T> unlessMissing(Supplier<T> calls) {
+    try {
+      return Optional.of(calls.get());
+    } catch (StatusRuntimeException refusal) {
+      if (isMissing(refusal)) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+
+  /** Whether the caller is known, but lacks a permission. */
+  public static boolean isDenied(StatusRuntimeException refusal) {
+    return refusal.getStatus().getCode() == Status.Code.PERMISSION_DENIED
+        || code(refusal).orElse("").startsWith("AccessDenied");
   }
 
   /** Says also what it was about, where one command does many things. */

@@ -1,6 +1,5 @@
 package io.tern.support.rpc;
 
-import io.grpc.StatusRuntimeException;
 import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.GetQueueUrlRequest;
 import io.tern.proto.sqs.ListQueuesRequest;
@@ -27,18 +26,11 @@ public final class QueueNames {
 
   /** The URL of a queue, if there is one of that name. */
   public static Optional<String> find(Session session, String name) {
-    try {
-      return Optional.of(
-          session
-              .sqs()
-              .getQueueUrl(GetQueueUrlRequest.newBuilder().setQueueName(name).build())
-              .getQueueUrl());
-    } catch (StatusRuntimeException refusal) {
-      if (Failures.isMissing(refusal)) {
-        return Optional.empty();
-      }
-      throw refusal;
-    }
+    return Failures.unlessMissing(() ->
+        session
+            .sqs()
+            .getQueueUrl(GetQueueUrlRequest.newBuilder().setQueueName(name).build())
+            .getQueueUrl());
   }
 
   /** All attributes of a queue, by the names of the API. */

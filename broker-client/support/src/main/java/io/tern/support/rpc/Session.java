@@ -10,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleGrpc;
+import io.tern.proto.dynamodb.DynamoDbGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
@@ -114,6 +115,12 @@ public final class Session implements AutoCloseable {
 
   public LambdaGrpc.LambdaBlockingStub lambda() {
     return LambdaGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  /** For lease tables, but not their items. */
+  public DynamoDbGrpc.DynamoDbBlockingStub tables() {
+    return DynamoDbGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   public WebhooksGrpc.WebhooksBlockingStub webhooks() {

@@ -72,9 +72,9 @@ public final class DynamoService implements Service {
     tenant.reset();
   }
 
-  /** Its clients are AWS's SDKs, and gRPC has no place for the items in its errors. */
+  /** For definitions files. Not the operations on items: gRPC has no place for items in errors. */
   @Override
   public List<OperationTable> grpcTables() {
-    return List.of();
+    return List.of(wire.table().withoutDataEvents());
   }
 }

@@ -96,7 +96,7 @@ final class LinkChecks {
     require(
         given.getKind() == Link.Kind.PULL || given.getKind() == Link.Kind.PUSH,
         "The kind of the link must be PULL or PUSH. Subscribe creates the links of topics.");
-    require(!given.getPaused(), "A link cannot be created paused.");
+
     require(
         QUEUE.matcher(given.getQueue()).matches(), "The local queue must be given by its name.");
     Link link =

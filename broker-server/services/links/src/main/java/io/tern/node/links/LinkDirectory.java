@@ -85,7 +85,7 @@ final class LinkDirectory {
 
   /** Stores a link unless the same one exists, and blocks. */
   void create(Caller caller, Link link, ConnectorGrant grant) {
-    String epoch = epoch(caller);
+    String epoch = link.getPaused() ? "" : epoch(caller);
     edit(
         caller,
         () -> {
@@ -98,7 +98,10 @@ final class LinkDirectory {
                 store.creation(LinkKeys.link(link.getName()), created).command());
           }
           LinkChecks.require(
-              existing.get().link().toBuilder().clearPaused().build().equals(link),
+              existing.get().link().toBuilder()
+                  .clearPaused()
+                  .build()
+                  .equals(link.toBuilder().clearPaused().build()),
               "A link named " + link.getName() + " already exists with other settings.");
           return Optional.empty();
         });

@@ -1,0 +1,206 @@
+package io.tern.definitions;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.tern.proto.links.Link;
+import io.tern.proto.links.Remote;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.Session;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Exports the resources of a cluster whose names have a prefix, and those that they refer to. It
+ * names each one that it leaves out, so that the rest can be imported.
+ */
+public final class ClusterExport {
+  /** The declared resource types that a definitions file can hold. */
+  private static final Set<String> TYPES =
+      Set.of(
+          "AWS::SQS::Queue",
+          "AWS::SNS::Topic",
+          "AWS::Kinesis::Stream",
+          "AWS::Kinesis::StreamConsumer",
+          "AWS::KinesisFirehose::DeliveryStream",
+          "AWS::Lambda::EventSourceMapping",
+          "AWS::Webhooks::Webhook",
+          "AWS::DynamoDB::Table",
+          "Tern::Links::Remote",
+          "Tern::Links::Link");
+
+  /** The keys of the file after queues and topics. Each refers only to earlier ones. */
+  private enum Section {
+    STREAMS("streams", "stream"),
+    DELIVERY_STREAMS("deliveryStreams", "delivery stream"),
+    MAPPINGS("mappings", "mapping"),
+    WEBHOOKS("webhooks", "webhook"),
+    TABLES("tables", "table"),
+    REMOTES("remotes", "remote"),
+    LINKS("links", "link");
+
+    private final String key;
+    private final String noun;
+
+    Section(String key, String noun) {
+      this.key = key;
+      this.noun = noun;
+    }
+  }
+
+  private final Session session;
+  private final String prefix;
+  private final Concurrently reading;
+  private final Map<Section, List<ExportedEntry>> sections = new EnumMap<>(Section.class);
+  private final Set<String> notes = new ConcurrentSkipListSet<>();
+
+  /** The titles of the resources that others refer to, and of those in the file. */
+  private final Set<String> needed = new HashSet<>();
+
+  private final Set<String> written = new HashSet<>();
+
+  private ClusterExport(Session session, String prefix, Progress progress) {
+    this.session = session;
+    this.prefix = prefix;
+    this.reading = new Concurrently(ImportLimits.CONCURRENT_READS, progress, "read");
+  }
+
+  /** Fails if the queues or topics cannot be read. */
+  public static ExportedFile read(Session session, String prefix, Progress progress) {
+    try {
+      return new ClusterExport(session, prefix, progress).read();
+    } finally {
+      progress.end();
+    }
+  }
+
+  private ExportedFile read() {
+    ClusterLists lists = new ClusterLists(session);
+    EntryWriter writer = new EntryWriter(session);
+    collect(Section.LINKS, this::links, Link::getName, EntryWriter::link);
+    collect(Section.REMOTES, () -> RemotePlan.list(session), Remote::getName, EntryWriter::remote);
+    collect(Section.TABLES, lists::tables, name -> name, writer::table);
+    collect(Section.WEBHOOKS, lists::webhooks, name -> name, writer::webhook);
+    collect(Section.MAPPINGS, lists::mappings, EntryWriter::name, writer::mapping);
+    collect(Section.DELIVERY_STREAMS, lists::deliveryStreams, name -> name, writer::deliveryStream);
+    collect(Section.STREAMS, lists::streams, name -> name, writer::stream);
+    Export rest = new Export(new ClusterInventory(session), reading);
+    rest.collect(this::isWanted);
+    written.addAll(rest.titles());
+    Map<String, Object> others = new LinkedHashMap<>();
+    sections.forEach((section, entries) -> {
+      Map<String, Object> kept = complete(entries);
+      if (!kept.isEmpty()) {
+        others.put(section.key, section == Section.MAPPINGS ? List.copyOf(kept.values()) : kept);
+      }
+    });
+    attempt("any resources of other types are", () -> lists.others(TYPES, prefix))
+        .orElse(List.of())
+        .forEach(arn -> notes.add(arn + " is left out: a definitions file cannot hold its type"));
+    if (attempt("any platform applications are", lists::hasPlatformApplications).orElse(false)) {
+      notes.add("platform applications and their endpoints are left out");
+    }
+    ExportedFile file = rest.file(others.isEmpty() ? null : Account.of(session), others);
+    notes.forEach(file::note);
+    return file;
+  }
+
+  private boolean isWanted(String noun, String name) {
+    return name.startsWith(prefix) || needed.contains(ExportedEntry.title(noun, name));
+  }
+
+  private List<Link> links() {
+    List<Link> links = new ArrayList<>();
+    for (Link link : LinkPlan.list(session)) {
+      if (link.getKind() != Link.Kind.TOPIC) {
+        links.add(link);
+      } else if (prefix.isEmpty()) {
+        notes.add(
+            "the link to %s has no entry: a subscription of that queue creates it%s"
+                .formatted(link.getName(), link.getPaused() ? ", but not paused" : ""));
+      }
+    }
+    return links;
+  }
+
+  private <T> void collect(
+      Section section,
+      Supplier<List<T>> list,
+      Function<T, String> nameOf,
+      BiConsumer<T, ExportedEntry> write) {
+    List<T> wanted =
+        attempt("any " + section.noun + "s are", list).orElse(List.of()).stream()
+            .filter(each -> isWanted(section.noun, nameOf.apply(each)))
+            .toList();
+    reading.expect(wanted.size());
+    List<Optional<ExportedEntry>> read =
+        reading.results(
+            wanted,
+            each -> {
+              ExportedEntry entry = new ExportedEntry(section.noun, nameOf.apply(each));
+              return attempt(
+                  entry.title() + " is",
+                  () -> {
+                    write.accept(each, entry);
+                    return entry;
+                  });
+            });
+    List<ExportedEntry> entries = read.stream().flatMap(Optional::stream).toList();
+    entries.forEach(entry -> needed.addAll(entry.needs()));
+    sections.put(section, entries);
+  }
+
+  /** Those whose sources and targets are in the file, by name. */
+  private Map<String, Object> complete(List<ExportedEntry> entries) {
+    Map<String, Object> kept = new TreeMap<>();
+    for (ExportedEntry entry : entries) {
+      Optional<String> missing =
+          entry.needs().stream().filter(each -> !written.contains(each)).findFirst();
+      if (missing.isPresent()) {
+        notes.add(
+            "%s is left out: %s does not exist, or is left out"
+                .formatted(entry.title(), missing.get()));
+        continue;
+      }
+      // A queue and a stream with one name can both have a mapping to the same function.
+      kept.put(
+          entry.fields().containsKey("function") ? entry.name() + entry.needs() : entry.name(),
+          entry.fields());
+      written.add(entry.title());
+      written.addAll(entry.parts());
+      notes.addAll(entry.notes());
+    }
+    return kept;
+  }
+
+  private <T> Optional<T> attempt(String subject, Supplier<T> calls) {
+    try {
+      return Optional.of(calls.get());
+    } catch (StatusRuntimeException refusal) {
+      notes.add(subject + " left out: " + reason(refusal));
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Why something is left out. Any other failure is thrown: an outage must not shorten the file.
+   */
+  static String reason(StatusRuntimeException refusal) {
+    if (Failures.isDenied(refusal)
+        || Failures.isMissing(refusal)
+        || refusal.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+      return Failures.of(refusal).line();
+    }
+    throw refusal;
+  }
+}

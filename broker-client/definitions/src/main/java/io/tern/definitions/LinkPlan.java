@@ -1,0 +1,89 @@
+package io.tern.definitions;
+
+import io.tern.definitions.setup.Named;
+import io.tern.definitions.setup.Setup;
+import io.tern.proto.links.CreateLinkRequest;
+import io.tern.proto.links.Link;
+import io.tern.proto.links.LinkStatus;
+import io.tern.proto.links.ListLinksRequest;
+import io.tern.proto.links.UpdateLinkRequest;
+import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Session;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A link that a definitions file asks for, and the calls that set it up.
+ *
+ * @param paused null to leave an existing link as it is: a restore pauses all links on purpose
+ */
+record LinkPlan(Link link, @Nullable Boolean paused) implements Setup {
+  static LinkPlan read(String name, Element given) {
+    String owner = "link \"" + name + "\"";
+    given.allowOnly(owner, "queue", "from", "to", "remoteQueue", "paused");
+    boolean pulls = given.has("from");
+    if (pulls == given.has("to")) {
+      throw given.mistake(owner + " must name its remote with either from or to");
+    }
+    String queue = given.require("queue", owner).text();
+    return new LinkPlan(
+        Link.newBuilder()
+            .setName(name)
+            .setKind(pulls ? Link.Kind.PULL : Link.Kind.PUSH)
+            .setQueue(queue)
+            .setRemote(given.get(pulls ? "from" : "to").text())
+            .setRemoteQueue(given.has("remoteQueue") ? given.get("remoteQueue").text() : queue)
+            .build(),
+        given.get("paused").truthIfPresent());
+  }
+
+  static List<Link> list(Session session) {
+    return session.links().listLinks(ListLinksRequest.getDefaultInstance()).getLinksList().stream()
+        .map(LinkStatus::getLink)
+        .toList();
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.LINK;
+  }
+
+  @Override
+  public String name() {
+    return link.getName();
+  }
+
+  @Override
+  public List<Named> needs() {
+    return List.of(new Named(Named.Kind.QUEUE, link.getQueue()));
+  }
+
+  /** Unlike DescribeLink, the list does not wait for the remote. */
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    Optional<Link> present =
+        list(session).stream().filter(each -> each.getName().equals(name())).findFirst();
+    boolean pauses = paused != null && paused;
+    if (present.isEmpty()) {
+      if (!dryRun) {
+        session
+            .links()
+            .createLink(
+                CreateLinkRequest.newBuilder().setLink(link.toBuilder().setPaused(pauses)).build());
+      }
+      return Found.NOTHING;
+    }
+    if (!present.get().toBuilder().clearPaused().build().equals(link)) {
+      throw CommandFailure.refused(
+          title() + " connects other queues, which cannot be changed; delete it first");
+    }
+    boolean differs = paused != null && pauses != present.get().getPaused();
+    if (differs && !dryRun) {
+      session
+          .links()
+          .updateLink(UpdateLinkRequest.newBuilder().setName(name()).setPaused(pauses).build());
+    }
+    return Found.differing(differs);
+  }
+}

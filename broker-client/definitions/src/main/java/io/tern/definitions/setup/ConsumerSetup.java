@@ -1,0 +1,53 @@
+package io.tern.definitions.setup;
+
+import io.tern.proto.kinesis.RegisterStreamConsumerRequest;
+import io.tern.support.rpc.Session;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A registered consumer of a stream, with its own tags or policy. */
+public record ConsumerSetup(
+    String stream, String consumer, Map<String, String> tags, @Nullable String policy)
+    implements Setup {
+  @Override
+  public Kind kind() {
+    return Kind.CONSUMER;
+  }
+
+  @Override
+  public String name() {
+    return stream + "/" + consumer;
+  }
+
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    RemoteStream calls = new RemoteStream(session, stream);
+    Optional<String> found =
+        new Named(Named.Kind.STREAM, stream + Named.CONSUMER + consumer).find(session);
+    if (found.isEmpty() && dryRun) {
+      return Found.NOTHING;
+    }
+    String arn = found.orElseGet(() -> register(session, calls.summary().getStreamArn()));
+    List<Runnable> changes =
+        Stream.of(calls.tagChange(arn, tags), calls.policyChange(arn, policy))
+            .flatMap(Optional::stream)
+            .toList();
+    if (!dryRun) {
+      changes.forEach(Runnable::run);
+    }
+    return found.isEmpty() ? Found.NOTHING : Found.differing(!changes.isEmpty());
+  }
+
+  private String register(Session session, String streamArn) {
+    var request =
+        RegisterStreamConsumerRequest.newBuilder()
+            .setStreamArn(streamArn)
+            .setConsumerName(consumer)
+            .putAllTags(tags)
+            .build();
+    return session.kinesis().registerStreamConsumer(request).getConsumer().getConsumerArn();
+  }
+}
