@@ -50,10 +50,13 @@ public final class Definitions {
   /**
    * Does what {@code tern import} does, and blocks until then. It may be repeated.
    *
+   * @return a sentence for each connector of a template that the node refused
    * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
    */
-  public void apply(Channel node, BooleanSupplier isClosed) {
+  public List<String> apply(Channel node, BooleanSupplier isClosed) {
     plan.requireDenies(isClosed);
-    var _ = new Importing(Session.inProcess(node), plan, false, (_, _, _) -> {}).run();
+    Importing importing = new Importing(Session.inProcess(node), plan, false, (_, _, _) -> {});
+    var _ = importing.run();
+    return importing.notes();
   }
 }

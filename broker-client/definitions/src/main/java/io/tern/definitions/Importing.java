@@ -1,13 +1,11 @@
 package io.tern.definitions;
 
-import java.util.stream.Stream;
-import java.util.function.BiConsumer;
-import io.tern.definitions.setup.Named;
-import io.tern.definitions.setup.Setup;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.tern.definitions.setup.DeliveryStreamSetup;
-import io.tern.definitions.setup.MappingSetup;
+import io.tern.definitions.setup.Named;
 import io.tern.definitions.setup.RedrivePolicy;
+import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamSettings;
 import io.tern.definitions.setup.StreamSetup;
 import io.tern.proto.firehose.DeliveryStreamDescription;
@@ -15,7 +13,6 @@ import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.support.CommandFailure;
-import io.tern.support.Printable;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.RpcLimits;
@@ -32,9 +29,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Carries a {@link Plan} out on a cluster, or says what that would do. For the command and the
@@ -43,7 +43,10 @@ import java.util.function.Supplier;
 public final class Importing {
   /** The order of the results. */
   private static final List<String> KINDS =
-      Stream.concat(Stream.of("queue", "topic", "subscription", "stream"), Stream.of(Setup.Kind.values()).map(Setup.Kind::words)).toList();
+      Stream.concat(
+              Stream.of("queue", "topic", "subscription", "stream"),
+              Stream.of(Setup.Kind.values()).map(Setup.Kind::words))
+          .toList();
 
   /** What became of one thing of the plan. */
   public enum Outcome {
@@ -51,7 +54,8 @@ public final class Importing {
     EXISTS,
     CHANGED,
     WOULD_CREATE,
-    WOULD_CHANGE;
+    WOULD_CHANGE,
+    SKIPPED;
 
     public String words() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -59,7 +63,7 @@ public final class Importing {
   }
 
   /** One resource, and what became of it. */
-public record Step(String kind, String name, Outcome outcome) {}
+  public record Step(String kind, String name, Outcome outcome) {}
 
   /** The calls for one resource. */
   private record Task(String title, Supplier<Step> calls) {}
@@ -78,6 +82,9 @@ public record Step(String kind, String name, Outcome outcome) {}
 
   /** The ARNs of existing subscriptions, by topic, protocol and endpoint. */
   private final Map<List<String>, String> subscriptionArns = new ConcurrentHashMap<>();
+
+  /** Why the cluster refused connectors of a template, by their titles. */
+  private final Map<String, String> skipped = new ConcurrentSkipListMap<>();
 
   public Importing(Session session, Plan plan, boolean dryRun, Progress progress) {
     this.session = session;
@@ -108,15 +115,26 @@ public record Step(String kind, String name, Outcome outcome) {}
         plan.streams().forEach(each -> tasks.add(new Task(Plan.title(each), () -> stream(each))));
       }
       if (stage == subscribing) {
-        Stream.of(Setup.Kind.values()).filter(Setup.Kind::precedesSubscriptions).forEach(this::setUp);
+        Stream.of(Setup.Kind.values())
+            .filter(Setup.Kind::precedesSubscriptions)
+            .forEach(this::setUp);
         plan.subscriptions()
             .forEach(each -> tasks.add(new Task(each.title(), () -> subscription(each))));
       }
       runTogether(tasks);
     }
-    Stream.of(Setup.Kind.values()).filter(kind -> !kind.precedesSubscriptions()).forEach(this::setUp);
+    Stream.of(Setup.Kind.values())
+        .filter(kind -> !kind.precedesSubscriptions())
+        .forEach(this::setUp);
     steps.sort(Comparator.comparingInt(step -> KINDS.indexOf(step.kind())));
     return steps;
+  }
+
+  /** A sentence for each resource that was skipped. */
+  public List<String> notes() {
+    return skipped.entrySet().stream()
+        .map(each -> plan.at(each.getKey()) + each.getKey() + " is skipped: " + each.getValue())
+        .toList();
   }
 
   /** Looks up the queues and topics that the file refers to and does not define. */
@@ -129,16 +147,24 @@ public record Step(String kind, String name, Outcome outcome) {}
         throw nowhere(Plan.Queue.redriveTitle(queue.name()), "dead-letter queue", target);
       }
     }
-    BiConsumer<String, Named> require = (user, needed) -> {
-String name = needed.name();
-boolean isNowhere = needed.kind() == Named.Kind.QUEUE ? queues.add(name) && findQueue(name).isEmpty() : topics.add(name) && findTopic(name).isEmpty();
-if (isNowhere) { throw nowhere(user, needed.kind().word(), name); }
-};
-for (Plan.Subscription each : plan.subscriptions()) {
-if (!each.queue().isEmpty()) { require.accept(each.title(), new Named(Named.Kind.QUEUE, each.queue())); }
-require.accept(each.title(), new Named(Named.Kind.TOPIC, each.topic()));
-}
-plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.title(), it)));
+    BiConsumer<String, Named> require =
+        (user, needed) -> {
+          String name = needed.name();
+          boolean isNowhere =
+              needed.kind() == Named.Kind.QUEUE
+                  ? queues.add(name) && findQueue(name).isEmpty()
+                  : topics.add(name) && findTopic(name).isEmpty();
+          if (isNowhere) {
+            throw nowhere(user, needed.kind().word(), name);
+          }
+        };
+    for (Plan.Subscription each : plan.subscriptions()) {
+      if (!each.queue().isEmpty()) {
+        require.accept(each.title(), new Named(Named.Kind.QUEUE, each.queue()));
+      }
+      require.accept(each.title(), new Named(Named.Kind.TOPIC, each.topic()));
+    }
+    plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.title(), it)));
   }
 
   private CommandFailure nowhere(String user, String kind, String name) {
@@ -232,6 +258,12 @@ plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.tit
   }
 
   private Step subscription(Plan.Subscription subscription) {
+    String name = subscription.topic() + " -> " + subscription.target();
+    String stream = "delivery stream \"" + QueueNames.of(subscription.endpoint()) + "\"";
+    if (subscription.protocol().equals("firehose") && skipped.containsKey(stream)) {
+      skipped.put(subscription.title(), stream + " is skipped");
+      return new Step("subscription", name, Outcome.SKIPPED);
+    }
     String endpoint =
         queueArn(subscription.queue())
             .or(() -> deliveryStreamArn(subscription))
@@ -253,7 +285,7 @@ plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.tit
     }
     return step(
         "subscription",
-        subscription.topic() + " -> " + subscription.target(),
+        name,
         arn,
         // One that waits for its confirmation is listed without an ARN.
         there ->
@@ -273,8 +305,6 @@ plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.tit
         _ -> !(dryRun ? setup.differences() : setup.update()).isEmpty());
   }
 
-  
-
   /** Our own file names a delivery stream, and the others give its ARN. */
   private Optional<String> deliveryStreamArn(Plan.Subscription subscription) {
     if (!subscription.protocol().equals("firehose") || subscription.endpoint().startsWith("arn:")) {
@@ -290,20 +320,55 @@ plan.setups().forEach(each -> each.needs().forEach(it -> require.accept(each.tit
   }
 
   private void setUp(Setup.Kind kind) {
-runTogether(plan.setups().stream().filter(each -> each.kind() == kind).map(each -> new Task(each.title(), () -> apply(each))).toList());
-}
+    runTogether(
+        plan.setups().stream()
+            .filter(each -> each.kind() == kind)
+            .map(each -> new Task(each.title(), () -> apply(each)))
+            .toList());
+  }
 
-private Step apply(Setup setup) {
-return new Step(setup.kind().words(), setup.name(), outcome(setup.apply(session, dryRun)));
-}
+  /** A template was written for AWS, so the cluster may lack what one of its connectors needs. */
+  private Step apply(Setup setup) {
+    try {
+      return new Step(setup.kind().words(), setup.name(), outcome(setup.apply(session, dryRun)));
+    } catch (StatusRuntimeException | CommandFailure failure) {
+      if (!plan.format().equals(TemplateFile.FORMAT) || !isLasting(failure)) {
+        throw failure;
+      }
+      skipped.put(
+          setup.title(),
+          failure instanceof StatusRuntimeException refusal
+              ? Failures.of(refusal).line()
+              : String.valueOf(failure.getMessage()));
+      return new Step(setup.kind().words(), setup.name(), Outcome.SKIPPED);
+    }
+  }
+
+  /** Not an outage, nor a race with another node that applies the same file. */
+  private static boolean isLasting(RuntimeException failure) {
+    return !(failure instanceof StatusRuntimeException refusal)
+        || Failures.isDenied(refusal)
+        || Failures.isMissing(refusal)
+        || refusal.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+        || Failures.code(refusal)
+            .orElse("")
+            .matches("(Invalid(Argument|Parameter|Role)|Validation).*");
+  }
 
   /** What exists is changed here, if the file is one that may. */
   private Step step(String kind, String name, Optional<String> there, Predicate<String> change) {
-    Setup.Found found = there.map(it -> Setup.Found.differing(plan.changesWhatExists() && change.test(it))).orElse(Setup.Found.NOTHING);
-return new Step(kind, name, outcome(found)); }
+    Setup.Found found =
+        there
+            .map(it -> Setup.Found.differing(plan.changesWhatExists() && change.test(it)))
+            .orElse(Setup.Found.NOTHING);
+    return new Step(kind, name, outcome(found));
+  }
 
-private Outcome outcome(Setup.Found found) {
-return switch (found) { case NOTHING -> dryRun ? Outcome.WOULD_CREATE : Outcome.CREATED; case DIFFERENT -> dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED; case SAME -> Outcome.EXISTS; };
-}
-
+  private Outcome outcome(Setup.Found found) {
+    return switch (found) {
+      case NOTHING -> dryRun ? Outcome.WOULD_CREATE : Outcome.CREATED;
+      case DIFFERENT -> dryRun ? Outcome.WOULD_CHANGE : Outcome.CHANGED;
+      case SAME -> Outcome.EXISTS;
+    };
+  }
 }

@@ -1,8 +1,6 @@
 package io.tern.definitions;
 
 import io.tern.definitions.setup.Setup;
-import io.tern.definitions.setup.DeliveryStreamSetup;
-import io.tern.definitions.setup.MappingSetup;
 import io.tern.definitions.setup.StreamSettings;
 import io.tern.support.CommandFailure;
 import java.util.ArrayList;
@@ -53,18 +51,10 @@ public record Plan(
     return place == null ? "" : place + ": ";
   }
 
-  Plan withNotes(List<String> more) {
+  public Plan withNotes(List<String> more) {
     List<String> all = Stream.concat(notes.stream(), more.stream()).toList();
     return new Plan(
-        format,
-        queues,
-        topics,
-        subscriptions,
-        streams,
-        setups,
-        all,
-        lostDenies,
-        places);
+        format, queues, topics, subscriptions, streams, setups, all, lostDenies, places);
   }
 
   /**
@@ -82,11 +72,7 @@ public record Plan(
 
   /** How many resources it has. */
   int size() {
-    return queues.size()
-        + topics.size()
-        + subscriptions.size()
-        + streams.size()
-        + setups.size();
+    return queues.size() + topics.size() + subscriptions.size() + streams.size() + setups.size();
   }
 
   static String title(StreamSettings stream) {

@@ -1,8 +1,6 @@
 package io.tern.definitions;
 
 import io.tern.definitions.setup.Setup;
-import io.tern.definitions.setup.DeliveryStreamSetup;
-import io.tern.definitions.setup.MappingSetup;
 import io.tern.definitions.setup.StreamSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,10 +88,17 @@ final class PlanDraft {
     places.put(Plan.title(stream), at.place());
   }
 
-  void setup(Element at, Setup setup) { setups.add(setup); places.put(setup.title(), at.place()); }
+  void setup(Element at, Setup setup) {
+    setups.add(setup);
+    places.put(setup.title(), at.place());
+  }
 
   void note(String sentence) {
     notes.add(sentence);
+  }
+
+  void skipped(Element at, String what, String reason) {
+    note("%s: %s is skipped: %s".formatted(at.place(), what, reason));
   }
 
   void lostDeny(String sentence) {
@@ -103,15 +108,7 @@ final class PlanDraft {
 
   Plan plan(String format) {
     return new Plan(
-        format,
-        queues,
-        topics,
-        subscriptions,
-        streams,
-        setups,
-        notes,
-        lostDenies,
-        places);
+        format, queues, topics, subscriptions, streams, setups, notes, lostDenies, places);
   }
 
   private static Map<String, String> texts(Map<String, Element> attributes) {

@@ -1,9 +1,11 @@
 package io.tern.definitions;
 
 import io.tern.definitions.Element.UnknownValue;
+import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.StreamSettings;
 import io.tern.support.rpc.QueueNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Reads the SQS, SNS and Kinesis resources of a CloudFormation or SAM template. Whatever it leaves
- * out gets a note with the reason. For {@link ConfigurationFile}.
+ * Reads the queues, topics, streams and connectors of a CloudFormation or SAM template. Whatever it
+ * leaves out gets a note with the reason. For {@link ConfigurationFile}.
  */
 final class TemplateFile {
   static final String FORMAT = "cloudformation";
@@ -74,10 +76,15 @@ final class TemplateFile {
    */
   static Plan read(Element template, ReadOptions options, Account account) {
     TemplateFile file =
-        new TemplateFile(new TemplateReferences(template, options, account), account);
+        new TemplateFile(new TemplateReferences(template, options, account, false), account);
     List<Resource> resources = new ArrayList<>();
-    for (Element each : template.require("Resources", "the template").fields().values()) {
-      file.unlessUnknown(each, () -> resources.add(file.resource(each)));
+    Collection<Element> all = template.require("Resources", "the template").fields().values();
+    TemplateConnectors connectors = new TemplateConnectors(template, options, account, file.draft);
+    all.forEach(each -> connectors.read(each, file.references));
+    for (Element each : all) {
+      if (!TemplateConnectors.isConnector(each)) {
+        file.unlessUnknown(each, () -> resources.add(file.resource(each)));
+      }
     }
     resources.forEach(each -> file.unlessUnknown(each.source(), () -> file.attach(each)));
     resources.forEach(each -> file.unlessUnknown(each.source(), () -> file.plan(each)));
@@ -90,7 +97,7 @@ final class TemplateFile {
       reading.run();
     } catch (UnknownValue unknown) {
       String type = resource.has("Type") ? " (" + resource.get("Type").text() + ")" : "";
-      skipped(resource, resource.name() + type, unknown.reason());
+      draft.skipped(resource, resource.name() + type, unknown.reason());
       policies.skipped(resource, unknown);
     } catch (IllegalArgumentException mistake) {
       if (!references.lacksParameters()) {
@@ -104,7 +111,7 @@ final class TemplateFile {
     try {
       return part.isPresent() ? Optional.of(read.get()) : Optional.empty();
     } catch (UnknownValue unknown) {
-      skipped(part, what + " of " + resource.id(), unknown.reason());
+      draft.skipped(part, what + " of " + resource.id(), unknown.reason());
       return Optional.empty();
     }
   }
@@ -112,10 +119,6 @@ final class TemplateFile {
   private <T> Optional<T> property(Resource resource, String name, Function<Element, T> read) {
     Element value = resource.properties().get(name);
     return ifKnown(resource, value, name, () -> read.apply(value));
-  }
-
-  private void skipped(Element at, String what, String reason) {
-    draft.note("%s: %s is skipped: %s".formatted(at.place(), what, reason));
   }
 
   private Resource resource(Element source) {
@@ -151,7 +154,8 @@ final class TemplateFile {
           } else if (isMacro(value)) {
             throw new UnknownValue(value.place(), "its properties come from " + name);
           } else {
-            skipped(value, name + " of " + source.name(), "Tern does not apply this property");
+            draft.skipped(
+                value, name + " of " + source.name(), "Tern does not apply this property");
           }
         });
     Resource resource = new Resource(source, type, given.with(new Element.Fields(properties)));
@@ -224,7 +228,7 @@ final class TemplateFile {
         }
         target.policy = policy;
       } catch (UnknownValue unknown) {
-        skipped(each, "a target of " + resource.id(), unknown.reason());
+        draft.skipped(each, "a target of " + resource.id(), unknown.reason());
         policies.skipped(resource.source(), unknown);
       }
     }
@@ -332,7 +336,7 @@ final class TemplateFile {
       try {
         subscription(each, name, each, Map::of);
       } catch (UnknownValue unknown) {
-        skipped(each, "a subscription of " + topic.id(), unknown.reason());
+        draft.skipped(each, "a subscription of " + topic.id(), unknown.reason());
       }
     }
   }
@@ -342,7 +346,11 @@ final class TemplateFile {
     String protocol = given.require("Protocol", "a subscription").text().toLowerCase(Locale.ROOT);
     Element endpoint = given.require("Endpoint", "a subscription");
     String target = protocol.equals("sqs") ? nameIn(endpoint, "sqs") : endpoint.text();
-    draft.subscription(at, topic, protocol, target, attributes.get());
+    Map<String, Element> all = new LinkedHashMap<>(attributes.get());
+    if (protocol.equals("firehose")) {
+      all.putIfAbsent("SubscriptionRoleArn", at.withText(DeliveryStreamSetup.ANY_ROLE));
+    }
+    draft.subscription(at, topic, protocol, target, all);
   }
 
   private void stream(Resource stream) {
@@ -357,6 +365,7 @@ final class TemplateFile {
             property(stream, "MaxRecordSizeInKiB", Element::number).orElse(null),
             tags(stream),
             additions.policy.map(Element::text).orElse(null),
-            additions.consumers, StreamSettings.Advanced.NONE));
+            additions.consumers,
+            StreamSettings.Advanced.NONE));
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.definitions;
 
 import io.tern.definitions.Element.UnknownValue;
+import io.tern.definitions.setup.Named;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,11 +30,24 @@ final class TemplateReferences implements TemplateFunctions.Names {
   private final ReadOptions options;
   private final Account account;
   private final TemplateFunctions functions;
+  private final boolean isForConnectors;
+
+  /** The names of the delivery streams that are imported, by logical ID. */
+  private final Map<String, String> deliveryStreams = new HashMap<>();
+
+  private final Element globals;
   private final Map<String, String> names = new HashMap<>();
   private final Set<String> naming = new HashSet<>();
   private final Map<String, Element> missing = new LinkedHashMap<>();
 
-  TemplateReferences(Element template, ReadOptions options, Account account) {
+  /**
+   * @param isForConnectors whether functions, buckets and Glue tables have names, and a missing
+   *     parameter is merely unknown. Policies must not rely on such guessed names.
+   */
+  TemplateReferences(
+      Element template, ReadOptions options, Account account, boolean isForConnectors) {
+    this.isForConnectors = isForConnectors;
+    this.globals = template.get("Globals");
     this.parameters = template.get("Parameters").fields();
     this.resources = template.get("Resources").fields();
     this.hasMacros = resources.values().stream().anyMatch(TemplateFile::isMacro);
@@ -126,6 +140,9 @@ final class TemplateReferences implements TemplateFunctions.Names {
     List<String> allowed =
         evaluate(parameter.get("AllowedValues")).items().stream().map(Element::text).toList();
     if (given == null && !parameter.has("Default")) {
+      if (isForConnectors) {
+        throw new UnknownValue(parameter.place(), "parameter " + name + " has no value");
+      }
       // Reading goes on with a stand-in, to find the other missing parameters.
       missing.put(name, parameter);
       given = allowed.isEmpty() ? "1" : allowed.getFirst();
@@ -149,9 +166,22 @@ final class TemplateReferences implements TemplateFunctions.Names {
   /** The empty attribute is what Ref returns. */
   @Override
   public Element attribute(Element at, String id, String attribute) {
+    if (isForConnectors && id.endsWith(".Alias")) {
+      return attribute(at, id.substring(0, id.indexOf('.')), "Alias");
+    }
     Element resource = resources.get(id);
     if (resource == null) {
       throw missing(at, id);
+    }
+    String known = deliveryStreams.get(id);
+    if (known != null) {
+      return at.withText(
+          attribute.isEmpty() ? known : account.arn("firehose", "deliverystream/" + known));
+    }
+    String outside = isForConnectors ? forConnector(resource, attribute) : "";
+    if (!outside.isEmpty()) {
+      checkCondition(resource);
+      return at.withText(outside);
     }
     ResourceType type =
         ResourceType.of(resource)
@@ -174,6 +204,60 @@ final class TemplateReferences implements TemplateFunctions.Names {
             throw new UnknownValue(at.place(), id + " has no ARN before it is created");
           }
         });
+  }
+
+  /** What a connector may refer to beside queues, topics and streams; empty for anything else. */
+  private String forConnector(Element resource, String attribute) {
+    Element properties = resource.get("Properties");
+    return switch (type(resource) + "." + attribute.toLowerCase(Locale.ROOT)) {
+      case "aws::lambda::function.", "aws::serverless::function." -> function(resource);
+      case "aws::lambda::function.arn", "aws::serverless::function.arn" ->
+          functionArn(function(resource));
+      case "aws::serverless::function.alias" -> functionArn(published(resource));
+      case "aws::lambda::alias.", "aws::lambda::alias.aliasarn" ->
+          functionArn(text(properties, "FunctionName")) + ":" + text(properties, "Name");
+      case "aws::s3::bucket." -> bucket(resource);
+      case "aws::s3::bucket.arn" -> "arn:aws:s3:::" + bucket(resource);
+      case "aws::glue::database." -> text(properties.get("DatabaseInput"), "Name");
+      case "aws::glue::table." -> text(properties.get("TableInput"), "Name");
+      case "aws::kinesis::streamconsumer.", "aws::kinesis::streamconsumer.consumerarn" ->
+          text(properties, "StreamARN") + Named.CONSUMER + text(properties, "ConsumerName");
+      default -> "";
+    };
+  }
+
+  /** In lower case; empty for a macro. */
+  static String type(Element resource) {
+    return resource.has("Type") ? resource.get("Type").text().strip().toLowerCase(Locale.ROOT) : "";
+  }
+
+  private String text(Element properties, String key) {
+    return evaluate(properties.get(key)).text();
+  }
+
+  private String bucket(Element resource) {
+    return name(resource, "BucketName", "", 63).toLowerCase(Locale.ROOT);
+  }
+
+  private String function(Element resource) {
+    return name(resource, "FunctionName", "", 64);
+  }
+
+  private String functionArn(String name) {
+    return name.startsWith("arn:") ? name : account.arn("lambda", "function:" + name);
+  }
+
+  /** What the events of a SAM function call: its alias, if it has one. */
+  String published(Element resource) {
+    Element properties = resource.get("Properties");
+    String key = "AutoPublishAlias";
+    String alias = text(properties.has(key) ? properties : globals.get("Function"), key);
+    return function(resource) + (alias.isEmpty() ? "" : ":" + alias);
+  }
+
+  /** Lets other resources refer to a delivery stream. */
+  void addDeliveryStream(String id, String name) {
+    deliveryStreams.put(id, name);
   }
 
   /** SAM and loops add resources, such as the role of a function, that the file does not show. */
@@ -215,7 +299,7 @@ final class TemplateReferences implements TemplateFunctions.Names {
   }
 
   /** CloudFormation ends a generated name with random letters. Ours is the same every time. */
-  private String name(Element resource, String nameKey, String fifoKey, int longest) {
+  String name(Element resource, String nameKey, String fifoKey, int longest) {
     Element properties = resource.get("Properties");
     String given = evaluate(properties.get(nameKey)).text();
     if (!given.isEmpty()) {

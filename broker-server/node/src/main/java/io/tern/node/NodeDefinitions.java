@@ -37,6 +37,7 @@ final class NodeDefinitions {
           "ServiceUnavailable",
           "Throttling",
           "ConcurrentAccess",
+          "ConcurrentModificationException",
           "ResourceInUseException",
           "AWS.SimpleQueueService.QueueDeletedRecently");
 
@@ -84,7 +85,9 @@ final class NodeDefinitions {
       long pause = BACKOFF.millis(attempt);
       try {
         barrier.get().join();
-        definitions.apply(node, isClosed);
+        definitions
+            .apply(node, isClosed)
+            .forEach(note -> LOG.warn("definitions: {}", Printable.cell(note)));
         return;
       } catch (CommandFailure | StatusRuntimeException | CompletionException failure) {
         String cause = definitions.file() + ": " + failure.getMessage();

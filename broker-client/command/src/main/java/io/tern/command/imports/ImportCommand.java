@@ -1,16 +1,13 @@
 package io.tern.command.imports;
 
-import io.tern.command.output.Value;
-import java.util.List;
-import java.util.ArrayList;
-import io.tern.command.output.Table;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.Account;
 import io.tern.definitions.ConfigurationFile;
-import io.tern.definitions.Element;
 import io.tern.definitions.ExportedFile;
 import io.tern.definitions.Importing;
 import io.tern.definitions.Plan;
@@ -18,12 +15,13 @@ import io.tern.definitions.ReadOptions;
 import io.tern.proto.messaging.GetAccountRequest;
 import io.tern.proto.messaging.GetAccountResult;
 import io.tern.support.CommandFailure;
-import io.tern.support.Exit;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +109,7 @@ public final class ImportCommand implements Callable<Integer> {
   private ConfigurationFile.Source fromServer() throws IOException {
     ExportedFile read =
         server.read(System.getenv(), client.timeoutSeconds(), ProgressBar.on(console));
-return ConfigurationFile.of(read, server.sqsUrl());
+    return ConfigurationFile.of(read, server.sqsUrl());
   }
 
   private Answer apply(Session session, ConfigurationFile.Source source) {
@@ -119,13 +117,13 @@ return ConfigurationFile.of(read, server.sqsUrl());
     try {
       Plan plan = source.plan(() -> Account.of(session));
       plan.requireDenies(() -> !own(session).getAllowsEverything());
-      return answer(plan, new Importing(session, plan, dryRun, progress).run());
+      Importing importing = new Importing(session, plan, dryRun, progress);
+      List<Importing.Step> steps = importing.run();
+      return answer(plan.withNotes(importing.notes()), steps);
     } finally {
       progress.end();
     }
   }
-
-  
 
   private static GetAccountResult own(Session session) {
     return session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
@@ -161,5 +159,4 @@ return ConfigurationFile.of(read, server.sqsUrl());
     }
     return new Answer(lines, answer.document());
   }
-
 }
