@@ -1,22 +1,18 @@
 package io.tern.definitions.setup;
 
-import io.tern.node.sns.TopologyWalk.Found;
-import io.tern.node.metrics.ResourceMeters.Kind;
-import io.tern.proto.firehose.StartDeliveryStreamEncryptionRequest;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.grpc.StatusRuntimeException;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import io.tern.proto.firehose.DeliveryStreamDescription;
 import io.tern.proto.firehose.DescribeDeliveryStreamRequest;
 import io.tern.proto.firehose.DestinationDescription;
 import io.tern.proto.firehose.ListTagsForDeliveryStreamRequest;
 import io.tern.proto.firehose.ProcessorParameter;
+import io.tern.proto.firehose.StartDeliveryStreamEncryptionRequest;
 import io.tern.proto.firehose.Tag;
 import io.tern.proto.firehose.TagDeliveryStreamRequest;
 import io.tern.proto.firehose.UpdateDestinationRequest;
-import io.tern.proto.kinesis.DescribeStreamSummaryRequest;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
@@ -28,43 +24,59 @@ import java.util.Optional;
  * Creates a delivery stream, or gives an existing one its destination and tags. For the commands
  * and for imports.
  *
- * @param source the name of the Kinesis stream that it reads; empty for direct put
+ * @param source the name or ARN of the Kinesis stream that it reads; empty for direct put
  */
-public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String source) implements Setup {
+public record DeliveryStreamSetup(CreateDeliveryStreamRequest request, String source)
+    implements Setup {
   /** The API requires roles, and Tern does not assume them. */
   public static final String ANY_ROLE = "arn:aws:iam::000000000000:role/unused";
 
-  @Override public Kind kind() { return Kind.DELIVERY_STREAM; }
+  @Override
+  public Kind kind() {
+    return Kind.DELIVERY_STREAM;
+  }
 
-@Override public String name() {
+  @Override
+  public String name() {
     return request.getDeliveryStreamName();
   }
 
-  @Override public Found apply(Session session, boolean dryRun) {
-Optional<DeliveryStreamDescription> present = find(session, name());
-if (present.isEmpty() && !dryRun) { var _ = create(session); }
-return present.map(found -> Found.differing(update(session, found, dryRun))).orElse(Found.NOTHING);
-}
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    Optional<DeliveryStreamDescription> present = find(session, name());
+    if (present.isEmpty() && !dryRun) {
+      var _ = create(session);
+    }
+    return present
+        .map(found -> Found.differing(update(session, found, dryRun)))
+        .orElse(Found.NOTHING);
+  }
 
-/** The request may hold secrets. */
-@Override public String toString() { return title(); }
+  /** The request may hold secrets. */
+  @Override
+  public String toString() {
+    return title();
+  }
 
   /** Empty if there is no such delivery stream. */
   public static Optional<DeliveryStreamDescription> find(Session session, String name) {
-    return Failures.unlessMissing(() -> 
-          session
-              .firehose()
-              .describeDeliveryStream(
-                  DescribeDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name).build())
-              .getDeliveryStreamDescription());
+    return Failures.unlessMissing(() ->
+        session
+            .firehose()
+            .describeDeliveryStream(
+                DescribeDeliveryStreamRequest.newBuilder().setDeliveryStreamName(name).build())
+            .getDeliveryStreamDescription());
   }
 
   /** Creates it, and returns its ARN. */
   public String create(Session session) {
     CreateDeliveryStreamRequest.Builder create = request.toBuilder();
     if (!source.isEmpty()) {
-      String arn = new RemoteStream(session, source).summary().getStreamArn();
-String role = request.getKinesisStreamSourceConfiguration().getRoleArn();
+      String arn =
+          source.startsWith("arn:")
+              ? source
+              : new RemoteStream(session, source).summary().getStreamArn();
+      String role = request.getKinesisStreamSourceConfiguration().getRoleArn();
       create
           .setDeliveryStreamType("KinesisStreamAsSource")
           .getKinesisStreamSourceConfigurationBuilder()
@@ -82,7 +94,7 @@ String role = request.getKinesisStreamSourceConfiguration().getRoleArn();
    */
   private boolean update(Session session, DeliveryStreamDescription present, boolean dryRun) {
     String arn = present.getSource().getKinesisStreamSourceDescription().getKinesisStreamArn();
-    if (!source.equals(arn.substring(arn.indexOf('/') + 1))) {
+    if (!source.equals(arn) && !source.equals(arn.substring(arn.indexOf('/') + 1))) {
       throw CommandFailure.refused(
           title() + " has another source, which cannot be changed; delete it first");
     }
@@ -102,11 +114,20 @@ String role = request.getKinesisStreamSourceConfiguration().getRoleArn();
                   .build());
     }
     var encryption = request.getDeliveryStreamEncryptionConfigurationInput();
-boolean lacksEncryption = !covers(as(encryption.newBuilderForType(), present.getDeliveryStreamEncryptionConfiguration()), encryption);
-if (lacksEncryption && !dryRun) {
-session.firehose().startDeliveryStreamEncryption(StartDeliveryStreamEncryptionRequest.newBuilder().setDeliveryStreamName(name()).setDeliveryStreamEncryptionConfigurationInput(encryption).build());
-}
-return update.isPresent() || lacksTags || lacksEncryption;
+    boolean lacksEncryption =
+        !covers(
+            as(encryption.newBuilderForType(), present.getDeliveryStreamEncryptionConfiguration()),
+            encryption);
+    if (lacksEncryption && !dryRun) {
+      session
+          .firehose()
+          .startDeliveryStreamEncryption(
+              StartDeliveryStreamEncryptionRequest.newBuilder()
+                  .setDeliveryStreamName(name())
+                  .setDeliveryStreamEncryptionConfigurationInput(encryption)
+                  .build());
+    }
+    return update.isPresent() || lacksTags || lacksEncryption;
   }
 
   public static List<Tag> tags(Session session, String name) {
