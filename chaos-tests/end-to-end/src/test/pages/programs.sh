@@ -25,10 +25,6 @@ page docs/lease-tables.md
 block a-first-session | /usr/bin/python3 - >output
 says 'second must wait'
 
-page docs/firehose.md
-block a-first-session | /usr/bin/python3 - >output
-says 'stored as'
-
 page docs/webhooks.md
 run a-first-session
 says '{"branch":"main"}'

@@ -11,8 +11,10 @@ import io.tern.node.outbound.WebAddress;
 import io.tern.protocols.policy.Cidr;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -160,7 +162,8 @@ final class DeliveryOptions {
       names = "--firehose-bucket",
       defaultValue = "",
       description =
-          "The URL of an S3 bucket to write those batches to instead. It may contain {stream}.")
+          "The URL of an S3 bucket to write those batches to instead. It may contain {stream}."
+              + " Delivery streams use --firehose-store, not this option.")
   private String bucketUrl = "";
 
   @CommandLine.Option(
@@ -325,12 +328,18 @@ final class DeliveryOptions {
         "--firehose-store is '"
             + WebAddress.masked(storeUrl)
             + "'; it must be like https://host:port");
-    require(!storeBuckets.isEmpty(), "--firehose-store needs --firehose-store-buckets");
-    if (credentials == null) {
-      throw new IllegalArgumentException(
-          "--firehose-store needs --delivery-access-key, --delivery-credentials-file or a web identity");
+    List<String> missing = new ArrayList<>();
+    if (storeBuckets.isEmpty()) {
+      missing.add("--firehose-store-buckets");
     }
-    return new DeliveryConfig.Store(storeUrl, storeBuckets, credentials);
+    if (credentials == null) {
+      missing.add(
+          "--delivery-access-key with --delivery-secret-key (or --delivery-credentials-file, or a web identity)");
+    } else if (!missing.isEmpty() && !accessKey.isEmpty() && secretKey.isEmpty()) {
+      missing.add("--delivery-secret-key");
+    }
+    require(missing.isEmpty(), "--firehose-store needs " + String.join(" and ", missing));
+    return new DeliveryConfig.Store(storeUrl, storeBuckets, Objects.requireNonNull(credentials));
   }
 
   private static Cidr range(String text) {

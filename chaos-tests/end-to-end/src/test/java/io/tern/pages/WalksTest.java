@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.access.OpenTofu;
 import io.tern.conformance.PrintedCommands;
+import io.tern.kinesis.Minio;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -80,6 +81,13 @@ class WalksTest {
   @Test
   void moving() throws Exception {
     walk("moving");
+  }
+
+  @Tag("manual")
+  @Test
+  void connectors() throws Exception {
+    Files.createSymbolicLink(folder.resolve("bin"), Minio.install().resolve("bin"));
+    walk("connectors");
   }
 
   @Tag("manual")

@@ -25,7 +25,7 @@ public final class Minio implements AutoCloseable {
   public static final Map<String, String> ENVIRONMENT =
       Map.of("AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
 
-  private final Path program = CondaPackage.install("minio-server=2025.01.20.14.49.07");
+  private final Path program = install();
   private final String address = "127.0.0.1:" + FreePorts.find(1).getFirst();
   public final String url = "http://" + address + "/streams/tern=1";
   private final Path folder;
@@ -35,6 +35,11 @@ public final class Minio implements AutoCloseable {
 
   public Minio(Path folder) {
     this.folder = folder;
+  }
+
+  /** Returns the folder of its package. */
+  public static Path install() {
+    return CondaPackage.install("minio-server=2025.01.20.14.49.07");
   }
 
   /** Starts the server, and returns the options with which a node uses it. */

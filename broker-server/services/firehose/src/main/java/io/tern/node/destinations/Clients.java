@@ -35,7 +35,9 @@ final class Clients implements AutoCloseable {
   synchronized Bucket store() throws IOException {
     DeliveryConfig.Store given = config.firehose().store();
     if (given == null) {
-      throw new IOException("This node has no object store: start it with --firehose-store.");
+      throw new IOException(
+          "This node has no object store: start it with --firehose-store, --firehose-store-buckets,"
+              + " --delivery-access-key and --delivery-secret-key.");
     } else if (store == null) {
       Path authorities = config.authorities();
       store =
