@@ -54,7 +54,7 @@
       <id>node-module</id>
       <activation>
         <file>
-          <exists>src/test/java/io/tern/node</exists>
+          <exists>src/test/java</exists>
         </file>
       </activation>
       <build>

@@ -12,7 +12,7 @@ import java.util.List;
 public final class AwsJson implements WireProtocol {
 
   /** The variants that services speak. */
-  enum Dialect {
+  public enum Dialect {
     JSON_1_0("application/x-amz-json-1.0"),
     JSON_1_1("application/x-amz-json-1.1"),
     /** JSON 1.0 with paths of queues, and with errors that also carry their code of AWS Query. */
@@ -31,7 +31,7 @@ public final class AwsJson implements WireProtocol {
   private final SpokenErrors errors;
   private final JsonReader reader;
 
-  AwsJson(OperationTable operations, Dialect dialect, SpokenErrors errors) {
+  public AwsJson(OperationTable operations, Dialect dialect, SpokenErrors errors) {
     this.operations = operations;
     this.contentType = dialect.contentType;
     this.isSqs = dialect == Dialect.SQS;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class AwsQuery implements WireProtocol {
 
   /** How a service's requests differ, and how one without scope and Version is recognized. */
-  enum Dialect {
+  public enum Dialect {
     /** Recognized by its Action. */
     STANDARD,
     /** The path may name a queue, and only a GET is answered in JSON. */
@@ -29,7 +29,7 @@ public final class AwsQuery implements WireProtocol {
   }
 
   /** In which form the caller wants its answer. */
-  enum Answer {
+  public enum Answer {
     XML("query", "text/xml"),
     JSON("query-json", "application/json");
 
@@ -52,7 +52,7 @@ public final class AwsQuery implements WireProtocol {
   private final Answer answer;
   private final QueryReader reader;
 
-  AwsQuery(OperationTable operations, Dialect dialect, SpokenErrors errors, Answer answer) {
+  public AwsQuery(OperationTable operations, Dialect dialect, SpokenErrors errors, Answer answer) {
     this.dialect = dialect;
     this.errors = errors;
     this.operations = operations;

@@ -10,10 +10,10 @@ import java.math.BigDecimal;
  * Reads the values of a CBOR document, of definite or indefinite length. Blobs are views of the
  * request's array. Tags are passed over, since the shape says which numbers are times.
  */
-final class CborReader extends DocumentReader {
+public final class CborReader extends DocumentReader {
   private static final int UNTIL_BREAK = -1;
 
-  CborReader(byte[] bytes) {
+  public CborReader(byte[] bytes) {
     super(bytes);
   }
 

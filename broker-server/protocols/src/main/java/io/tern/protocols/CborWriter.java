@@ -5,7 +5,7 @@ import io.tern.protocols.ShapePlan.Member;
 import java.nio.charset.StandardCharsets;
 
 /** Writes one document in the CBOR of Kinesis. Maps and arrays have indefinite length. */
-final class CborWriter extends DocumentWriter {
+public final class CborWriter extends DocumentWriter {
 
   /** The bytes of a text. */
   static byte[] encoded(String text) {
@@ -15,35 +15,35 @@ final class CborWriter extends DocumentWriter {
   }
 
   @Override
-  void startObject() {
+  public void startObject() {
     append((byte) (Cbor.MAP | Cbor.INDEFINITE));
   }
 
   @Override
-  void endObject() {
+  public void endObject() {
     append((byte) Cbor.BREAK);
   }
 
   @Override
-  void startArray() {
+  public void startArray() {
     append((byte) (Cbor.ARRAY | Cbor.INDEFINITE));
   }
 
   @Override
-  void endArray() {
+  public void endArray() {
     append((byte) Cbor.BREAK);
   }
 
   @Override
-  void comma() {}
+  public void comma() {}
 
   @Override
-  void key(Member member) {
+  public void key(Member member) {
     append(member.cborKey());
   }
 
   @Override
-  void key(String name) {
+  public void key(String name) {
     text(name);
   }
 
@@ -60,7 +60,7 @@ final class CborWriter extends DocumentWriter {
   }
 
   @Override
-  void number(double value) {
+  public void number(double value) {
     fixed(Cbor.DOUBLE, Double.doubleToLongBits(value), Long.BYTES);
   }
 

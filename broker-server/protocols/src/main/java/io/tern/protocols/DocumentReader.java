@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unknown members are skipped, null means absent, of repeated members the last counts, and
  * numbers are cut to the range of their type.
  */
-abstract sealed class DocumentReader permits JsonScanner, CborReader {
+public abstract sealed class DocumentReader permits JsonScanner, CborReader {
   private static final BigDecimal LOWEST = BigDecimal.valueOf(Long.MIN_VALUE);
   private static final BigDecimal HIGHEST = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -92,7 +92,7 @@ abstract sealed class DocumentReader permits JsonScanner, CborReader {
    *
    * @throws TernException SERIALIZATION, when it is not a document of this shape
    */
-  final Message read(ShapePlan plan, Message prototype) {
+  public final Message read(ShapePlan plan, Message prototype) {
     if (isAtEnd()) {
       return prototype;
     }
@@ -104,7 +104,7 @@ abstract sealed class DocumentReader permits JsonScanner, CborReader {
   }
 
   /** The same for a service whose documents may have more parts than usual. */
-  final Message read(ShapePlan plan, Message prototype, int mostTokens) {
+  public final Message read(ShapePlan plan, Message prototype, int mostTokens) {
     this.mostTokens = mostTokens;
     return read(plan, prototype);
   }
@@ -330,7 +330,7 @@ abstract sealed class DocumentReader permits JsonScanner, CborReader {
     return c < 128 && (Character.isLetterOrDigit(c) || c == '+' || c == '/');
   }
 
-  static TernException refused(String detail) {
+  public static TernException refused(String detail) {
     return new TernException(ErrorCode.SERIALIZATION, detail);
   }
 }

@@ -13,32 +13,32 @@ import org.jspecify.annotations.Nullable;
  * Writes one message straight into bytes. This class walks the message and holds the buffer; {@link
  * JsonWriter} and {@link CborWriter} spell the values.
  */
-abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
+public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
   byte[] bytes = new byte[512];
-  int size;
+  public int size;
   private int depth;
   private @Nullable DeferredBlobs deferred;
 
-  abstract void startObject();
+  public abstract void startObject();
 
-  abstract void endObject();
+  public abstract void endObject();
 
-  abstract void startArray();
+  public abstract void startArray();
 
-  abstract void endArray();
+  public abstract void endArray();
 
   /** Separates the next element of a list from the one before. */
-  abstract void comma();
+  public abstract void comma();
 
-  abstract void key(Member member);
+  public abstract void key(Member member);
 
-  abstract void key(String name);
+  public abstract void key(String name);
 
   abstract void text(String value);
 
   abstract void integer(long value);
 
-  abstract void number(double value);
+  public abstract void number(double value);
 
   abstract void bool(boolean value);
 
@@ -58,7 +58,7 @@ abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
    *
    * @param slice another writer of this kind
    */
-  final void deferBlobs(DocumentWriter slice) {
+  public final void deferBlobs(DocumentWriter slice) {
     deferred = new DeferredBlobs(slice);
   }
 
@@ -76,7 +76,7 @@ abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
   }
 
   /** Writes a message as an object; empty members are left out unless the API requires them. */
-  final void shape(ShapePlan plan, Message message) {
+  public final void shape(ShapePlan plan, Message message) {
     startObject();
     for (Member member : plan.members()) {
       switch (member.arity()) {
@@ -171,13 +171,13 @@ abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
     depth--;
   }
 
-  final void member(String name, String value) {
+  public final void member(String name, String value) {
     key(name);
     text(value);
   }
 
   /** Writes the whole document of an error, and returns it. */
-  final byte[] error(String type, String message) {
+  public final byte[] error(String type, String message) {
     startObject();
     member("__type", type);
     member("message", message);
@@ -185,12 +185,12 @@ abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
     return toByteArray();
   }
 
-  final byte[] toByteArray() {
+  public final byte[] toByteArray() {
     return Arrays.copyOf(bytes, size);
   }
 
   /** What has been written, without a copy. Nothing may be written afterwards. */
-  final WireBody toBody() {
+  public final WireBody toBody() {
     return new WireBody(bytes, deferred == null ? size : size + deferred.encodedBytes(), deferred);
   }
 

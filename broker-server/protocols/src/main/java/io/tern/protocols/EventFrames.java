@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /** The frames of AWS's event streams: lengths, headers, a payload and two checksums. */
-final class EventFrames {
-  static final String CONTENT_TYPE = "application/vnd.amazon.eventstream";
+public final class EventFrames {
+  public static final String CONTENT_TYPE = "application/vnd.amazon.eventstream";
 
   private static final int LENGTHS_BYTES = 2 * Integer.BYTES;
   private static final int PRELUDE_BYTES = LENGTHS_BYTES + Integer.BYTES;
@@ -21,7 +21,8 @@ final class EventFrames {
    * @param out empty; the payload is written in place
    * @param headers names and values in turn, all short and in ASCII
    */
-  static WireBody frame(DocumentWriter out, Consumer<DocumentWriter> payload, String... headers) {
+  public static WireBody frame(
+      DocumentWriter out, Consumer<DocumentWriter> payload, String... headers) {
     out.append(new byte[PRELUDE_BYTES]);
     for (int i = 0; i < headers.length; i++) {
       if (i % 2 == 1) {

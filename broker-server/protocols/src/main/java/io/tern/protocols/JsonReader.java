@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Tolerant as AWS is: unknown members are skipped, null means absent, of repeated members the
  * last counts. Strict about types.
  */
-final class JsonReader {
+public final class JsonReader {
   static final int NUMBER_CHARACTERS = 64;
   private static final int NAME_CHARACTERS = 1_024;
   private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
@@ -37,18 +37,18 @@ final class JsonReader {
 
   private final JsonFactory factory;
 
-  JsonReader() {
+  public JsonReader() {
     this(Limits.REQUEST_DEPTH);
   }
 
   /**
    * @param depth how deep objects and lists may be nested, known and unknown members alike
    */
-  JsonReader(int depth) {
+  public JsonReader(int depth) {
     this(depth, Limits.REQUEST_BYTES);
   }
 
-  JsonReader(int depth, int documentBytes) {
+  public JsonReader(int depth, int documentBytes) {
     this.factory =
         JsonFactory.builder()
             .streamReadConstraints(
@@ -68,7 +68,7 @@ final class JsonReader {
    *
    * @throws TernException SERIALIZATION, when it is not a document of this shape
    */
-  Message read(byte[] document, ShapePlan plan, Message prototype) {
+  public Message read(byte[] document, ShapePlan plan, Message prototype) {
     if (document.length == 0) {
       return prototype;
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Reads the values of a JSON document for Kinesis, whose requests are nearly all base64. A general
  * parser decodes that one character at a time; this one hands it to the JDK's vectorized decoder.
  */
-final class JsonScanner extends DocumentReader {
+public final class JsonScanner extends DocumentReader {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long AFTER_QUOTES = 0x2323_2323_2323_2323L;
@@ -31,7 +31,7 @@ final class JsonScanner extends DocumentReader {
   /** Some clients escape "/" or "+". After the first such blob the fast way is not tried again. */
   private boolean escapesBase64;
 
-  JsonScanner(byte[] bytes) {
+  public JsonScanner(byte[] bytes) {
     super(bytes);
   }
 
@@ -174,7 +174,7 @@ final class JsonScanner extends DocumentReader {
 
   @Override
   @SuppressWarnings("ByteBufferBackingArray") // The decoder wraps a new array from its start.
-  ByteString blob() {
+  public ByteString blob() {
     int start = at + 1;
     int end = escapesBase64 ? bytes.length : nextQuote(start);
     if (end < bytes.length && (end - start) % 4 == 0) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A writer of its own because an answer is a few hundred bytes and setting up a general one
  * costs more than writing them.
  */
-final class JsonWriter extends DocumentWriter {
+public final class JsonWriter extends DocumentWriter {
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
   private @Nullable Base64Blocks base64;
@@ -43,7 +43,7 @@ final class JsonWriter extends DocumentWriter {
   }
 
   @Override
-  void number(double value) {
+  public void number(double value) {
     if (Double.isFinite(value)) {
       raw(Doubles.text(value));
     } else {
@@ -78,33 +78,33 @@ final class JsonWriter extends DocumentWriter {
   }
 
   @Override
-  void startObject() {
+  public void startObject() {
     append((byte) '{');
   }
 
   @Override
-  void endObject() {
+  public void endObject() {
     append((byte) '}');
   }
 
   @Override
-  void startArray() {
+  public void startArray() {
     append((byte) '[');
   }
 
   @Override
-  void endArray() {
+  public void endArray() {
     append((byte) ']');
   }
 
   @Override
-  void key(Member member) {
+  public void key(Member member) {
     comma();
     append(member.jsonKey());
   }
 
   @Override
-  void key(String name) {
+  public void key(String name) {
     comma();
     text(name);
     append((byte) ':');
@@ -112,7 +112,7 @@ final class JsonWriter extends DocumentWriter {
 
   /** Nothing is written at the beginning of a container. */
   @Override
-  void comma() {
+  public void comma() {
     if (size == 0) {
       return;
     }
@@ -164,7 +164,7 @@ final class JsonWriter extends DocumentWriter {
   }
 
   @Override
-  void blob(ByteString value) {
+  public void blob(ByteString value) {
     append((byte) '"');
     writeOrDefer(value);
     append((byte) '"');

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The direct path for the three shapes that occur once for each record of a stream. It does what
  * the readers, the writers and {@link RequestConstraints} do by descriptors, without reflection.
  */
-final class KinesisRecords {
+public final class KinesisRecords {
   /** More than the keys, the punctuation and the short values of one record take. */
   private static final int RECORD_BYTES = 128;
 
@@ -79,7 +79,7 @@ final class KinesisRecords {
   }
 
   /** Whether the records of an answer are too large to be copied at once. */
-  static boolean isLarge(Message answer) {
+  public static boolean isLarge(Message answer) {
     long bytes = 0;
     if (answer instanceof GetRecordsResult result) {
       for (StreamRecord record : result.getRecordsList()) {

@@ -109,7 +109,7 @@ public final class Operation {
   }
 
   /** Whether its answer has a result element in AWS Query, or a body in Kinesis. */
-  boolean hasResult() {
+  public boolean hasResult() {
     return spelling.getEmptyResult() || !responsePlan.members().isEmpty();
   }
 
@@ -121,11 +121,11 @@ public final class Operation {
     return service.getXmlNamespace();
   }
 
-  ShapePlan requestPlan() {
+  public ShapePlan requestPlan() {
     return requestPlan;
   }
 
-  ShapePlan responsePlan() {
+  public ShapePlan responsePlan() {
     return responsePlan;
   }
 

@@ -167,12 +167,12 @@ public final class OperationTable {
   }
 
   /** Whether AWS has an operation of this name that Tern refuses. */
-  boolean isUnsupported(String name) {
+  public boolean isUnsupported(String name) {
     return service.getUnsupportedOperationsList().contains(name) && byAction(name) == null;
   }
 
   /** What stands before the dot in X-Amz-Target; empty when the service has none. */
-  String targetPrefix() {
+  public String targetPrefix() {
     return service.getTargetPrefix();
   }
 

@@ -6,14 +6,15 @@ import java.util.List;
  * The envelope of Smithy's protocol RPC v2 CBOR, whose requests go to {@code
  * /service/SERVICE/operation/OPERATION}. Kinesis has an older CBOR protocol of its own.
  */
-final class RpcV2Cbor {
-  static final String OPERATION = "/operation/";
+public final class RpcV2Cbor {
+  public static final String OPERATION = "/operation/";
 
   private static final String HEADER = "smithy-protocol";
   private static final String NAME = "rpc-v2-cbor";
 
   /** Clients do not read a response without these. */
-  static final List<WireResponse.Header> HEADERS = List.of(new WireResponse.Header(HEADER, NAME));
+  public static final List<WireResponse.Header> HEADERS =
+      List.of(new WireResponse.Header(HEADER, NAME));
 
   private RpcV2Cbor() {}
 
@@ -22,11 +23,11 @@ final class RpcV2Cbor {
   }
 
   /** The operation that the path names. */
-  static String operation(WireRequest request) {
+  public static String operation(WireRequest request) {
     return request.path().substring(request.path().lastIndexOf('/') + 1);
   }
 
-  static WireResponse error(int status, String type, String message) {
+  public static WireResponse error(int status, String type, String message) {
     return new WireResponse(
         status, "application/cbor", HEADERS, new CborWriter().error(type, message));
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Which of the services on the port a request is for. Asked by {@link WireCodec}. What no service
  * claims goes to the first, unless it was signed for a service that Tern does not have.
  */
-final class ServiceChoice {
+public final class ServiceChoice {
   private final ServiceWire first;
   private final Map<String, ServiceWire> byName = new HashMap<>();
   private final List<ServiceWire> speakingQuery;
@@ -136,7 +136,7 @@ final class ServiceChoice {
   }
 
   /** The parameter Action; empty when there is none. */
-  static String action(WireRequest request) {
+  public static String action(WireRequest request) {
     return glance(request).action;
   }
 

@@ -1,6 +1,5 @@
 package io.tern.protocols;
 
-import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
@@ -102,12 +101,6 @@ public final class ServiceWire {
   public static ServiceWire sts() {
     return new ServiceWire(
         OperationTable.sts(), null, AwsQuery.Dialect.STS, SpokenErrors.UNCHANGED, List.of());
-  }
-
-  /** Kinesis, in AWS JSON 1.1 and CBOR. */
-  public static ServiceWire kinesis() {
-    OperationTable table = OperationTable.of(KinesisGrpc.getServiceDescriptor());
-    return of(table, new KinesisProtocol(table, true)).with(new KinesisProtocol(table, false));
   }
 
   /** With one more protocol, which gets the requests that it {@link WireProtocol#claims claims}. */

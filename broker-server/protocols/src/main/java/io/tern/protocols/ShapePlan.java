@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What the codecs have to know about one message type, read from its descriptor once: the names of
  * its members on each wire and the form of their values. Held by {@link Operation}.
  */
-final class ShapePlan {
+public final class ShapePlan {
 
   /** How often a member occurs. */
   enum Arity {
@@ -58,7 +58,7 @@ final class ShapePlan {
   }
 
   /** Reads a descriptor and those below it; a type may contain itself. */
-  static ShapePlan of(Descriptor descriptor, QueryStyle style) {
+  public static ShapePlan of(Descriptor descriptor, QueryStyle style) {
     return of(descriptor, style, new HashMap<>());
   }
 

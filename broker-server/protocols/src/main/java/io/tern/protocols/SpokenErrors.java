@@ -10,14 +10,14 @@ import java.util.Map;
  * What one service calls the errors that the node's common parts raise. {@link AwsJson} and {@link
  * AwsQuery} ask when they render an error.
  */
-record SpokenErrors(Map<ErrorCode, ApiError> names) {
-  static final SpokenErrors UNCHANGED = new SpokenErrors(Map.of());
+public record SpokenErrors(Map<ErrorCode, ApiError> names) {
+  public static final SpokenErrors UNCHANGED = new SpokenErrors(Map.of());
   static final SpokenErrors SNS = new SpokenErrors(inSns());
 
   /** The names that AWS's JSON services have in common. */
-  static final SpokenErrors JSON = new SpokenErrors(inJson());
+  public static final SpokenErrors JSON = new SpokenErrors(inJson());
 
-  static final SpokenErrors KINESIS = JSON.with(inKinesis());
+  public static final SpokenErrors KINESIS = JSON.with(inKinesis());
 
   private record BadRequest(String shape, String text) implements ApiError {
     @Override
@@ -27,7 +27,7 @@ record SpokenErrors(Map<ErrorCode, ApiError> names) {
   }
 
   /** The error that the service answers with; most are the same. */
-  ApiError of(ApiError error) {
+  public ApiError of(ApiError error) {
     return error instanceof ErrorCode common ? names.getOrDefault(common, common) : error;
   }
 

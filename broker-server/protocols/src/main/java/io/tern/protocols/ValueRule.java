@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bounds, pattern and choices of one {@code wire.constraint}, for {@link RequestConstraints}.
  */
-final class ValueRule {
+public final class ValueRule {
   private final Constraint constraint;
   private final long min;
   private final long max;
@@ -31,7 +31,7 @@ final class ValueRule {
    * stands between two of them has a fixed length, so its first occurrence is as good as any, and
    * the search need never return to it.
    */
-  static Pattern compile(String pattern) {
+  public static Pattern compile(String pattern) {
     String[] parts = pattern.split("\\.\\*", -1);
     StringBuilder bounded = new StringBuilder(parts[0]);
     for (int i = 1; i < parts.length; i++) {

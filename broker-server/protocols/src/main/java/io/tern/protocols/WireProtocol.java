@@ -22,6 +22,11 @@ public interface WireProtocol {
     return Limits.REQUEST_BYTES;
   }
 
+  /** Whether an answer can be much larger than its request, so that memory is reserved for it. */
+  default boolean hasLargeAnswers() {
+    return false;
+  }
+
   /** Whether decoding a body that is compressed or not small can hold up an event loop. */
   default boolean isSlowToDecode() {
     return false;

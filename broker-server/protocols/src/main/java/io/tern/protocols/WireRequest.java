@@ -40,7 +40,7 @@ public record WireRequest(
   }
 
   /** Whether the content type begins like this, in any case. */
-  boolean hasContentType(String start) {
+  public boolean hasContentType(String start) {
     return contentType().regionMatches(true, 0, start, 0, start.length());
   }
 }

@@ -20,7 +20,7 @@ public record WireResponse(int status, String contentType, List<Header> headers,
     this(status, contentType, headers, new WireBody(body));
   }
 
-  static Header requestId(String id) {
+  public static Header requestId(String id) {
     return new Header("x-amzn-RequestId", id);
   }
 

@@ -6,7 +6,7 @@ import io.tern.protocols.ShapePlan.Member;
 import java.util.Random;
 
 /** Fills messages of any shape with random content, for properties over all operations. */
-final class AnyMessage {
+public final class AnyMessage {
   private static final int[] CODE_POINTS = {
     'a', 'Z', '0', '.', '+', '%', '&', '=', '"', '\\', '<', ' ', '\n', '\r', 0, 0x7f, 0xe9, 0x20ac,
     0xfffd, 0x1f600
@@ -14,11 +14,11 @@ final class AnyMessage {
 
   private final Random random;
 
-  AnyMessage(long seed) {
+  public AnyMessage(long seed) {
     this.random = new Random(seed);
   }
 
-  Message of(Message prototype, ShapePlan plan) {
+  public Message of(Message prototype, ShapePlan plan) {
     Message.Builder message = prototype.newBuilderForType();
     fill(message, plan);
     return message.build();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A call for a service that Tern lacks is told so, in the error format of that service. */
 class MissingServiceTest {
   private static final WireCodec CODEC =
-      new WireCodec(List.of(ServiceWire.sqs(), ServiceWire.sns(), CloudWatchProtocol.wire()));
+      new WireCodec(List.of(ServiceWire.sqs(), ServiceWire.sns(), ServiceWire.sts()));
 
   private static WireRequest request(String scope, String type, String target, String body) {
     Map<String, String> headers =
@@ -45,8 +45,7 @@ class MissingServiceTest {
   void theErrorNamesTheServiceAndThoseThatTernHas(
       String scope, String type, String target, String body, String responseType, String part) {
     WireRequest request = request(scope, type, target, body);
-    String message =
-        "'%s', which Tern does not have. Tern has cloudwatch, sns, sqs.".formatted(scope);
+    String message = "'%s', which Tern does not have. Tern has sns, sqs, sts.".formatted(scope);
     assertThatThrownBy(() -> CODEC.decode(request)).hasMessageContaining(message);
 
     // Also if the node refuses the request for another reason first.

@@ -4,16 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Builds the requests of the tests of both protocols. */
-final class Requests {
-  static final String ID = "66916324-67ca-54bb-a410-3f567a7a0571";
+public final class Requests {
+  public static final String ID = "66916324-67ca-54bb-a410-3f567a7a0571";
 
   private Requests() {}
 
-  static WireRequest json(String operation, String document) {
+  public static WireRequest json(String operation, String document) {
     return json(operation, document.getBytes(StandardCharsets.UTF_8));
   }
 
-  static WireRequest json(String operation, byte[] document) {
+  public static WireRequest json(String operation, byte[] document) {
     return new WireRequest(
         "POST",
         "/",
@@ -27,11 +27,11 @@ final class Requests {
         document);
   }
 
-  static WireRequest form(String path, String form) {
+  public static WireRequest form(String path, String form) {
     return form(path, form.getBytes(StandardCharsets.UTF_8));
   }
 
-  static WireRequest form(String path, byte[] form) {
+  public static WireRequest form(String path, byte[] form) {
     return new WireRequest(
         "POST", path, "", Map.of("content-type", "application/x-www-form-urlencoded")::get, form);
   }

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A service that the node does not have. Its operation Put takes and returns the same type. */
-final class TestService {
+public final class TestService {
   private static final String FILE =
       """
       name: "test.proto" syntax: "proto3"
@@ -107,7 +107,7 @@ final class TestService {
         "POST", "/1/q", "", headers::get, document.getBytes(StandardCharsets.UTF_8));
   }
 
-  static String credential(String scope) {
+  public static String credential(String scope) {
     return "AWS4-HMAC-SHA256 Credential=AKID/20300101/us-east-1/" + scope + "/aws4_request";
   }
 }

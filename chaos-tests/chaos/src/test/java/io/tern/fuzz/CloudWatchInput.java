@@ -1,6 +1,6 @@
 package io.tern.fuzz;
 
-import io.tern.protocols.CloudWatchProtocol;
+import io.tern.node.cloudwatch.CloudWatchProtocol;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;

@@ -1,5 +1,6 @@
 package io.tern.fuzz;
 
+import io.tern.node.kinesis.KinesisProtocol;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
@@ -10,7 +11,7 @@ import java.util.Map;
 
 /** Bodies of Kinesis requests, read, validated and refused as a node does it. For {@link Fuzz}. */
 final class KinesisInput {
-  private static final ServiceWire WIRE = ServiceWire.kinesis();
+  private static final ServiceWire WIRE = KinesisProtocol.wire();
   private static final WireCodec CODEC = new WireCodec(List.of(WIRE));
   private static final RequestConstraints CONSTRAINTS = new RequestConstraints(WIRE.table());
   private static final List<String> OPERATIONS =

@@ -2,11 +2,11 @@ package io.tern.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.lambda.LambdaProtocol;
 import io.tern.node.mappings.CallOutcome;
 import io.tern.node.outbound.FunctionResponses;
 import io.tern.node.outbound.WebAddress;
 import io.tern.node.outbound.WebExchange;
-import io.tern.protocols.LambdaProtocol;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;

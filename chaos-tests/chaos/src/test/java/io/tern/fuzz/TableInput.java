@@ -3,12 +3,12 @@ package io.tern.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
+import io.tern.node.dynamodb.DynamoProtocol;
 import io.tern.node.expressions.ItemParameters;
 import io.tern.node.expressions.KeyCondition;
 import io.tern.proto.dynamodb.AttributeValue;
 import io.tern.proto.dynamodb.QueryRequest;
 import io.tern.proto.dynamodb.UpdateItemRequest;
-import io.tern.protocols.DynamoProtocol;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;

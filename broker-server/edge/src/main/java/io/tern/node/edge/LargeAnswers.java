@@ -2,11 +2,8 @@ package io.tern.node.edge;
 
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
-import io.tern.protocols.DynamoProtocol;
-import io.tern.protocols.StreamingProtocol;
 import io.tern.protocols.WireBody;
 import io.tern.protocols.WireCodec;
-import io.tern.protocols.WireProtocol;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -38,8 +35,7 @@ final class LargeAnswers {
     if (body.length() <= SLICE_BYTES) {
       return false;
     }
-    WireProtocol protocol = codec.protocolOf(EarlyErrors.head(request));
-    return protocol instanceof StreamingProtocol || protocol instanceof DynamoProtocol;
+    return codec.protocolOf(EarlyErrors.head(request)).hasLargeAnswers();
   }
 
   /**

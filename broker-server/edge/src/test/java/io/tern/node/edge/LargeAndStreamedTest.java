@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.kinesis.KinesisProtocol;
 import io.tern.proto.kinesis.PutRecordRequest;
 import io.tern.proto.kinesis.PutRecordResult;
 import io.tern.proto.kinesis.StreamRecord;
 import io.tern.proto.kinesis.SubscribeToShardEvent;
 import io.tern.proto.kinesis.SubscribeToShardRequest;
 import io.tern.protocols.RequestConstraints;
-import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import io.vertx.core.Future;
@@ -86,7 +86,7 @@ class LargeAndStreamedTest {
             return CompletableFuture.completedFuture(Optional.of(EVENT));
           });
         });
-    return kinesis.validated(new RequestConstraints(ServiceWire.kinesis().table()));
+    return kinesis.validated(new RequestConstraints(KinesisProtocol.wire().table()));
   }
 
   @ParameterizedTest

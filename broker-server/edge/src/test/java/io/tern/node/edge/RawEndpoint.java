@@ -10,6 +10,7 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.kinesis.KinesisProtocol;
 import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.tracing.Tracing;
@@ -93,7 +94,7 @@ final class RawEndpoint implements AutoCloseable {
                     ServiceWire.sqs(),
                     ServiceWire.sns(),
                     ServiceWire.sts(),
-                    ServiceWire.kinesis())),
+                    KinesisProtocol.wire())),
             sqs.and(sns).and(kinesis),
             access.authenticator(),
             new RequestMetrics(new SimpleMeterRegistry(), Tracing.OFF),

@@ -7,7 +7,6 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.service.Service;
 import io.tern.proto.cloudwatch.PutMetricDataRequest;
 import io.tern.proto.cloudwatch.PutMetricDataResult;
-import io.tern.protocols.CloudWatchProtocol;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;

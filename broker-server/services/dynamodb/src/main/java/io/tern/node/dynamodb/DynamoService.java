@@ -12,7 +12,6 @@ import io.tern.node.service.Service;
 import io.tern.node.tables.TableDirectory;
 import io.tern.node.tables.TableName;
 import io.tern.node.tables.TableTenant;
-import io.tern.protocols.DynamoProtocol;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;

@@ -3,8 +3,8 @@ package io.tern.node.expressions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
+import io.tern.node.dynamodb.DynamoProtocol;
 import io.tern.proto.dynamodb.AttributeValue;
-import io.tern.protocols.DynamoProtocol;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
 import java.util.List;

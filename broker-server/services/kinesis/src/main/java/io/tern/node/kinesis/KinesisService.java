@@ -39,7 +39,7 @@ public final class KinesisService implements Service {
   private record Registered(String arn, String displayName, Map<String, String> tags)
       implements Resource {}
 
-  private final ServiceWire wire = ServiceWire.kinesis();
+  private final ServiceWire wire = KinesisProtocol.wire();
   private final Streams streams;
   private final FanOutApi fanOut;
 

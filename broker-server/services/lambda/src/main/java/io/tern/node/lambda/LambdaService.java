@@ -15,7 +15,6 @@ import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.streams.Streams;
-import io.tern.protocols.LambdaProtocol;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;

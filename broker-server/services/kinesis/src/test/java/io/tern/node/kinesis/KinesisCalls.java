@@ -1,5 +1,8 @@
-package io.tern.protocols;
+package io.tern.node.kinesis;
 
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.WireCodec;
+import io.tern.protocols.WireRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -9,7 +12,7 @@ import java.util.Map;
 final class KinesisCalls {
   static final String JSON = "application/x-amz-json-1.1";
   static final String CBOR = "application/x-amz-cbor-1.1";
-  static final ServiceWire WIRE = ServiceWire.kinesis();
+  static final ServiceWire WIRE = KinesisProtocol.wire();
   static final WireCodec CODEC = new WireCodec(List.of(ServiceWire.sqs(), WIRE));
 
   private KinesisCalls() {}

@@ -1,4 +1,4 @@
-package io.tern.protocols;
+package io.tern.node.cloudwatch;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.proto.cloudwatch.PutMetricDataRequest;
+import io.tern.protocols.CborWriter;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.DocumentWriter;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.Requests;
+import io.tern.protocols.RpcV2Cbor;
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.TernException;
+import io.tern.protocols.TestService;
+import io.tern.protocols.WireCodec;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.io.ByteArrayOutputStream;

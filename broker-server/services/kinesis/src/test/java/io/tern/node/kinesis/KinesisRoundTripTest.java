@@ -1,4 +1,4 @@
-package io.tern.protocols;
+package io.tern.node.kinesis;
 
 import static io.tern.property.Generators.elementOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,19 @@ import com.google.protobuf.Message;
 import io.tern.property.Input;
 import io.tern.property.Property;
 import io.tern.proto.kinesis.GetRecordsResult;
+import io.tern.protocols.AnyMessage;
+import io.tern.protocols.CborReader;
+import io.tern.protocols.CborWriter;
+import io.tern.protocols.DocumentWriter;
+import io.tern.protocols.JsonReader;
+import io.tern.protocols.JsonScanner;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.RequestConstraints;
+import io.tern.protocols.ShapePlan;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireBody;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

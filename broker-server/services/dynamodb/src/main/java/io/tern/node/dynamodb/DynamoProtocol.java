@@ -1,9 +1,21 @@
-package io.tern.protocols;
+package io.tern.node.dynamodb;
 
 import com.google.protobuf.Message;
 import io.tern.proto.dynamodb.DynamoDbGrpc;
 import io.tern.proto.dynamodb.ErrorBody;
 import io.tern.proto.wire.QueryStyle;
+import io.tern.protocols.AwsJson;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.ShapePlan;
+import io.tern.protocols.SpokenErrors;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireProtocol;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
@@ -65,6 +77,11 @@ public final class DynamoProtocol implements WireProtocol {
     }
     return 2L * request.body().length
         + DECODED_VALUE_BYTES * Math.min(values, Limits.REQUEST_TOKENS);
+  }
+
+  @Override
+  public boolean hasLargeAnswers() {
+    return true;
   }
 
   @Override

@@ -1,6 +1,26 @@
-package io.tern.protocols;
+package io.tern.node.kinesis;
 
 import com.google.protobuf.Message;
+import io.tern.proto.kinesis.KinesisGrpc;
+import io.tern.protocols.CborReader;
+import io.tern.protocols.CborWriter;
+import io.tern.protocols.CredentialScope;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.DocumentReader;
+import io.tern.protocols.DocumentWriter;
+import io.tern.protocols.EventFrames;
+import io.tern.protocols.JsonScanner;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.KinesisRecords;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.SpokenErrors;
+import io.tern.protocols.StreamingProtocol;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireBody;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +29,9 @@ import java.util.List;
 
 /**
  * How Kinesis is called over HTTP: the operation in a header, and one document each way, in JSON
- * 1.1 or in CBOR. {@link ServiceWire#kinesis} has one for each encoding.
+ * 1.1 or in CBOR. {@link #wire} has one for each encoding.
  */
-final class KinesisProtocol implements StreamingProtocol {
+public final class KinesisProtocol implements StreamingProtocol {
   private static final String JSON_TYPE = "application/x-amz-json-1.1";
   private static final String CBOR_TYPE = "application/x-amz-cbor-1.1";
   private static final String MESSAGE_TYPE = ":message-type";
@@ -24,12 +44,19 @@ final class KinesisProtocol implements StreamingProtocol {
   private final String contentType;
   private final String payloadType;
 
-  KinesisProtocol(OperationTable operations, boolean isCbor) {
+  private KinesisProtocol(OperationTable operations, boolean isCbor) {
     this.operations = operations;
     this.targetStart = operations.targetPrefix() + ".";
     this.isCbor = isCbor;
     this.contentType = isCbor ? CBOR_TYPE : JSON_TYPE;
     this.payloadType = isCbor ? "application/cbor" : "application/json";
+  }
+
+  /** Both encodings. */
+  public static ServiceWire wire() {
+    OperationTable table = OperationTable.of(KinesisGrpc.getServiceDescriptor());
+    return ServiceWire.of(table, new KinesisProtocol(table, true))
+        .with(new KinesisProtocol(table, false));
   }
 
   /** JSON, which is asked last, also takes the calls that have a wrong content type. */
@@ -43,6 +70,11 @@ final class KinesisProtocol implements StreamingProtocol {
     }
     CredentialScope scope = request.hasContentType(JSON_TYPE) ? CredentialScope.of(request) : null;
     return scope != null && scope.service().equals(operations.service());
+  }
+
+  @Override
+  public boolean hasLargeAnswers() {
+    return true;
   }
 
   @Override

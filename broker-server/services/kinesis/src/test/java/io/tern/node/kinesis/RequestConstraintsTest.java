@@ -1,4 +1,4 @@
-package io.tern.protocols;
+package io.tern.node.kinesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -8,6 +8,8 @@ import com.google.protobuf.ByteString;
 import io.tern.property.Input;
 import io.tern.property.Property;
 import io.tern.proto.kinesis.PutRecordRequest;
+import io.tern.protocols.RequestConstraints;
+import io.tern.protocols.ValueRule;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;

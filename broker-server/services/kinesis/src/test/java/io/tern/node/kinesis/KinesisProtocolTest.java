@@ -1,10 +1,10 @@
-package io.tern.protocols;
+package io.tern.node.kinesis;
 
-import static io.tern.protocols.KinesisCalls.CODEC;
-import static io.tern.protocols.KinesisCalls.bytes;
-import static io.tern.protocols.KinesisCalls.cbor;
-import static io.tern.protocols.KinesisCalls.json;
-import static io.tern.protocols.KinesisCalls.request;
+import static io.tern.node.kinesis.KinesisCalls.CODEC;
+import static io.tern.node.kinesis.KinesisCalls.bytes;
+import static io.tern.node.kinesis.KinesisCalls.cbor;
+import static io.tern.node.kinesis.KinesisCalls.json;
+import static io.tern.node.kinesis.KinesisCalls.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -21,6 +21,13 @@ import io.tern.proto.kinesis.PutRecordsRequestEntry;
 import io.tern.proto.kinesis.PutRecordsResult;
 import io.tern.proto.kinesis.StreamRecord;
 import io.tern.proto.kinesis.SubscribeToShardEvent;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.Requests;
+import io.tern.protocols.StreamingProtocol;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireBody;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.nio.charset.StandardCharsets;

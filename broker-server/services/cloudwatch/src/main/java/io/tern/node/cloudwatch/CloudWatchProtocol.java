@@ -1,7 +1,23 @@
-package io.tern.protocols;
+package io.tern.node.cloudwatch;
 
 import com.google.protobuf.Message;
 import io.tern.proto.cloudwatch.CloudWatchGrpc;
+import io.tern.protocols.AwsQuery;
+import io.tern.protocols.CborReader;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.DocumentReader;
+import io.tern.protocols.JsonScanner;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.RpcV2Cbor;
+import io.tern.protocols.ServiceChoice;
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.SpokenErrors;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireProtocol;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;

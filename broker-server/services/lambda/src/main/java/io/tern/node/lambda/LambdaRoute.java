@@ -1,5 +1,6 @@
-package io.tern.protocols;
+package io.tern.node.lambda;
 
+import io.tern.protocols.WireRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,21 @@
-package io.tern.protocols;
+package io.tern.node.lambda;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.proto.lambda.LambdaGrpc;
+import io.tern.protocols.Decoded;
+import io.tern.protocols.JsonReader;
+import io.tern.protocols.JsonWriter;
+import io.tern.protocols.Operation;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.ServiceWire;
+import io.tern.protocols.SpokenErrors;
+import io.tern.protocols.TernException;
+import io.tern.protocols.WireProtocol;
+import io.tern.protocols.WireRequest;
+import io.tern.protocols.WireResponse;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
