@@ -1,5 +1,6 @@
 package io.tern.node;
 
+import com.google.protobuf.Message;
 import io.tern.disk.ServiceStorage;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.HttpRoute;
@@ -46,6 +47,7 @@ import io.tern.state.catalogue.SigningKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,6 +182,12 @@ final class Services implements AutoCloseable {
         .findFirst();
   }
 
+  private Map<String, String> auditFields(Message request) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    all.forEach(service -> fields.putAll(service.auditFields(request)));
+    return fields;
+  }
+
   WireCodec codec() {
     return new WireCodec(all.stream().flatMap(Services::wire).toList());
   }
@@ -197,7 +205,10 @@ final class Services implements AutoCloseable {
     for (Service service : all) {
       wire(service).forEach(wire -> byService.put(wire.table().service(), service.resolver()));
     }
-    return new ResourceResolvers(Map.copyOf(byService));
+    Map<String, String> prefixes = new HashMap<>();
+    resourceTypes.forEach(
+        type -> prefixes.putIfAbsent(type.names().service(), type.names().arnPrefix()));
+    return new ResourceResolvers(Map.copyOf(byService), prefixes);
   }
 
   List<ServiceStorage<?, ?, ?, ?>> storages() {
@@ -226,7 +237,7 @@ final class Services implements AutoCloseable {
     lambda.sendWith(handlers);
     return handlers
         .guarded(authorizer::admit)
-        .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf));
+        .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields));
   }
 
   void started() {

@@ -156,11 +156,6 @@ public final class OperationTable {
     return service.getName();
   }
 
-  /** What stands before the name of a resource in its ARN. */
-  public String resourcePrefix() {
-    return service.getResourcePrefix();
-  }
-
   /** How long a request may be, over HTTP and over gRPC. */
   public int requestBytes() {
     return Math.max(service.getRequestBytes(), Limits.REQUEST_BYTES);

@@ -1,5 +1,6 @@
 package io.tern.node.access;
 
+import io.tern.protocols.policy.Actions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,56 +9,16 @@ import java.util.Optional;
 public final class BuiltInPolicies {
   private static final Map<String, String> DOCUMENTS =
       Map.of(
-          "TernFullAccess", document(List.of("*")),
+          "TernFullAccess",
+          document(List.of("*")),
           "TernSend",
-              document(
-                  List.of(
-                      "sqs:SendMessage",
-                      "sqs:GetQueueUrl",
-                      "sns:Publish",
-                      "kinesis:PutRecord",
-                      "kinesis:PutRecords",
-                      "firehose:PutRecord*",
-                      "kinesis:DescribeStream",
-                      "kinesis:DescribeStreamSummary",
-                      "kinesis:ListShards")),
+          document(Actions.ofBuiltIn("TernSend")),
           "TernReceive",
-              document(
-                  List.of(
-                      "sqs:ReceiveMessage",
-                      "sqs:DeleteMessage",
-                      "sqs:ChangeMessageVisibility",
-                      "sqs:GetQueueUrl",
-                      "sqs:GetQueueAttributes",
-                      "kinesis:GetRecords",
-                      "kinesis:GetShardIterator",
-                      "kinesis:SubscribeToShard",
-                      "kinesis:RegisterStreamConsumer",
-                      "kinesis:DescribeStream*",
-                      "kinesis:ListShards",
-                      "kinesis:ListStreamConsumers")),
+          document(Actions.ofBuiltIn("TernReceive")),
           "TernReadOnly",
-              document(
-                  List.of(
-                      "sqs:Get*",
-                      "sqs:List*",
-                      "sns:Get*",
-                      "sns:List*",
-                      "sns:CheckIfPhoneNumberIsOptedOut",
-                      "kinesis:Describe*",
-                      "kinesis:List*",
-                      "kinesis:GetResourcePolicy",
-                      "dynamodb:Describe*",
-                      "dynamodb:List*",
-                      "firehose:Describe*",
-                      "firehose:List*",
-                      "lambda:Get*",
-                      "lambda:List*",
-                      "webhooks:Describe*",
-                      "webhooks:List*",
-                      "tern:Describe*",
-                      "tern:ReadMetrics")),
-          "TernMetrics", document(List.of("tern:ReadMetrics")));
+          document(Actions.ofBuiltIn("TernReadOnly")),
+          "TernMetrics",
+          document(Actions.ofBuiltIn("TernMetrics")));
 
   private BuiltInPolicies() {}
 

@@ -8,8 +8,6 @@ import io.tern.proto.cluster.BackupStep;
 import io.tern.proto.console.ResetApplicationRequest;
 import io.tern.proto.console.ResetPosition;
 import io.tern.proto.console.TakeOutRequest;
-import io.tern.proto.trace.RecordQueueRequest;
-import io.tern.proto.trace.RecordTopicRequest;
 import io.tern.protocols.ClaimedOperation;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
@@ -23,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,12 +46,14 @@ public final class AuditLog {
       CALL + " session={} issuedKey={} sourceIdentity={} subject={}";
 
   /**
-   * What the services say about resources.
+   * What the services say about requests and their resources.
    *
    * @param ofRequest see {@link ResourceResolver#auditedArn}
    */
   public record Arns(
-      BiFunction<Caller, Message, Optional<String>> ofRequest, AuditEvent.Types types) {}
+      BiFunction<Caller, Message, Optional<String>> ofRequest,
+      AuditEvent.Types types,
+      Function<Message, Map<String, String>> fields) {}
 
   private AuditLog() {}
 
@@ -91,12 +92,7 @@ public final class AuditLog {
     }
     StringBuilder line = new StringBuilder(role == null ? CALL : CALL_FOR_ROLE);
     Map<String, String> fields = new LinkedHashMap<>(IamAuditFields.of(call, request, response));
-    fields.putAll(LinkAuditFields.of(request));
-    if (request instanceof RecordQueueRequest queue) {
-      fields.put("seconds", Integer.toString(queue.getSeconds()));
-    } else if (request instanceof RecordTopicRequest topic) {
-      fields.put("seconds", Integer.toString(topic.getSeconds()));
-    }
+    arns.fields().apply(request).forEach((name, value) -> fields.put(name, word(value)));
     fields.forEach((name, value) -> {
       line.append(' ').append(name).append("={}");
       values.add(value);
@@ -235,11 +231,18 @@ public final class AuditLog {
    */
   static String target(Message request) {
     Optional<Needs.Right> right =
-        AuditedCall.of(request).right(request).filter(first -> !first.of().isEmpty());
+        AuditedCall.of(request).right(request).filter(each -> !each.of().isEmpty());
     if (right.isPresent()) {
       return inLine(right.get().named(request));
     }
-    Message subject = LinkAuditFields.subject(request);
+    // A request may begin with the whole definition that it creates.
+    FieldDescriptor first = request.getDescriptorForType().findFieldByNumber(1);
+    Message subject =
+        first != null
+                && request.getField(first) instanceof Message part
+                && part.getDescriptorForType().findFieldByName("name") != null
+            ? part
+            : request;
     for (String name : TARGETS) {
       FieldDescriptor field = subject.getDescriptorForType().findFieldByName(name);
       if (field != null) {

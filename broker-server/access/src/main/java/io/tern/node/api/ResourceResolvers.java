@@ -11,9 +11,15 @@ import java.util.Optional;
  * The resolvers of all services. A resource that none of them recognizes is refused.
  *
  * @param byService by the prefix of their actions, such as {@code sqs}
+ * @param arnPrefixes by service, what stands before a name in the ARNs of its first resource type
  */
-public record ResourceResolvers(Map<String, ResourceResolver> byService) {
+public record ResourceResolvers(
+    Map<String, ResourceResolver> byService, Map<String, String> arnPrefixes) {
   private static final ResourceResolver MISSING = (_, _, _) -> Resources.UNRECOGNIZED;
+
+  public ResourceResolvers(Map<String, ResourceResolver> byService) {
+    this(byService, Map.of());
+  }
 
   ResourceResolver of(Right right) {
     return of(right.service());

@@ -86,11 +86,11 @@ record AccessQuestions(
     if (action.startsWith("sts:")) {
       return roleArn(account, text);
     }
-    for (OperationTable table : services) {
-      if (action.startsWith(table.service() + ":") && !table.resourcePrefix().isEmpty()) {
-        String arn = Arn.of(table.service(), region, account, table.resourcePrefix() + text);
-        return resolvers.byArn(action, caller, arn).map(AccessRequest::resource).orElse(arn);
-      }
+    String service = action.substring(0, action.indexOf(':'));
+    String prefix = resolvers.arnPrefixes().getOrDefault(service, "");
+    if (!prefix.isEmpty()) {
+      String arn = Arn.of(service, region, account, prefix + text);
+      return resolvers.byArn(action, caller, arn).map(AccessRequest::resource).orElse(arn);
     }
     return action.startsWith("sns:")
         ? Arn.of(new TopicName(region, account, text))

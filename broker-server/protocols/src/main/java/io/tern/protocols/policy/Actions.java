@@ -1,24 +1,10 @@
 package io.tern.protocols.policy;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.tern.proto.access.AccessProto;
-import io.tern.proto.cloudwatch.CloudWatchProto;
-import io.tern.proto.cluster.ClusterProto;
-import io.tern.proto.dynamodb.DynamoDbProto;
-import io.tern.proto.firehose.FirehoseProto;
-import io.tern.proto.iam.IamProto;
-import io.tern.proto.kinesis.KinesisProto;
-import io.tern.proto.lambda.LambdaProto;
-import io.tern.proto.links.LinksProto;
-import io.tern.proto.sns.SnsProto;
-import io.tern.proto.sqs.SqsProto;
-import io.tern.proto.sts.StsProto;
-import io.tern.proto.webhooks.WebhooksProto;
+import io.tern.proto.apis.ApisProto;
+import io.tern.proto.wire.WireProto;
 import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -146,32 +132,28 @@ public final class Actions {
     return row[other.length()];
   }
 
+  /** The actions that the APIs add to a built-in policy. */
+  public static List<String> ofBuiltIn(String policy) {
+    return services()
+        .flatMap(service -> service.getOptions().getExtension(WireProto.builtIn).stream())
+        .filter(part -> part.getPolicy().equals(policy))
+        .flatMap(part -> part.getActionsList().stream())
+        .toList();
+  }
+
+  private static Stream<ServiceDescriptor> services() {
+    return ApisProto.getDescriptor().getDependencies().stream()
+        .flatMap(api -> api.getServices().stream());
+  }
+
   private static List<Action> all() {
-    List<Action> all = new ArrayList<>();
-    for (FileDescriptor api :
-        List.of(
-            SqsProto.getDescriptor(),
-            SnsProto.getDescriptor(),
-            StsProto.getDescriptor(),
-            IamProto.getDescriptor(),
-            AccessProto.getDescriptor(),
-            ClusterProto.getDescriptor(),
-            LinksProto.getDescriptor(),
-            CloudWatchProto.getDescriptor(),
-            DynamoDbProto.getDescriptor(),
-            FirehoseProto.getDescriptor(),
-            LambdaProto.getDescriptor(),
-            WebhooksProto.getDescriptor(),
-            KinesisProto.getDescriptor())) {
-      for (ServiceDescriptor service : api.getServices()) {
-        for (MethodDescriptor method : service.getMethods()) {
-          for (Needs.Right right : Needs.of(method).rights()) {
-            all.add(new Action(right.action(), right.of().isEmpty()));
-          }
-        }
-      }
-    }
-    UNDESCRIBED.forEach(name -> all.add(new Action(name, false)));
-    return all.stream().distinct().toList();
+    Stream<Action> described =
+        services()
+            .flatMap(service -> service.getMethods().stream())
+            .flatMap(method -> Needs.of(method).rights().stream())
+            .map(right -> new Action(right.action(), right.of().isEmpty()));
+    return Stream.concat(described, UNDESCRIBED.stream().map(name -> new Action(name, false)))
+        .distinct()
+        .toList();
   }
 }

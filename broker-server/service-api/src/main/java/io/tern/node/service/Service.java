@@ -1,5 +1,6 @@
 package io.tern.node.service;
 
+import com.google.protobuf.Message;
 import io.tern.disk.ServiceStorage;
 import io.tern.node.api.HttpRoute;
 import io.tern.node.api.OperationHandlers;
@@ -59,6 +60,11 @@ public interface Service extends TimedWork, AutoCloseable {
   /** Finds the resources that its actions are about, for permission checks. */
   default ResourceResolver resolver() {
     return (_, _, _) -> Resources.UNRECOGNIZED;
+  }
+
+  /** What the audit log keeps beside the target, never a secret. Empty for others' requests. */
+  default Map<String, String> auditFields(Message request) {
+    return Map.of();
   }
 
   /** What it does while this node leads a partition, and the calls that leaders answer. */

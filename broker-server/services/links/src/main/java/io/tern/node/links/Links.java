@@ -105,6 +105,11 @@ public final class Links implements Service {
   }
 
   @Override
+  public Map<String, String> auditFields(Message request) {
+    return LinkAuditFields.of(request);
+  }
+
+  @Override
   public List<Tenant> tenants() {
     return List.of(runner);
   }

@@ -1,5 +1,6 @@
 package io.tern.node.trace;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
@@ -11,6 +12,8 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.topics.Notifications;
+import io.tern.proto.trace.RecordQueueRequest;
+import io.tern.proto.trace.RecordTopicRequest;
 import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.trace.TraceMessageRequest;
 import io.tern.proto.trace.TraceMessageResult;
@@ -96,6 +99,15 @@ public final class MessageTraces implements Service, Tenant {
   @Override
   public List<OperationTable> grpcTables() {
     return List.of(OperationTable.of(TraceGrpc.getServiceDescriptor()));
+  }
+
+  @Override
+  public Map<String, String> auditFields(Message request) {
+    return switch (request) {
+      case RecordQueueRequest queue -> Map.of("seconds", Integer.toString(queue.getSeconds()));
+      case RecordTopicRequest topic -> Map.of("seconds", Integer.toString(topic.getSeconds()));
+      default -> Map.of();
+    };
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.tern.node.api;
+package io.tern.node.links;
 
 import com.google.protobuf.Message;
 import io.tern.proto.links.CreateLinkRequest;
@@ -16,20 +16,12 @@ import java.util.stream.Collectors;
 final class LinkAuditFields {
   private LinkAuditFields() {}
 
-  /** The part of a request that has the name of what it is about. */
-  static Message subject(Message request) {
-    return switch (request) {
-      case PutRemoteRequest put -> put.getRemote();
-      case CreateLinkRequest create -> create.getLink();
-      default -> request;
-    };
-  }
-
   /** Empty for other requests. */
   static Map<String, String> of(Message request) {
     Map<String, String> fields = new LinkedHashMap<>();
-    switch (subject(request)) {
-      case Remote remote -> {
+    switch (request) {
+      case PutRemoteRequest put -> {
+        Remote remote = put.getRemote();
         // A URL with a password is refused, but refused calls are logged too.
         fields.put(
             "urls",
@@ -39,7 +31,8 @@ final class LinkAuditFields {
         fields.put("accessKeyId", remote.getAccessKeyId());
         fields.put("queueArns", String.join(",", remote.getQueueArnsList()));
       }
-      case Link link -> {
+      case CreateLinkRequest create -> {
+        Link link = create.getLink();
         fields.put("kind", link.getKind().name());
         fields.put("queue", link.getQueue());
         fields.put("remote", link.getRemote());
@@ -48,7 +41,6 @@ final class LinkAuditFields {
       case UpdateLinkRequest update -> fields.put("paused", Boolean.toString(update.getPaused()));
       default -> {}
     }
-    fields.replaceAll((_, value) -> AuditLog.word(value));
     return fields;
   }
 }
