@@ -12,7 +12,7 @@ import io.tern.node.outbound.Outcome;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.readers.StreamReaders;
-import io.tern.node.streams.RepeatedTask;
+import io.tern.node.service.RepeatedTask;
 import io.tern.node.streams.Streams;
 import io.tern.proto.console.ReaderStats;
 import io.tern.protocols.TernException;

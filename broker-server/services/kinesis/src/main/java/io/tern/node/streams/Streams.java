@@ -4,6 +4,7 @@ import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.RepeatedTask;
 import io.tern.proto.streams.StreamDefinition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

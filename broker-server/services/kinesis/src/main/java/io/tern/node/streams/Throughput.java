@@ -4,6 +4,7 @@ import io.tern.node.api.Failures;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.RepeatedTask;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.ShardDemand;

@@ -1,4 +1,4 @@
-package io.tern.node.streams;
+package io.tern.node.service;
 
 import io.tern.disk.StoreClosed;
 import io.tern.node.partition.LeaderTask;
