@@ -3,32 +3,34 @@ package io.tern.example;
 import io.tern.disk.ServiceStorage;
 import io.tern.example.CounterMachine.Add;
 import io.tern.example.CounterMachine.Counted;
-import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.api.Resources;
 import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
+import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.proto.example.AddRequest;
 import io.tern.proto.example.CounterGrpc;
 import io.tern.proto.example.GetRequest;
 import io.tern.proto.example.Total;
 import io.tern.protocols.OperationTable;
+import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,14 +38,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Replicated counters over AWS JSON 1.1 and gRPC. {@link ExampleNode} adds it to a node. */
-final class CounterService implements Service, Tenant {
+class CounterService implements Service, Tenant {
   private static final String NAME = "counter";
 
   /** Every cluster has this partition. A real service spreads its resources over all. */
-  private static final PartitionId HOME = new PartitionId(1);
+  static final PartitionId HOME = new PartitionId(1);
 
-  private static final ServiceStorage<Add, Counted, OptionalLong, Counted> STORAGE =
+  static final ServiceStorage<Add, Counted, OptionalLong, Counted> STORAGE =
       new ServiceStorage<>(100, Logic.SERVICES, _ -> new CounterMachine(), new CounterCodec());
+
+  private static final Definitions.Storage SCHEDULES =
+      new Definitions.Storage(
+          ServiceDefinitions.prefix(STORAGE.number()),
+          STORAGE.level(),
+          "this schedule",
+          new Definitions.Quota(
+              50, false, CounterError.TOO_MANY, "An account can have at most %d schedules."));
 
   private record Metric(String text, String description) implements MetricName {}
 
@@ -57,9 +67,15 @@ final class CounterService implements Service, Tenant {
           Codec.of(Total.parser()),
           (term, request, _) -> readAtLeader(term, request.getResourceArn()));
   private final NodeContext node;
+  private final Definitions<Schedule> schedules;
+  private final ScheduleRuns runs;
 
   CounterService(NodeContext node) {
     this.node = node;
+    this.schedules =
+        new Definitions<>(
+            node, SCHEDULES, stored -> Schedule.parse(stored, node.mirror().keyring()));
+    this.runs = new ScheduleRuns(node, schedules);
   }
 
   @Override
@@ -74,16 +90,21 @@ final class CounterService implements Service, Tenant {
 
   @Override
   public ResourceResolver resolver() {
-    return (right, _, request) ->
-        parse(right.named(request))
-            .map(
-                arn -> Resources.found(AccessRequest.of(right.action(), arn.text(), arn.account())))
-            .orElse(Resources.UNRECOGNIZED);
+    return new CounterResolver(schedules);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(scheduleType());
+  }
+
+  ResourceType<Schedule> scheduleType() {
+    return new ResourceType<>(ScheduleName.TYPE, schedules::list, runs);
   }
 
   @Override
   public List<Tenant> tenants() {
-    return List.of(this);
+    return List.of(this, runs);
   }
 
   /** Counters need no background work at the leader, only the call below. */
@@ -108,7 +129,8 @@ final class CounterService implements Service, Tenant {
     OperationHandlers handlers = new OperationHandlers(NAME);
     handlers.add("Add", AddRequest.class, this::add);
     handlers.add("Get", GetRequest.class, this::get);
-    return handlers;
+    new ScheduleApi(node, schedules).addTo(handlers);
+    return handlers.validated(new RequestConstraints(wire.table()));
   }
 
   private CompletableFuture<Total> add(Caller caller, AddRequest request) {
@@ -139,11 +161,11 @@ final class CounterService implements Service, Tenant {
     return Total.newBuilder().setResourceArn(arn).setValue(value).build();
   }
 
-  private static String checked(String text) {
+  static String checked(String text) {
     return parse(text).orElseThrow(() -> new TernException(CounterError.INVALID_ARN)).text();
   }
 
-  private static Optional<Arn> parse(String text) {
+  static Optional<Arn> parse(String text) {
     return text.length() > CounterMachine.ARN_CHARACTERS ? Optional.empty() : Arn.parse(NAME, text);
   }
 }

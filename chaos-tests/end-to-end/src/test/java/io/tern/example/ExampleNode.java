@@ -1,6 +1,7 @@
 package io.tern.example;
 
 import io.tern.node.Main;
+import io.tern.node.service.Service;
 import io.tern.proto.example.CounterGrpc;
 import java.io.File;
 import java.net.URI;
@@ -13,11 +14,13 @@ public final class ExampleNode {
   private ExampleNode() {}
 
   public static void main(String[] arguments) {
-    Main.run(arguments, List.of(CounterService::new));
+    Service.Factory service =
+        Boolean.getBoolean("tern.plantedOmissions") ? PlantedOmissions::new : CounterService::new;
+    Main.run(arguments, List.of(service));
   }
 
   /** Changes the command line of a node so that it starts here. */
-  static List<String> insteadOfTheJar(List<String> line) {
+  public static List<String> insteadOfTheJar(List<String> line) {
     List<String> changed = new ArrayList<>(line);
     int jar = line.indexOf("-jar");
     String classPath =

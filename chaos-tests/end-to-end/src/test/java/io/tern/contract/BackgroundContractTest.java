@@ -1,0 +1,194 @@
+package io.tern.contract;
+
+import static io.tern.contract.ContractNode.ALL;
+import static io.tern.contract.ContractNode.OWNER;
+import static io.tern.contract.ContractNode.WITHIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tern.chaos.container.Shell;
+import io.tern.chaos.container.ShiftedClock;
+import io.tern.conformance.ClosedRun;
+import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.Severity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Every declared type with background work keeps laws 9 to 14 of ARCHITECTURE.md. The types share a
+ * node, so that they wait for their retries together. Those that report a backlog are given
+ * records.
+ */
+@Tag("connectors")
+class BackgroundContractTest {
+  private final Path folder;
+  private final Destination destination;
+  private final ContractNode node;
+  private final String author;
+  private final List<Instance> connectors;
+  private final List<Instance> withRecords;
+
+  BackgroundContractTest(@TempDir Path folder) {
+    this.folder = folder;
+    destination = new Destination(folder);
+    node =
+        new ContractNode(
+            destination, Stream.concat(ClosedRun.FLAGS.stream(), Stream.of("-Xmx256m")).toList());
+    node.setPolicy("test", ALL);
+    author = node.user(ALL);
+    connectors =
+        Sample.all().stream()
+            .map(each -> node.create(author, each, "working"))
+            .filter(each -> node.summary(each).hasStatus())
+            .toList();
+    withRecords =
+        connectors.stream()
+            .filter(
+                each -> each.sample().has("feed") || node.summary(each).getStatus().hasBacklog())
+            .toList();
+    assertThat(withRecords).isNotEmpty();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+    destination.close();
+  }
+
+  @Test
+  void a503BehindAPrivateCaIsRetriedAndEveryRecordIsCounted() {
+    destination.setDown(true);
+    List<String> records = feed(withRecords, 3, 0);
+    awaitStatus(
+        withRecords, status -> status.getBacklog() == 3 && status.getLastError().contains("503"));
+    awaitMetric("waiting_records", 3);
+
+    destination.setDown(false);
+
+    awaitDelivery(records);
+    awaitMetric("delivered_records_total", 3);
+    awaitMetric("waiting_records", 0);
+    awaitMetric("discarded_records_total", 0);
+  }
+
+  @Test
+  void workStopsWithoutAccessAndSaysWhy() {
+    node.setPolicy(author, ALL.replace("Allow", "Deny"));
+    List<String> records = feed(withRecords, 1, 0);
+
+    awaitStatus(
+        connectors.stream().filter(each -> !each.sample().isExempt("withdrawal")).toList(),
+        status -> status.getSeverity() != Severity.WELL && status.getLastError().contains(author));
+    awaitMetric("waiting_records", 1);
+    assertThat(destination.delivered()).isEmpty();
+
+    node.setPolicy(author, ALL);
+    awaitDelivery(records);
+  }
+
+  /** A restored copy must not use the original's remotes until an operator says so. */
+  @Test
+  void anOldBackupExpiresNothingAndPausesWhatIsShared() throws IOException {
+    String library = folder.resolve("clock.so").toString();
+    var _ =
+        Shell.attempt(
+            "cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
+    assertThat(Path.of(library)).exists();
+    ShiftedClock.create(folder.resolve("shift")).jump(Duration.ofDays(20));
+    destination.setDown(true);
+    List<String> records = feed(withRecords, 2, 0);
+    // The signatures of this test would be too old.
+    node.call(OWNER, "access.Access/SetAccessMode mode: OPEN");
+
+    node.restore(folder.resolve("backup"));
+    node.start(Map.of("LD_PRELOAD", library, "TERN_CLOCK", folder.resolve("shift").toString()));
+
+    awaitMetric("waiting_records", 2);
+    List<Instance> paused =
+        withRecords.stream().filter(each -> each.sample().has("resume")).toList();
+    awaitStatus(paused, status -> status.getState().equals("Paused"));
+    destination.setDown(false);
+    paused.forEach(each -> node.call(OWNER, each.call("resume")));
+    awaitDelivery(records);
+  }
+
+  @Test
+  void backlogsLargerThanTheHeapLeaveRoomForAQueue() {
+    destination.setDown(true);
+    List<Instance> many =
+        IntStream.range(0, 60)
+            .mapToObj(
+                i -> node.create(author, withRecords.get(i % withRecords.size()).sample(), "many"))
+            .toList();
+    List<String> records = feed(many, 5, 1_000_000);
+
+    node.process().kill();
+    node.start(Map.of());
+
+    String queue = "queue_url: 'http://localhost/000000000000/unrelated' ";
+    node.call(OWNER, "sqs.Sqs/CreateQueue queue_name: 'unrelated'");
+    node.call(OWNER, "sqs.Sqs/SendMessage " + queue + "message_body: 'still served'");
+    assertThat(node.call(OWNER, "sqs.Sqs/ReceiveMessage " + queue).toString())
+        .contains("still served");
+    destination.setDown(false);
+    awaitDelivery(records);
+    assertThat(node.log()).doesNotContain("OutOfMemoryError");
+  }
+
+  private List<String> feed(List<Instance> resources, int each, int paddingBytes) {
+    List<String> records = new ArrayList<>();
+    for (Instance resource : resources) {
+      for (int i = 0; i < each; i++) {
+        records.add(Destination.RECORD + resource.name() + "-" + i);
+        node.call(
+            OWNER,
+            resource
+                .call("feed")
+                .replace("{record}", records.getLast() + " " + "x".repeat(paddingBytes)));
+      }
+    }
+    return records;
+  }
+
+  private void awaitDelivery(List<String> records) {
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(
+            () -> assertThat(destination.delivered()).containsExactlyInAnyOrderElementsOf(records));
+  }
+
+  private void awaitStatus(List<Instance> resources, Predicate<ConnectorStatus> wanted) {
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(() ->
+            assertThat(resources)
+                .map(node::summary)
+                .allMatch(each -> wanted.test(each.getStatus())));
+  }
+
+  private void awaitMetric(String name, int value) {
+    for (Instance each : withRecords) {
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(() ->
+              assertThat(node.process().metrics().lines())
+                  .filteredOn(line ->
+                      line.startsWith("tern_connector_" + name + "{") && line.contains(each.id()))
+                  .as("%s of %s", name, each.arn())
+                  .singleElement()
+                  .asString()
+                  .endsWith(" " + value + ".0"));
+    }
+  }
+}

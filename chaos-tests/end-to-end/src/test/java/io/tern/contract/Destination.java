@@ -1,0 +1,101 @@
+package io.tern.contract;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import io.tern.chaos.TlsFiles;
+import io.tern.recording.RecordingServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * An HTTPS server with a private CA that acts as a function, a Firehose endpoint and a remote
+ * queue. While it is down, it answers 503 to every delivery.
+ */
+final class Destination implements AutoCloseable {
+  /** Begins each record. Twelve bytes, so that its Base64 has a fixed beginning too. */
+  static final String RECORD = "test-record-";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String ENCODED = Base64.getEncoder().encodeToString(RECORD.getBytes(UTF_8));
+
+  private final TlsFiles tls;
+  private final RecordingServer server;
+  private final Set<String> delivered = ConcurrentHashMap.newKeySet();
+  private volatile boolean isDown;
+
+  Destination(Path folder) {
+    tls = TlsFiles.make(folder.resolve("tls"), 90);
+    server = RecordingServer.start(tls.pair("tls").context());
+    server.handle("/", this::answer);
+  }
+
+  String url() {
+    return "https://localhost:" + server.port();
+  }
+
+  String[] nodeFlags() {
+    return new String[] {
+      "--delivery-allow=127.0.0.1,::1",
+      "--delivery-ca=" + tls.file("ca.crt"),
+      "--lambda-url=" + url(),
+      "--firehose-store=" + url(),
+      "--firehose-store-buckets=lake",
+      "--delivery-access-key=node",
+      "--delivery-secret-key=node"
+    };
+  }
+
+  void setDown(boolean down) {
+    isDown = down;
+  }
+
+  /** The first word of each record that it has accepted. */
+  Set<String> delivered() {
+    return Set.copyOf(delivered);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    JsonNode request = JSON.readTree(exchange.getRequestBody());
+    if (isDown && !request.has("QueueName")) {
+      RecordingServer.respond(exchange, 503, "{}");
+      return;
+    }
+    collect(request);
+    ObjectNode answer =
+        JSON.createObjectNode()
+            .put("QueueUrl", url())
+            .put("requestId", request.path("requestId").asText())
+            .put("timestamp", 1);
+    request
+        .path("Entries")
+        .forEach(entry ->
+            answer
+                .withArrayProperty("Successful")
+                .addObject()
+                .put("Id", entry.path("Id").asText()));
+    exchange.getResponseHeaders().set("Content-Type", "application/json");
+    RecordingServer.respond(exchange, 200, answer.toString());
+  }
+
+  private void collect(JsonNode value) {
+    String text = value.asText();
+    String record =
+        text.startsWith(ENCODED) ? new String(Base64.getDecoder().decode(text), UTF_8) : text;
+    if (record.startsWith(RECORD)) {
+      delivered.add(record.split(" ", 2)[0]);
+    }
+    value.forEach(this::collect);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}
