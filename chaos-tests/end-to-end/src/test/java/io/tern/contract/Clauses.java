@@ -176,7 +176,7 @@ record Clauses(ContractNode node) {
         .isEmpty();
   }
 
-  /** Finds a service that is missing from {@code Actions} or {@code BuiltInPolicies}. */
+  /** Finds a service that is missing from {@code apis.proto} or from the built-in policies. */
   private void readOnly(Instance resource) {
     node.declare(
         "users { name: 'viewer' policies: 'TernReadOnly' } keys { id: 'viewer' user: 'viewer' secret: 'viewer' }");
