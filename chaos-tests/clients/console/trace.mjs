@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { FILTERS, newHook, newQueue, newTopic, subscribe } from "./fan-out.mjs";
 import { api, axe, nodes, picture, sns, sqs, test, unique, until } from "./harness.mjs";
-import { button, link, title } from "./steps.mjs";
+import { button, field, link, said, title } from "./steps.mjs";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 
@@ -66,4 +66,27 @@ test("a trace explains every copy of a published message", async ({ t, page, ope
   await link(page, "Trace").click();
   await title(page, "Message trace").waitFor();
   await link(copies, failed.name).waitFor();
+});
+
+test("a recording is started and stopped from the menu", async ({ t, page, open }) => {
+  const [queue, topic] = [await newQueue(unique("recorded")), await newTopic(unique("recorded"))];
+  t.after(() => Promise.all([sqs.deleteQueue({ QueueUrl: queue.url }), sns.deleteTopic({ TopicArn: topic.arn })]));
+  for (const [screen, { name, arn }] of Object.entries({ queues: queue, topics: topic })) {
+    const recording = async () => (await api("ListRecordings", {})).recordings?.find((each) => each.arn === arn);
+    const choose = async (label, confirm) => {
+      await button(page, "More").click();
+      await button(page, "Record for tracing").click();
+      await field(page, "Duration").selectOption({ label });
+      await picture(page, "views/record");
+      await button(page, confirm).click();
+    };
+    await open(`#/${screen}/${name}`);
+    await choose("1 hour", "Record");
+    await said(page, `Recording ${name}.`);
+    const { startMillis, endMillis } = await recording();
+    assert.equal(endMillis - startMillis, 3_600_000);
+    await choose("Stop now", "Stop");
+    await said(page, `Stopped recording ${name}.`);
+    assert.equal(await recording(), undefined);
+  }
 });

@@ -37,6 +37,7 @@ export const DIALOGS = [
   ["new-queue", "#/queues", "dialog", "Create queue"],
   ["menu", "#/queues?find=billing", "text=Delete queue", "Actions for billing-dead"],
   ["send", "#/queues/billing", "dialog", "Send"],
+  ["record", "#/queues/billing-dead", "dialog select", "More", "Record for tracing"],
   ["purge", "#/queues/billing-dead", "dialog >> text=12 messages", "More", "Purge"],
   ["delete", "#/queues/billing-dead", "dialog .notice", "More", "Delete queue"],
   ["redrive", "#/queues/billing-dead", "dialog >> text=12 messages", "Redrive"],

@@ -460,6 +460,9 @@ var SHAPES = {
   KinesisListTagsForResourceResult: { Tags: [[], "KinesisTag"] },
   KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
   TraceMessageResult: { topicArn: [""], copies: [[], "TracedCopy"], warnings: [[]], lookedAt: [0], total: [0], nextToken: [""], recorded: [!1] },
+  RecordQueueResult: { recording: [null, "Recording"] },
+  RecordTopicResult: { recording: [null, "Recording"] },
+  ListRecordingsResult: { recordings: [[], "Recording"], everything: [!1] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
@@ -488,6 +491,7 @@ var SHAPES = {
   LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
   KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
   TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"] },
+  Recording: { arn: [""], startMillis: [0], endMillis: [0] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
@@ -1903,6 +1907,7 @@ function namesOf(feeders = [], kind) {
 var MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"], NEEDS = {
   look: ["sqs:ReceiveMessage"],
   send: ["sqs:SendMessage"],
+  record: ["sqs:SetQueueAttributes"],
   purge: ["sqs:PurgeQueue"],
   delete: ["sqs:DeleteQueue"],
   redrive: ["sqs:StartMessageMoveTask", ...MOVING],
@@ -2538,14 +2543,7 @@ function Sums({ totals, incomplete }) {
     ),
     totals.nodes > 0 && a3($, { children: [
       a3(Stat, { label: "Nodes online", note: `in ${plural(totals.zones, "zone")}`, children: a3(Share, { part: totals.nodesAnswering, whole: totals.nodes }) }),
-      a3(
-        Stat,
-        {
-          label: "Partitions with a leader",
-          note: totals.catalogueLed ? "the catalogue also has one" : "the catalogue has no leader",
-          children: a3(Share, { part: totals.partitionsLed - Number(totals.catalogueLed), whole: totals.partitions - 1 })
-        }
-      ),
+      a3(Stat, { label: "Partitions with a leader", note: totals.catalogueLed ? void 0 : "the catalogue has no leader", children: a3(Share, { part: totals.partitionsLed - Number(totals.catalogueLed), whole: totals.partitions - 1 }) }),
       a3(Stat, { label: "Disk free", note: "on the fullest node", children: [
         totals.diskFreePercent,
         " ",
@@ -2977,6 +2975,36 @@ function SentNotice({ sent: { to, count: count2, of, millis, last }, onLook }) {
   );
 }
 
+// src/screens/trace/record.tsx
+var DURATIONS = [
+  ["900", "15 minutes"],
+  ["3600", "1 hour"],
+  ["86400", "1 day"]
+];
+function RecordDialog({ name, isTopic, onClose }) {
+  let [choice, setChoice] = s2("900"), seconds = Number(choice), arn = isTopic ? topicArn(name) : queueArn(name), running = usePoll("ListRecordings", {}).data?.recordings.find((each) => each.arn === arn);
+  async function act2() {
+    return isTopic ? await call("RecordTopic", { topicArn: arn, seconds }) : await call("RecordQueue", { queueUrl: queueUrl(name), seconds }), `${seconds ? "Recording" : "Stopped recording"} ${name}.`;
+  }
+  return a3(ActDialog, { title: `Record ${name}`, button: seconds ? "Record" : "Stop", act: act2, onClose, children: [
+    a3("p", { children: "A search for a message ID then also shows copies that were filtered out, deleted or expired. Bodies are not recorded." }),
+    running && a3(Notice, { tone: "info", children: [
+      "Recording until ",
+      moment(running.endMillis),
+      "."
+    ] }),
+    a3(
+      SelectField,
+      {
+        label: "Duration",
+        value: choice,
+        onChange: setChoice,
+        options: running || !seconds ? [...DURATIONS, ["0", "Stop now"]] : DURATIONS
+      }
+    )
+  ] });
+}
+
 // src/screens/queue/dangers.tsx
 function PurgeDialog({ name, onClose }) {
   let amount = useAmount(name, "all"), act2 = () => call("PurgeQueue", { QueueUrl: queueUrl(name) }).then(() => `Purged ${name}.`);
@@ -3034,6 +3062,7 @@ function DeleteDialog({ name, onClose }) {
 var ACTS = {
   send: { label: "Send", icon: "send", danger: !1, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: !1, Dialog: RedriveDialog },
+  record: { label: "Record for tracing", icon: "search", danger: !1, Dialog: RecordDialog },
   purge: { label: "Purge", icon: "close", danger: !0, Dialog: PurgeDialog },
   delete: { label: "Delete queue", icon: "trash", danger: !0, Dialog: DeleteDialog }
 }, isAct = (word = "") => Object.hasOwn(ACTS, word);
@@ -3299,7 +3328,7 @@ function Acts2({ name, may, deadLetters }) {
   return a3($, { children: [
     deadLetters && may("redrive") && a3(Button, { kind: "primary", icon: "redrive", onClick: () => ask("redrive"), children: "Redrive" }),
     may("send") && a3(Button, { kind: deadLetters ? void 0 : "primary", icon: "send", onClick: () => ask("send"), children: "Send" }),
-    (may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(QueueActItems, { name, acts: ["purge", "delete"], onAsk: ({ act: act2 }) => ask(act2) }) })
+    (may("record") || may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(QueueActItems, { name, acts: ["record", "purge", "delete"], onAsk: ({ act: act2 }) => ask(act2) }) })
   ] });
 }
 function Gone({ name, seen }) {
@@ -3774,6 +3803,7 @@ export {
   AttributeFields,
   FifoFields,
   SendDialog,
+  RecordDialog,
   age,
   named,
   ConnectorTable,

@@ -26,6 +26,7 @@ import {
   QueueField,
   RATES,
   Rate,
+  RecordDialog,
   SearchField,
   SelectField,
   Stat,
@@ -410,6 +411,7 @@ var ACTIONS = [
   "sns:Unsubscribe",
   "sns:DeleteTopic",
   "sns:GetTopicAttributes",
+  "sns:SetTopicAttributes",
   "sns:GetSubscriptionAttributes",
   "sns:SetSubscriptionAttributes"
 ];
@@ -716,6 +718,7 @@ function Topic({ name, tab }) {
     a(Menu, { label: "More", children: [
       a(MenuItem, { icon: "topology", onClick: () => go(topologyHref(arn)), children: "Show in topology" }),
       a(MenuItem, { icon: "copy", onClick: () => copy(arn), children: "Copy ARN" }),
+      may("sns:SetTopicAttributes") && a(MenuItem, { icon: "search", onClick: open("record"), children: "Record for tracing" }),
       may("sns:DeleteTopic") && a(MenuItem, { icon: "trash", danger: !0, onClick: open("delete"), children: "Delete topic" })
     ] })
   ] }), shown = TABS.find(([each]) => each === tab)?.[0] ?? "", total = topic?.subscriptions ?? 0;
@@ -764,6 +767,7 @@ function Topic({ name, tab }) {
         ] }) }),
         params.act === "publish" && (publishes || tries) && a(PublishDialog, { name, settings: attributes, publishes, tries, onClose: close }),
         params.act === "subscribe" && may("sns:Subscribe") && a(SubscribeDialog, { name, tries, onClose: close }),
+        params.act === "record" && may("sns:SetTopicAttributes") && a(RecordDialog, { isTopic: !0, name, onClose: close }),
         params.act === "delete" && may("sns:DeleteTopic") && topic && a(DeleteDialog, { topic, archived: !!attributes.BeginningArchiveTime })
       ]
     }

@@ -104,11 +104,7 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
         columns: [{ label: "Time", hide: "narrow", cell: ({ millis }) => moment(millis) }, ...columns("Event")]
       }
     ) }),
-    !recorded && a("p", { class: "hint", children: [
-      "Copies that are gone appear only if they were recorded. To record, use ",
-      a("code", { children: "tern recording start" }),
-      "."
-    ] })
+    !recorded && a("p", { class: "hint", children: "Copies that are gone appear only if they were recorded. Start a recording in the More menu of a queue or topic." })
   ] });
 }
 function Trace({ id = "" }) {

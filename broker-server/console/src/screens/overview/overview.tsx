@@ -168,10 +168,7 @@ function Sums({ totals, incomplete }: { totals: Totals; incomplete: boolean }) {
           <Stat label="Nodes online" note={`in ${plural(totals.zones, "zone")}`}>
             <Share part={totals.nodesAnswering} whole={totals.nodes} />
           </Stat>
-          <Stat
-            label="Partitions with a leader"
-            note={totals.catalogueLed ? "the catalogue also has one" : "the catalogue has no leader"}
-          >
+          <Stat label="Partitions with a leader" note={totals.catalogueLed ? undefined : "the catalogue has no leader"}>
             <Share part={totals.partitionsLed - Number(totals.catalogueLed)} whole={totals.partitions - 1} />
           </Stat>
           <Stat label="Disk free" note="on the fullest node">

@@ -1,6 +1,7 @@
 // What can be done to a queue, from whichever screen: the entries of a menu, and their dialogs.
 import { MenuItem } from "../../parts";
 import { SendDialog } from "../messages/send";
+import { RecordDialog } from "../trace/record";
 import { DeleteDialog, PurgeDialog } from "./dangers";
 import { RedriveDialog } from "./redrive";
 import { useQueueRights } from "./rights";
@@ -8,6 +9,7 @@ import { useQueueRights } from "./rights";
 const ACTS = {
   send: { label: "Send", icon: "send", danger: false, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: false, Dialog: RedriveDialog },
+  record: { label: "Record for tracing", icon: "search", danger: false, Dialog: RecordDialog },
   purge: { label: "Purge", icon: "close", danger: true, Dialog: PurgeDialog },
   delete: { label: "Delete queue", icon: "trash", danger: true, Dialog: DeleteDialog },
 } as const;

@@ -91,9 +91,9 @@ function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; dead
           Send
         </Button>
       )}
-      {(may("purge") || may("delete")) && (
+      {(may("record") || may("purge") || may("delete")) && (
         <Menu label="More">
-          <QueueActItems name={name} acts={["purge", "delete"]} onAsk={({ act }) => ask(act)} />
+          <QueueActItems name={name} acts={["record", "purge", "delete"]} onAsk={({ act }) => ask(act)} />
         </Menu>
       )}
     </>

@@ -5,6 +5,7 @@ const MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttribut
 const NEEDS = {
   look: ["sqs:ReceiveMessage"],
   send: ["sqs:SendMessage"],
+  record: ["sqs:SetQueueAttributes"],
   purge: ["sqs:PurgeQueue"],
   delete: ["sqs:DeleteQueue"],
   redrive: ["sqs:StartMessageMoveTask", ...MOVING],

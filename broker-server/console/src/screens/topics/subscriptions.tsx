@@ -30,6 +30,7 @@ export const ACTIONS = [
   "sns:Unsubscribe",
   "sns:DeleteTopic",
   "sns:GetTopicAttributes",
+  "sns:SetTopicAttributes",
   "sns:GetSubscriptionAttributes",
   "sns:SetSubscriptionAttributes",
 ] as const;

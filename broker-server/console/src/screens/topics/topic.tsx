@@ -28,6 +28,7 @@ import { usePoll } from "../../poll";
 import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
 import { type Chart, Charts, RATES } from "../charts/charts";
+import { RecordDialog } from "../trace/record";
 import { PublishDialog } from "./publish";
 import { SubscribeDialog } from "./subscribe";
 import { ACTIONS, Subscriptions } from "./subscriptions";
@@ -85,6 +86,11 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
         <MenuItem icon="copy" onClick={() => copy(arn)}>
           Copy ARN
         </MenuItem>
+        {may("sns:SetTopicAttributes") && (
+          <MenuItem icon="search" onClick={open("record")}>
+            Record for tracing
+          </MenuItem>
+        )}
         {may("sns:DeleteTopic") && (
           <MenuItem icon="trash" danger onClick={open("delete")}>
             Delete topic
@@ -147,6 +153,7 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
       {params.act === "subscribe" && may("sns:Subscribe") && (
         <SubscribeDialog name={name} tries={tries} onClose={close} />
       )}
+      {params.act === "record" && may("sns:SetTopicAttributes") && <RecordDialog isTopic name={name} onClose={close} />}
       {params.act === "delete" && may("sns:DeleteTopic") && topic && (
         <DeleteDialog topic={topic} archived={!!attributes.BeginningArchiveTime} />
       )}

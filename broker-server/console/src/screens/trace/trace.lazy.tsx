@@ -117,7 +117,8 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
       )}
       {!recorded && (
         <p class="hint">
-          Copies that are gone appear only if they were recorded. To record, use <code>tern recording start</code>.
+          Copies that are gone appear only if they were recorded. Start a recording in the More menu of a queue or
+          topic.
         </p>
       )}
     </div>
