@@ -69,7 +69,7 @@ class BackgroundContractTest {
   @Test
   void a503BehindAPrivateCaIsRetriedAndEveryRecordIsCounted() {
     destination.setDown(true);
-    List<String> records = feed(withRecords, 3, 0);
+    List<String> records = feed(withRecords, 3, "");
     awaitStatus(
         withRecords, status -> status.getBacklog() == 3 && status.getLastError().contains("503"));
     awaitMetric("waiting_records", 3);
@@ -85,7 +85,7 @@ class BackgroundContractTest {
   @Test
   void workStopsWithoutAccessAndSaysWhy() {
     node.setPolicy(author, ALL.replace("Allow", "Deny"));
-    List<String> records = feed(withRecords, 1, 0);
+    List<String> records = feed(withRecords, 1, "");
 
     awaitStatus(
         connectors.stream().filter(each -> !each.sample().isExempt("withdrawal")).toList(),
@@ -107,9 +107,8 @@ class BackgroundContractTest {
     assertThat(Path.of(library)).exists();
     ShiftedClock.create(folder.resolve("shift")).jump(Duration.ofDays(20));
     destination.setDown(true);
-    List<String> records = feed(withRecords, 2, 0);
-    // The signatures of this test would be too old.
-    node.call(OWNER, "access.Access/SetAccessMode mode: OPEN");
+    List<String> records = feed(withRecords, 2, "");
+    node.stopAuthenticating();
 
     node.restore(folder.resolve("backup"));
     node.start(Map.of("LD_PRELOAD", library, "TERN_CLOCK", folder.resolve("shift").toString()));
@@ -131,7 +130,7 @@ class BackgroundContractTest {
             .mapToObj(
                 i -> node.create(author, withRecords.get(i % withRecords.size()).sample(), "many"))
             .toList();
-    List<String> records = feed(many, 5, 1_000_000);
+    List<String> records = feed(many, 5, Call.PADDING);
 
     node.process().kill();
     node.start(Map.of());
@@ -146,16 +145,13 @@ class BackgroundContractTest {
     assertThat(node.log()).doesNotContain("OutOfMemoryError");
   }
 
-  private List<String> feed(List<Instance> resources, int each, int paddingBytes) {
+  private List<String> feed(List<Instance> resources, int each, String padding) {
     List<String> records = new ArrayList<>();
     for (Instance resource : resources) {
       for (int i = 0; i < each; i++) {
         records.add(Destination.RECORD + resource.name() + "-" + i);
         node.call(
-            OWNER,
-            resource
-                .call("feed")
-                .replace("{record}", records.getLast() + " " + "x".repeat(paddingBytes)));
+            OWNER, resource.call("feed").replace("{record}", records.getLast() + " " + padding));
       }
     }
     return records;

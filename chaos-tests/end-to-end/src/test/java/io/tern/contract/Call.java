@@ -1,5 +1,6 @@
 package io.tern.contract;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.grpc.CallOptions;
@@ -11,6 +12,8 @@ import java.util.Objects;
 
 /** A gRPC method with a request in Protobuf's text format. */
 record Call(MethodDescriptor<Message, Message> method, String request) {
+  /** Stands for a megabyte in a field of the request; the text parser is slow on long values. */
+  static final String PADDING = "{padding}";
 
   /** Reads a line such as {@code sqs.Sqs/CreateQueue queue_name: 'orders'}. */
   @SuppressWarnings("unchecked") // All requests and answers are messages.
@@ -43,9 +46,24 @@ record Call(MethodDescriptor<Message, Message> method, String request) {
           channel,
           method,
           CallOptions.DEFAULT.withDeadlineAfter(ContractNode.WITHIN),
-          TextFormat.parse(request, prototype().getClass()));
+          padded(TextFormat.parse(request, prototype().getClass())));
     } catch (TextFormat.ParseException e) {
       throw new IllegalArgumentException(request, e);
     }
+  }
+
+  private static Message padded(Message request) {
+    Message.Builder padded = request.toBuilder();
+    request
+        .getAllFields()
+        .forEach((field, value) -> {
+          String text = value instanceof ByteString bytes ? bytes.toStringUtf8() : value.toString();
+          if (text.contains(PADDING)) {
+            String full = text.replace(PADDING, "x".repeat(1_000_000));
+            padded.setField(
+                field, value instanceof ByteString ? ByteString.copyFromUtf8(full) : full);
+          }
+        });
+    return padded.build();
   }
 }

@@ -101,6 +101,13 @@ final class ContractNode implements AutoCloseable {
     }
   }
 
+  /** From the next start on. A node whose clock is ahead would refuse all signatures. */
+  void stopAuthenticating() {
+    call(OWNER, "access.Access/SetAccessMode mode: OPEN");
+    process()
+        .reconfigure(line -> line.stream().filter(word -> !word.startsWith("--access=")).toList());
+  }
+
   void declare(String declaration) {
     call(OWNER, "access.Access/ApplyAccess declaration { " + declaration + " }");
   }
