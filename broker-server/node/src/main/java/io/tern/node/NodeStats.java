@@ -173,8 +173,7 @@ public final class NodeStats implements AutoCloseable {
     metrics.gauge(MeterName.DISK_FREE, () -> data.toFile().getUsableSpace());
     metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());
     tenants.show(metrics);
-    ReplicaStateReader ofPartitions =
-        new ReplicaStateReader(raft, router::term, metrics.partitions());
+    ReplicaStateReader ofPartitions = new ReplicaStateReader(raft, router::term, metrics);
     thread.execute(() -> days.load(daysFile));
     PeriodicTask.start(
         thread, "saving the chart history", StatsLimits.DAY_STEP_MILLIS, () -> days.save(daysFile));

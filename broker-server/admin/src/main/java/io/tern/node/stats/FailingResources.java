@@ -3,7 +3,6 @@ package io.tern.node.stats;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.service.BackgroundWork;
@@ -25,7 +24,7 @@ public record FailingResources(List<ResourceType<?>> types, ResourceMeters meter
   }
 
   private static <D extends Resource> Stream<Reading> readings(ResourceType<D> type) {
-    List<Value> failing = List.of(new Value(MeterName.RESOURCE_FAILING, Kind.MAX, 1));
+    List<Value> failing = List.of(MeterName.RESOURCE_FAILING.max(1));
     return type.work() == null
         ? Stream.empty()
         : type.work().failing().stream()

@@ -4,16 +4,17 @@ import io.tern.disk.SegmentStore;
 import io.tern.disk.StoreClosed;
 import io.tern.disk.StoreReading;
 import io.tern.node.metrics.MeterName;
-import io.tern.node.metrics.PartitionMeters;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.metrics.ResourceMeters;
+import io.tern.node.metrics.ResourceMeters.Reading;
+import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.state.PartitionId;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,25 +24,25 @@ import java.util.function.Function;
 public final class ReplicaStateReader {
   private final RaftNode raft;
   private final Function<PartitionId, Optional<LeaderTerm>> terms;
-  private final PartitionMeters meters;
+  private final ResourceMeters meters;
 
   public ReplicaStateReader(
-      RaftNode raft, Function<PartitionId, Optional<LeaderTerm>> terms, PartitionMeters meters) {
+      RaftNode raft, Function<PartitionId, Optional<LeaderTerm>> terms, NodeMetrics metrics) {
     this.raft = raft;
     this.terms = terms;
-    this.meters = meters;
+    this.meters = metrics.resources(List.of("partition"), Integer.MAX_VALUE);
   }
 
   public void read() {
-    List<PartitionMeters.Reading> readings = new ArrayList<>();
+    List<Reading> readings = new ArrayList<>();
     for (ReplicaStatus status : raft.statuses()) {
-      Map<MeterName, Double> values = new EnumMap<>(MeterName.class);
+      List<Value> values = new ArrayList<>();
       if (isOpen(status)) {
         addLog(status, values);
         addRows(status.partition(), values);
         terms.apply(status.partition()).ifPresent(term -> addDuties(term, values));
       }
-      readings.add(new PartitionMeters.Reading(status.partition().number(), values));
+      readings.add(new Reading(List.of(Integer.toString(status.partition().number())), 0, values));
     }
     meters.show(readings);
   }
@@ -53,42 +54,40 @@ public final class ReplicaStateReader {
     };
   }
 
-  private void addLog(ReplicaStatus status, Map<MeterName, Double> values) {
-    values.put(MeterName.RAFT_TERM, (double) status.term());
-    values.put(MeterName.RAFT_LEADER, status.ready() ? 1.0 : 0.0);
+  private void addLog(ReplicaStatus status, List<Value> values) {
+    values.add(MeterName.RAFT_TERM.sum(status.term()));
+    values.add(MeterName.RAFT_LEADER.max(status.ready() ? 1.0 : 0.0));
     long checkpoint = Math.max(0, status.checkpointIndex());
-    values.put(
-        MeterName.RAFT_LOG_ENTRIES, (double) Math.max(0, status.lastLogIndex() - checkpoint));
-    values.put(
-        MeterName.RAFT_APPLY_LAG,
-        (double) Math.max(0, status.commitIndex() - status.appliedIndex()));
+    values.add(MeterName.RAFT_LOG_ENTRIES.sum(Math.max(0, status.lastLogIndex() - checkpoint)));
+    values.add(
+        MeterName.RAFT_APPLY_LAG.sum(Math.max(0, status.commitIndex() - status.appliedIndex())));
     raft.log(status.partition())
         .ifPresent(log -> {
-          values.put(MeterName.RAFT_LOG_BYTES, (double) log.bytes());
-          values.put(MeterName.RAFT_FLUSH_MEAN, log.flushMeanSeconds());
-          values.put(MeterName.RAFT_FLUSH_P99, log.flushP99Seconds());
+          values.add(MeterName.RAFT_LOG_BYTES.sum(log.bytes()));
+          values.add(MeterName.RAFT_FLUSH_MEAN.max(log.flushMeanSeconds()));
+          values.add(MeterName.RAFT_FLUSH_P99.max(log.flushP99Seconds()));
         });
   }
 
-  private void addRows(PartitionId partition, Map<MeterName, Double> values) {
+  private void addRows(PartitionId partition, List<Value> values) {
     try {
       StoreReading rows = raft.reader(partition).reading();
-      values.put(MeterName.ROCKSDB_FILES, (double) rows.filesBytes());
-      values.put(MeterName.ROCKSDB_MEMTABLES, (double) rows.memtablesBytes());
-      values.put(MeterName.ROCKSDB_COMPACTION, (double) rows.pendingCompactionBytes());
-      values.put(MeterName.ROCKSDB_STOPPED, rows.writeStopped() ? 1.0 : 0.0);
+      values.add(MeterName.ROCKSDB_FILES.sum(rows.filesBytes()));
+      values.add(MeterName.ROCKSDB_MEMTABLES.sum(rows.memtablesBytes()));
+      values.add(MeterName.ROCKSDB_COMPACTION.sum(rows.pendingCompactionBytes()));
+      values.add(MeterName.ROCKSDB_STOPPED.max(rows.writeStopped() ? 1.0 : 0.0));
       SegmentStore segments = raft.reader(partition).segments();
-      values.put(MeterName.SEGMENT_BYTES, (double) segments.bytes());
-      values.put(MeterName.SEGMENT_FILES, (double) segments.count());
-      values.put(MeterName.SEGMENTS_DAMAGED, (double) segments.damaged().size());
+      values.add(MeterName.SEGMENT_BYTES.sum(segments.bytes()));
+      values.add(MeterName.SEGMENT_FILES.sum(segments.count()));
+      values.add(MeterName.SEGMENTS_DAMAGED.sum(segments.damaged().size()));
     } catch (StoreClosed | RaftFailure replaced) {
       // The next reading finds the store that takes its place.
       return;
     }
   }
 
-  private static void addDuties(LeaderTerm term, Map<MeterName, Double> values) {
-    values.put(MeterName.BATCHER_WAITING, (double) term.batcher().waitingCommands());
-    values.put(MeterName.COURIER_WAITING, (double) term.relay().waiting());
+  private static void addDuties(LeaderTerm term, List<Value> values) {
+    values.add(MeterName.BATCHER_WAITING.sum(term.batcher().waitingCommands()));
+    values.add(MeterName.COURIER_WAITING.sum(term.relay().waiting()));
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.node.metrics;
 
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.state.QueueName;
@@ -104,11 +103,10 @@ public final class ConnectorMeters {
     long weight =
         (long) (TROUBLE_WEIGHT * (haveDiscarded.contains(connector) ? 1 : Math.min(1, ratio)));
     List<Value> values = new ArrayList<>();
-    values.add(new Value(MeterName.CONNECTOR_RETENTION_RATIO, Kind.MAX, ratio));
+    values.add(MeterName.CONNECTOR_RETENTION_RATIO.max(ratio));
     for (State state : State.values()) {
       long count = records.getOrDefault(state, 0L);
-      values.add(
-          new Value(state.metric, state == State.WAITING ? Kind.SUM : Kind.COUNT, (double) count));
+      values.add(state == State.WAITING ? state.metric.sum(count) : state.metric.count(count));
       weight += count;
     }
     return new Reading(

@@ -1,7 +1,6 @@
 package io.tern.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -25,10 +24,7 @@ public final class DeliveryMetrics {
 
   public DeliveryMetrics(MeterRegistry registry) {
     this.registry = registry;
-    this.dropped =
-        Counter.builder(MeterName.DROPPED.text())
-            .description(MeterName.DROPPED.description())
-            .register(registry);
+    this.dropped = ResourceMeters.counter(registry, MeterName.DROPPED, Tags.empty());
   }
 
   /** One was given up, and there is no dead-letter queue for it. */
@@ -89,11 +85,7 @@ public final class DeliveryMetrics {
     }
 
     private void show(MeterName name, LongSupplier value) {
-      own.add(
-          Gauge.builder(name.text(), value::getAsLong)
-              .description(name.description())
-              .tags(tags)
-              .register(registry));
+      own.add(ResourceMeters.gauge(registry, name, tags, value::getAsLong));
     }
 
     public void delivered() {
@@ -121,10 +113,7 @@ public final class DeliveryMetrics {
     }
 
     private Counter counter(MeterName name) {
-      return Counter.builder(name.text())
-          .description(name.description())
-          .tags(tags)
-          .register(registry);
+      return ResourceMeters.counter(registry, name, tags);
     }
   }
 }

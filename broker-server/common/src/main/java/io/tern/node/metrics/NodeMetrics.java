@@ -2,7 +2,7 @@ package io.tern.node.metrics;
 
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -85,7 +85,7 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   /**
-   * The meters of another service's resources.
+   * The meters of other resources.
    *
    * @param most how many of them have series of their own
    */
@@ -97,17 +97,9 @@ public final class NodeMetrics implements AutoCloseable {
     return connectors;
   }
 
-  /** The meters of partitions. */
-  public PartitionMeters partitions() {
-    return new PartitionMeters(registry);
-  }
-
   /** Shows a number that the node can tell at any time. */
   public void gauge(MetricName name, Supplier<Number> value, String... labels) {
-    Gauge.builder(name.text(), value)
-        .tags(labels)
-        .description(name.description())
-        .register(registry);
+    ResourceMeters.gauge(registry, name, Tags.of(labels), value);
   }
 
   /** Shows a number that only grows; the source is held weakly, so it must live elsewhere. */

@@ -2,7 +2,6 @@ package io.tern.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
@@ -11,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * The meters of a service's resources, with bounded labels: the heaviest resources have series of
+ * The meters of resources of one kind, with bounded labels: the heaviest resources have series of
  * their own, and all others share one. Used by one thread.
  */
 public final class ResourceMeters {
@@ -61,20 +62,39 @@ public final class ResourceMeters {
       List<String> labels = chosen.contains(reading.labels()) ? reading.labels() : others;
       values.computeIfAbsent(labels, _ -> new ArrayList<>()).addAll(reading.values());
     }
-    shown.forEach((labels, series) -> {
-      if (!values.containsKey(labels)) {
-        series.remove();
+    retain(shown, values.keySet(), Series::remove);
+    values.forEach((labels, all) -> shown.computeIfAbsent(labels, Series::new).show(all));
+  }
+
+  private static <K, V> void retain(Map<K, V> all, Set<K> kept, Consumer<V> removed) {
+    all.forEach((key, value) -> {
+      if (!kept.contains(key)) {
+        removed.accept(value);
       }
     });
-    shown.keySet().retainAll(values.keySet());
-    values.forEach((labels, all) -> shown.computeIfAbsent(labels, Series::new).show(all));
+    all.keySet().retainAll(kept);
+  }
+
+  static Counter counter(MeterRegistry registry, MetricName name, Tags tags) {
+    return Counter.builder(name.text())
+        .description(name.description())
+        .tags(tags)
+        .register(registry);
+  }
+
+  static Gauge gauge(MeterRegistry registry, MetricName name, Tags tags, Supplier<Number> value) {
+    return Gauge.builder(name.text(), value)
+        .description(name.description())
+        .tags(tags)
+        .register(registry);
   }
 
   /** The meters under one set of labels. */
   private final class Series {
     private final Tags tags;
-    private final Map<MetricName, Meter> meters = new HashMap<>();
-    private volatile Map<MetricName, Double> gauges = Map.of();
+    private final Map<MetricName, Counter> counters = new HashMap<>();
+    private final Map<MetricName, Gauge> gauges = new HashMap<>();
+    private volatile Map<MetricName, Double> numbers = Map.of();
 
     Series(List<String> labels) {
       Tags all = Tags.empty();
@@ -84,34 +104,31 @@ public final class ResourceMeters {
       tags = all;
     }
 
+    /** A gauge stays for as long as it has a value: registering costs more than reading. */
     void show(List<Value> values) {
       Map<MetricName, Double> next = new HashMap<>();
       for (Value value : values) {
-        Meter meter = meters.computeIfAbsent(value.name(), _ -> register(value));
         switch (value.kind()) {
-          case COUNT -> ((Counter) meter).increment(value.number());
+          case COUNT ->
+              counters
+                  .computeIfAbsent(value.name(), name -> counter(registry, name, tags))
+                  .increment(value.number());
           case SUM -> next.merge(value.name(), value.number(), Double::sum);
           case MAX -> next.merge(value.name(), value.number(), Math::max);
         }
       }
-      gauges = next;
+      retain(gauges, next.keySet(), registry::remove);
+      numbers = next;
+      next.keySet().forEach(name -> gauges.computeIfAbsent(name, this::register));
     }
 
-    private Meter register(Value value) {
-      MetricName name = value.name();
-      return value.kind() == Kind.COUNT
-          ? Counter.builder(name.text())
-              .description(name.description())
-              .tags(tags)
-              .register(registry)
-          : Gauge.builder(name.text(), () -> gauges.getOrDefault(name, 0.0))
-              .description(name.description())
-              .tags(tags)
-              .register(registry);
+    private Gauge register(MetricName name) {
+      return gauge(registry, name, tags, () -> numbers.getOrDefault(name, Double.NaN));
     }
 
     void remove() {
-      meters.values().forEach(registry::remove);
+      counters.values().forEach(registry::remove);
+      gauges.values().forEach(registry::remove);
     }
   }
 }

@@ -69,10 +69,7 @@ public final class TopicMetrics {
   }
 
   private Counter counter(MeterName name, Tags tags) {
-    return Counter.builder(name.text())
-        .description(name.description())
-        .tags(tags)
-        .register(registry);
+    return ResourceMeters.counter(registry, name, tags);
   }
 
   private static String word(FilteredOut reason) {

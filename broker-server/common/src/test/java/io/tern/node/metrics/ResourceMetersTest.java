@@ -34,6 +34,16 @@ class ResourceMetersTest {
     assertThat(registry.getMeters()).isEmpty();
   }
 
+  @Test
+  void aGaugeWithoutAValueIsRemoved() {
+    meters.show(List.of(reading("a", 1)));
+    meters.show(List.of(new Reading(List.of("0", "a"), 1, List.of(MeterName.VISIBLE.sum(2)))));
+
+    assertThat(values(MeterName.VISIBLE)).isEqualTo(Map.of("a", 2.0));
+    assertThat(values(MeterName.OLDEST_AGE)).isEmpty();
+    assertThat(values(MeterName.SENT)).isEqualTo(Map.of("a", 1.0));
+  }
+
   private static Reading reading(String name, int number) {
     return new Reading(
         List.of("0", name),

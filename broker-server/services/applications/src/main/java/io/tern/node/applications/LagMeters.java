@@ -2,9 +2,7 @@ package io.tern.node.applications;
 
 import io.tern.node.applications.ApplicationFinder.Match;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.service.NodeContext;
 import io.tern.node.streams.KinesisStream;
 import io.tern.node.streams.StreamName;
@@ -114,9 +112,9 @@ final class LagMeters {
                 List.of(name.region(), name.account(), name.name(), lag.getName()),
                 (long) (WEIGHT_OF_RETENTION * ratio),
                 List.of(
-                    new Value(LagMetric.RECORDS, Kind.SUM, (double) lag.getRecords()),
-                    new Value(LagMetric.SECONDS, Kind.MAX, lag.getBehindMillis() / 1_000.0),
-                    new Value(LagMetric.RATIO, Kind.MAX, ratio))));
+                    LagMetric.RECORDS.sum(lag.getRecords()),
+                    LagMetric.SECONDS.max(lag.getBehindMillis() / 1_000.0),
+                    LagMetric.RATIO.max(ratio))));
     for (ShardLag shard : lag.getShardsList()) {
       if (shard.hasBehindMillis() && shard.getState() != ShardLag.State.FINISHED) {
         readings
@@ -131,11 +129,8 @@ final class LagMeters {
                         shard.getShardId()),
                     (long) (WEIGHT_OF_RETENTION * shard.getBehindMillis() / retentionMillis),
                     List.of(
-                        new Value(LagMetric.SHARD_RECORDS, Kind.SUM, (double) shard.getRecords()),
-                        new Value(
-                            LagMetric.SHARD_SECONDS,
-                            Kind.MAX,
-                            shard.getBehindMillis() / 1_000.0))));
+                        LagMetric.SHARD_RECORDS.sum(shard.getRecords()),
+                        LagMetric.SHARD_SECONDS.max(shard.getBehindMillis() / 1_000.0))));
       }
     }
   }

@@ -3,9 +3,7 @@ package io.tern.node.tables;
 import io.tern.node.items.ItemMachine;
 import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
@@ -75,8 +73,6 @@ public final class TableTenant implements Tenant {
     return new Reading(
         List.of(name.region(), name.account(), name.name()),
         usage.heldBytes(),
-        List.of(
-            new Value(ITEMS, Kind.SUM, usage.items()),
-            new Value(BYTES, Kind.SUM, (double) usage.heldBytes())));
+        List.of(ITEMS.sum(usage.items()), BYTES.sum(usage.heldBytes())));
   }
 }

@@ -4,6 +4,7 @@ import io.tern.node.api.Permission;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.jq.JqQuery;
+import io.tern.node.metrics.Metric;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.parquet.ParquetWriter;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 
 /** Checks the destinations of delivery streams, and delivers their batches. */
 public final class Destinations implements AutoCloseable {
+  private static final Metric ERROR_RECORDS =
+      new Metric("firehose_error_records", "Records that this node wrote to an error output");
+
   private static final int LEAST_HEAP_BYTES = 256 << 10;
 
   /** Data is in the heap several times: as records, encoded, and in a growing buffer. */
@@ -49,7 +53,7 @@ public final class Destinations implements AutoCloseable {
         node.config().delivery(),
         new Clients(node.vertx(), node.config().delivery(), node.clock()),
         node.config().dataDirectory());
-    node.metrics().counter(DestinationMetric.ERROR_RECORDS, errorRecords, LongAdder::doubleValue);
+    node.metrics().counter(ERROR_RECORDS, errorRecords, LongAdder::doubleValue);
   }
 
   /** The folder takes the temporary files. */

@@ -7,9 +7,7 @@ import io.tern.node.deliverystreams.FirehoseLimits;
 import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.service.AlertRule;
 import io.tern.proto.console.ReaderStats;
 import java.util.List;
@@ -99,18 +97,14 @@ public final class FirehoseMeters {
             ? TROUBLE_WEIGHT
             : put.bytes() + stats.getDeliveredBytes() + stats.getMillisBehind(),
         List.of(
-            count(INCOMING_RECORDS, put.records()),
-            count(INCOMING_BYTES, put.bytes()),
-            count(DELIVERED_RECORDS, stats.getDeliveredRecords()),
-            count(DELIVERED_BYTES, stats.getDeliveredBytes()),
-            count(FAILED_ATTEMPTS, stats.getFailedAttempts()),
-            count(EXPIRED_RECORDS, stats.getExpiredRecords()),
-            new Value(BACKLOG, Kind.SUM, (double) stats.getRecordsBehind()),
-            new Value(AGE, Kind.MAX, stats.getMillisBehind() / 1_000.0),
-            new Value(FAILING, Kind.MAX, stats.getFailing() ? 1 : 0)));
-  }
-
-  private static Value count(Metric metric, long count) {
-    return new Value(metric, Kind.COUNT, (double) count);
+            INCOMING_RECORDS.count(put.records()),
+            INCOMING_BYTES.count(put.bytes()),
+            DELIVERED_RECORDS.count(stats.getDeliveredRecords()),
+            DELIVERED_BYTES.count(stats.getDeliveredBytes()),
+            FAILED_ATTEMPTS.count(stats.getFailedAttempts()),
+            EXPIRED_RECORDS.count(stats.getExpiredRecords()),
+            BACKLOG.sum(stats.getRecordsBehind()),
+            AGE.max(stats.getMillisBehind() / 1_000.0),
+            FAILING.max(stats.getFailing() ? 1 : 0)));
   }
 }

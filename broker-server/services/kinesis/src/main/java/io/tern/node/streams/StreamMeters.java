@@ -1,9 +1,7 @@
 package io.tern.node.streams;
 
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.service.NodeContext;
@@ -78,20 +76,16 @@ public final class StreamMeters {
         List.of(name.region(), name.account(), name.name()),
         isUpdating || ageRatio > TROUBLE_AGE_RATIO ? TROUBLE_WEIGHT : weight,
         List.of(
-            new Value(StreamMetric.INCOMING_RECORDS, Kind.COUNT, (double) counts.incomingRecords()),
-            new Value(StreamMetric.INCOMING_BYTES, Kind.COUNT, (double) counts.incomingBytes()),
-            new Value(StreamMetric.OUTGOING_RECORDS, Kind.COUNT, (double) counts.outgoingRecords()),
-            new Value(StreamMetric.OUTGOING_BYTES, Kind.COUNT, (double) counts.outgoingBytes()),
-            new Value(
-                StreamMetric.THROTTLED_RECORDS, Kind.COUNT, (double) counts.throttledRecords()),
-            new Value(StreamMetric.FAILED_RECORDS, Kind.COUNT, (double) counts.failedRecords()),
-            new Value(StreamMetric.ITERATOR_AGE, Kind.MAX, counts.ageMillis() / 1_000.0),
-            new Value(StreamMetric.ITERATOR_AGE_RATIO, Kind.MAX, ageRatio),
-            new Value(StreamMetric.STORED_BYTES, Kind.SUM, (double) storedBytes),
-            new Value(
-                StreamMetric.OPEN_SHARDS,
-                Kind.SUM,
-                leadsCatalogue ? stream.openShards().size() : 0),
-            new Value(StreamMetric.UPDATING, Kind.SUM, isUpdating ? 1 : 0)));
+            StreamMetric.INCOMING_RECORDS.count(counts.incomingRecords()),
+            StreamMetric.INCOMING_BYTES.count(counts.incomingBytes()),
+            StreamMetric.OUTGOING_RECORDS.count(counts.outgoingRecords()),
+            StreamMetric.OUTGOING_BYTES.count(counts.outgoingBytes()),
+            StreamMetric.THROTTLED_RECORDS.count(counts.throttledRecords()),
+            StreamMetric.FAILED_RECORDS.count(counts.failedRecords()),
+            StreamMetric.ITERATOR_AGE.max(counts.ageMillis() / 1_000.0),
+            StreamMetric.ITERATOR_AGE_RATIO.max(ageRatio),
+            StreamMetric.STORED_BYTES.sum(storedBytes),
+            StreamMetric.OPEN_SHARDS.sum(leadsCatalogue ? stream.openShards().size() : 0),
+            StreamMetric.UPDATING.sum(isUpdating ? 1 : 0)));
   }
 }

@@ -4,9 +4,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.proto.links.LinkStatus;
 import java.util.List;
 import java.util.Optional;
@@ -133,9 +131,9 @@ final class RunningLink {
         List.of(definition.link().getRemote(), definition.name()),
         status.getProblem().isEmpty() ? status.getBacklog() + moved : Integer.MAX_VALUE,
         List.of(
-            new Value(LinkMetric.MOVED, Kind.COUNT, (double) moved),
-            new Value(LinkMetric.BACKLOG, Kind.SUM, (double) status.getBacklog()),
-            new Value(LinkMetric.FAILING, Kind.MAX, isFailing ? 1 : 0),
-            new Value(LinkMetric.LOOPING, Kind.MAX, isLooping ? 1 : 0)));
+            LinkMetric.MOVED.count(moved),
+            LinkMetric.BACKLOG.sum(status.getBacklog()),
+            LinkMetric.FAILING.max(isFailing ? 1 : 0),
+            LinkMetric.LOOPING.max(isLooping ? 1 : 0)));
   }
 }

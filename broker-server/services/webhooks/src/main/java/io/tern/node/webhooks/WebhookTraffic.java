@@ -1,10 +1,7 @@
 package io.tern.node.webhooks;
 
-import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
-import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
@@ -19,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 
 /**
  * Counts the requests that this node answers. Every few seconds it reports all its counts to the
@@ -157,21 +153,14 @@ final class WebhookTraffic implements Tenant {
 
   private Reading reading(WebhookDefinition webhook, Map<Long, WebhookStats> all) {
     WebhookStats now = all.getOrDefault(webhook.id(), NOTHING);
-    Growth growth = new Growth(metered.getOrDefault(webhook.id(), NOTHING), now);
+    WebhookStats before = metered.getOrDefault(webhook.id(), NOTHING);
     return new Reading(
         List.of(webhook.name().account(), webhook.name().name()),
         now.getMessages() + (now.getRejected() > 0 ? WEIGHT_OF_REJECTIONS : 0),
         List.of(
-            growth.of(WebhookMetric.MESSAGES, WebhookStats::getMessages),
-            growth.of(WebhookMetric.IGNORED, WebhookStats::getIgnored),
-            growth.of(WebhookMetric.REJECTED, WebhookStats::getRejected),
-            growth.of(WebhookMetric.UNAUTHORIZED, WebhookStats::getUnauthorized)));
-  }
-
-  private record Growth(WebhookStats before, WebhookStats now) {
-    Value of(MetricName name, ToLongFunction<WebhookStats> count) {
-      return new Value(
-          name, Kind.COUNT, (double) (count.applyAsLong(now) - count.applyAsLong(before)));
-    }
+            WebhookMetric.MESSAGES.count(now.getMessages() - before.getMessages()),
+            WebhookMetric.IGNORED.count(now.getIgnored() - before.getIgnored()),
+            WebhookMetric.REJECTED.count(now.getRejected() - before.getRejected()),
+            WebhookMetric.UNAUTHORIZED.count(now.getUnauthorized() - before.getUnauthorized())));
   }
 }
