@@ -65,16 +65,13 @@ public final class AwsJson implements WireProtocol {
     JsonWriter out = new JsonWriter();
     out.shape(operation.responsePlan(), response);
     return new WireResponse(
-        200,
-        contentType,
-        List.of(new WireResponse.Header("x-amzn-RequestId", requestId)),
-        out.toByteArray());
+        200, contentType, List.of(WireResponse.requestId(requestId)), out.toByteArray());
   }
 
   @Override
   public WireResponse renderError(TernException error, String requestId) {
     ApiError code = errors.of(error.code());
-    WireResponse.Header id = new WireResponse.Header("x-amzn-RequestId", requestId);
+    WireResponse.Header id = WireResponse.requestId(requestId);
     JsonWriter out = new JsonWriter();
     out.startObject();
     out.member("__type", type(code));
@@ -84,7 +81,7 @@ public final class AwsJson implements WireProtocol {
       return new WireResponse(
           isSqs ? 400 : code.httpStatus(), contentType, List.of(id), out.toByteArray());
     }
-    out.member("message", error.detail().isEmpty() ? code.text() : error.detail());
+    out.member("message", error.textAs(code));
     out.endObject();
     if (!isSqs) {
       return new WireResponse(code.httpStatus(), contentType, List.of(id), out.toByteArray());

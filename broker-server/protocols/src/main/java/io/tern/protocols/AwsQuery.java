@@ -147,7 +147,6 @@ public final class AwsQuery implements WireProtocol {
 
   private static WireResponse response(
       int status, String contentType, String requestId, byte[] body) {
-    return new WireResponse(
-        status, contentType, List.of(new WireResponse.Header("x-amzn-RequestId", requestId)), body);
+    return new WireResponse(status, contentType, List.of(WireResponse.requestId(requestId)), body);
   }
 }

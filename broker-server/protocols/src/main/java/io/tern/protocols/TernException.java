@@ -78,6 +78,11 @@ public final class TernException extends RuntimeException {
     return detail;
   }
 
+  /** The detail, or else the usual text of the error as which a service reports this one. */
+  public String textAs(ApiError spoken) {
+    return detail.isEmpty() ? spoken.text() : detail;
+  }
+
   /** Empty but for refusals by a policy. */
   public String decidedBy() {
     return decidedBy;

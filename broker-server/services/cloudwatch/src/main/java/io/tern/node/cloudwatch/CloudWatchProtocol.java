@@ -194,7 +194,7 @@ public final class CloudWatchProtocol implements WireProtocol {
   public WireResponse renderError(TernException error, String requestId) {
     ApiError code = error.code();
     String type = ERROR_NAMESPACE + code.shape();
-    String text = error.detail().isEmpty() ? code.text() : error.detail();
+    String text = error.textAs(code);
     List<WireResponse.Header> headers =
         List.of(
             WireResponse.requestId(requestId),

@@ -115,7 +115,7 @@ public final class DynamoProtocol implements WireProtocol {
   @Override
   public WireResponse renderError(TernException error, String requestId) {
     ApiError code = SpokenErrors.JSON.of(error.code());
-    String text = error.detail().isEmpty() ? code.text() : error.detail();
+    String text = error.textAs(code);
     ErrorBody.Builder body =
         error.members() instanceof ErrorBody members ? members.toBuilder() : ErrorBody.newBuilder();
     if (CAPITALIZED.contains(code.shape())) {
@@ -151,7 +151,7 @@ public final class DynamoProtocol implements WireProtocol {
         status,
         CONTENT_TYPE,
         List.of(
-            new WireResponse.Header("x-amzn-RequestId", requestId),
+            WireResponse.requestId(requestId),
             new WireResponse.Header("x-amz-crc32", Long.toString(crc.getValue()))),
         body);
   }

@@ -1,11 +1,11 @@
 package io.tern.node.expressions;
 
+import io.tern.protocols.ServiceError;
 import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 
 /** The errors of DynamoDB. All have the HTTP status 400. */
-public enum DynamoError implements ApiError {
+public enum DynamoError implements ServiceError {
   VALIDATION("ValidationException", "The request is invalid", ErrorCode.INVALID_PARAMETER_VALUE),
   NOT_FOUND(
       "ResourceNotFoundException", "Requested resource not found", ErrorCode.RESOURCE_NOT_FOUND),
@@ -21,14 +21,11 @@ public enum DynamoError implements ApiError {
       "The client request token was used before with other parameters",
       ErrorCode.INVALID_PARAMETER_VALUE);
 
-  private final String shape;
-  private final String text;
-  private final ErrorCode equivalent;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   DynamoError(String shape, String text, ErrorCode equivalent) {
-    this.shape = shape;
-    this.text = text;
-    this.equivalent = equivalent;
+    this.details = new Details(shape, 400, text, equivalent);
   }
 
   /** A ValidationException with this message. */
@@ -48,28 +45,8 @@ public enum DynamoError implements ApiError {
             .formatted(value, member, demand));
   }
 
-  /** The error with this message. */
-  public TernException with(String message) {
-    return new TernException(this, message);
-  }
-
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public int httpStatus() {
-    return 400;
-  }
-
-  @Override
-  public ApiError equivalent() {
-    return equivalent;
+  public Details details() {
+    return details;
   }
 }

@@ -1,13 +1,13 @@
 package io.tern.node.deliverystreams;
 
 import io.tern.node.raft.RaftFailure;
+import io.tern.protocols.ServiceError;
 import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
 /** The errors of Firehose. */
-public enum FirehoseError implements ApiError {
+public enum FirehoseError implements ServiceError {
   NOT_FOUND("ResourceNotFoundException", "Resource not found.", ErrorCode.RESOURCE_NOT_FOUND),
   IN_USE("ResourceInUseException", "The resource is in use.", ErrorCode.INVALID_STATE),
   INVALID_ARGUMENT(
@@ -22,19 +22,12 @@ public enum FirehoseError implements ApiError {
       "The service is unavailable. Please try again.",
       ErrorCode.SERVICE_UNAVAILABLE);
 
-  private final String shape;
-  private final String text;
-  private final ErrorCode equivalent;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   FirehoseError(String shape, String text, ErrorCode equivalent) {
-    this.shape = shape;
-    this.text = text;
-    this.equivalent = equivalent;
-  }
-
-  /** The error with this message. */
-  public TernException with(String message) {
-    return new TernException(this, message);
+    int httpStatus = equivalent == ErrorCode.SERVICE_UNAVAILABLE ? 503 : 400;
+    this.details = new Details(shape, httpStatus, text, equivalent);
   }
 
   /** AWS words one error differently in some operations. Any other failure stays as it is. */
@@ -47,22 +40,7 @@ public enum FirehoseError implements ApiError {
   }
 
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public int httpStatus() {
-    return this == UNAVAILABLE ? 503 : 400;
-  }
-
-  @Override
-  public ApiError equivalent() {
-    return equivalent;
+  public Details details() {
+    return details;
   }
 }

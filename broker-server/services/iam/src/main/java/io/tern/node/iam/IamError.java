@@ -1,10 +1,9 @@
 package io.tern.node.iam;
 
-import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
+import io.tern.protocols.ServiceError;
 
 /** The errors that only IAM has. */
-enum IamError implements ApiError {
+enum IamError implements ServiceError {
   NO_SUCH_ENTITY("NoSuchEntity", 404, "The entity cannot be found."),
   ALREADY_EXISTS("EntityAlreadyExists", 409, "The entity already exists."),
   DELETE_CONFLICT("DeleteConflict", 409, "The entity is in use."),
@@ -12,33 +11,15 @@ enum IamError implements ApiError {
   INVALID_INPUT("InvalidInput", 400, "A parameter is invalid."),
   UNMODIFIABLE("UnmodifiableEntity", 400, "The entity is declared in an access file.");
 
-  private final String shape;
-  private final int httpStatus;
-  private final String text;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   IamError(String shape, int httpStatus, String text) {
-    this.shape = shape;
-    this.httpStatus = httpStatus;
-    this.text = text;
-  }
-
-  /** The error with this message. */
-  TernException with(String message) {
-    return new TernException(this, message);
+    this.details = new Details(shape, httpStatus, text, null);
   }
 
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public int httpStatus() {
-    return httpStatus;
-  }
-
-  @Override
-  public String text() {
-    return text;
+  public Details details() {
+    return details;
   }
 }

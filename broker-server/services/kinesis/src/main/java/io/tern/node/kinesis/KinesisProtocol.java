@@ -137,7 +137,7 @@ public final class KinesisProtocol implements StreamingProtocol {
     boolean isBare =
         error.code() == ErrorCode.UNKNOWN_OPERATION || error.code() == ErrorCode.INTERNAL_FAILURE;
     if (!isBare || !error.detail().isEmpty()) {
-      out.member(code == ErrorCode.SERIALIZATION ? "Message" : "message", text(error, code));
+      out.member(code == ErrorCode.SERIALIZATION ? "Message" : "message", error.textAs(code));
     }
     out.endObject();
     return new WireResponse(code.httpStatus(), contentType, headers(requestId), out.toBody());
@@ -180,7 +180,7 @@ public final class KinesisProtocol implements StreamingProtocol {
         writer(),
         out -> {
           out.startObject();
-          out.member("message", text(error, code));
+          out.member("message", error.textAs(code));
           out.endObject();
         },
         MESSAGE_TYPE,
@@ -191,10 +191,6 @@ public final class KinesisProtocol implements StreamingProtocol {
         payloadType);
   }
 
-  private static String text(TernException error, ApiError code) {
-    return error.detail().isEmpty() ? code.text() : error.detail();
-  }
-
   private DocumentWriter writer() {
     return isCbor ? new CborWriter() : new JsonWriter();
   }
@@ -203,8 +199,7 @@ public final class KinesisProtocol implements StreamingProtocol {
     String extended =
         Base64.getEncoder().encodeToString(requestId.getBytes(StandardCharsets.US_ASCII));
     return List.of(
-        new WireResponse.Header("x-amzn-RequestId", requestId),
-        new WireResponse.Header("x-amz-id-2", extended));
+        WireResponse.requestId(requestId), new WireResponse.Header("x-amz-id-2", extended));
   }
 
   /** What the front end of AWS answers before Kinesis sees the request. */

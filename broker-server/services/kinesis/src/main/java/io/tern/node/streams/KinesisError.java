@@ -1,11 +1,10 @@
 package io.tern.node.streams;
 
-import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
+import io.tern.protocols.ServiceError;
 import io.tern.state.limits.ErrorCode;
 
 /** The errors of Kinesis. All have the HTTP status 400. */
-public enum KinesisError implements ApiError {
+public enum KinesisError implements ServiceError {
   NOT_FOUND("ResourceNotFoundException", "Resource not found.", ErrorCode.RESOURCE_NOT_FOUND),
   IN_USE("ResourceInUseException", "The resource is in use.", ErrorCode.INVALID_STATE),
   INVALID_ARGUMENT(
@@ -23,38 +22,15 @@ public enum KinesisError implements ApiError {
       "The request would have succeeded, but DryRun is set.",
       ErrorCode.INVALID_STATE);
 
-  private final String shape;
-  private final String text;
-  private final ErrorCode equivalent;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   KinesisError(String shape, String text, ErrorCode equivalent) {
-    this.shape = shape;
-    this.text = text;
-    this.equivalent = equivalent;
-  }
-
-  /** The error with this message. */
-  public TernException with(String message) {
-    return new TernException(this, message);
+    this.details = new Details(shape, 400, text, equivalent);
   }
 
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public int httpStatus() {
-    return 400;
-  }
-
-  @Override
-  public ApiError equivalent() {
-    return equivalent;
+  public Details details() {
+    return details;
   }
 }

@@ -145,9 +145,7 @@ public final class LambdaProtocol implements WireProtocol {
     JsonWriter out = new JsonWriter();
     out.startObject();
     out.member("Type", status < 500 ? "User" : "Service");
-    out.member(
-        CAPITALIZED.contains(type) ? "Message" : "message",
-        error.detail().isEmpty() ? code.text() : error.detail());
+    out.member(CAPITALIZED.contains(type) ? "Message" : "message", error.textAs(code));
     out.endObject();
     return new WireResponse(
         status,

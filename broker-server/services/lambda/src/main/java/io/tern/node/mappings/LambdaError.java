@@ -1,11 +1,10 @@
 package io.tern.node.mappings;
 
-import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
+import io.tern.protocols.ServiceError;
 import io.tern.state.limits.ErrorCode;
 
 /** The errors of Lambda. */
-public enum LambdaError implements ApiError {
+public enum LambdaError implements ServiceError {
   INVALID_PARAMETER(
       "InvalidParameterValueException",
       400,
@@ -19,16 +18,11 @@ public enum LambdaError implements ApiError {
   CONFLICT(
       "ResourceConflictException", 409, "The resource already exists.", ErrorCode.INVALID_STATE);
 
-  private final String shape;
-  private final int httpStatus;
-  private final String text;
-  private final ErrorCode equivalent;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   LambdaError(String shape, int httpStatus, String text, ErrorCode equivalent) {
-    this.shape = shape;
-    this.httpStatus = httpStatus;
-    this.text = text;
-    this.equivalent = equivalent;
+    this.details = new Details(shape, httpStatus, text, equivalent);
   }
 
   /** Throws an InvalidParameterValueException with the message unless the condition holds. */
@@ -38,28 +32,8 @@ public enum LambdaError implements ApiError {
     }
   }
 
-  /** The error with this message. */
-  public TernException with(String message) {
-    return new TernException(this, message);
-  }
-
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public int httpStatus() {
-    return httpStatus;
-  }
-
-  @Override
-  public ApiError equivalent() {
-    return equivalent;
+  public Details details() {
+    return details;
   }
 }

@@ -1,11 +1,10 @@
 package io.tern.node.webhooks;
 
-import io.tern.protocols.TernException;
-import io.tern.state.limits.ApiError;
+import io.tern.protocols.ServiceError;
 import io.tern.state.limits.ErrorCode;
 
 /** The errors of the webhook API and of the route. */
-enum WebhookError implements ApiError {
+enum WebhookError implements ServiceError {
   VALIDATION("ValidationException", 400, ErrorCode.INVALID_PARAMETER_VALUE),
   NOT_FOUND("ResourceNotFoundException", 404, ErrorCode.RESOURCE_NOT_FOUND),
   EXISTS("ResourceInUseException", 409, ErrorCode.QUEUE_NAME_EXISTS),
@@ -15,37 +14,15 @@ enum WebhookError implements ApiError {
   INVALID_BODY("InvalidBody", 400, ErrorCode.INVALID_PARAMETER_VALUE),
   TARGET_MISSING("TargetNotFound", 404, ErrorCode.RESOURCE_NOT_FOUND);
 
-  private final String shape;
-  private final int httpStatus;
-  private final ErrorCode equivalent;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+  private final Details details;
 
   WebhookError(String shape, int httpStatus, ErrorCode equivalent) {
-    this.shape = shape;
-    this.httpStatus = httpStatus;
-    this.equivalent = equivalent;
-  }
-
-  TernException with(String message) {
-    return new TernException(this, message);
+    this.details = new Details(shape, httpStatus, equivalent.text(), equivalent);
   }
 
   @Override
-  public String shape() {
-    return shape;
-  }
-
-  @Override
-  public String text() {
-    return equivalent.text();
-  }
-
-  @Override
-  public int httpStatus() {
-    return httpStatus;
-  }
-
-  @Override
-  public ApiError equivalent() {
-    return equivalent;
+  public Details details() {
+    return details;
   }
 }
