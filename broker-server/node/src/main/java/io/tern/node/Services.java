@@ -175,11 +175,7 @@ final class Services implements AutoCloseable {
 
   /** The declared type of a resource, for the audit log. */
   private Optional<String> typeOf(Arn arn) {
-    return resourceTypes.reversed().stream()
-        .map(ResourceType::names)
-        .filter(names -> names.covers(arn))
-        .map(ResourceType.Names::type)
-        .findFirst();
+    return ResourceType.find(resourceTypes, arn).map(ResourceType.Names::type);
   }
 
   private Map<String, String> auditFields(Message request) {

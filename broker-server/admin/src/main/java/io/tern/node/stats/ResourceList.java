@@ -2,6 +2,7 @@ package io.tern.node.stats;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
+import io.tern.node.service.Page;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.proto.console.ConnectorStatus;
@@ -86,11 +87,7 @@ final class ResourceList {
             .thenComparingInt(Row::type)
             .thenComparing(Row::name));
     result.setMatching(rows.size());
-    List<Row> page =
-        rows.stream()
-            .skip(Integer.toUnsignedLong(request.getPage()) * StatsLimits.PAGE_ROWS)
-            .limit(StatsLimits.PAGE_ROWS)
-            .toList();
+    List<Row> page = Page.of(rows, request.getPage()).rows();
     List<CompletableFuture<Iterator<ResourceSummary>>> byType =
         IntStream.range(0, types.size())
             .mapToObj(type ->
@@ -185,11 +182,7 @@ final class ResourceList {
   /** What people call the declared type of an ARN. Any thread may ask. */
   Optional<String> noun(String address) {
     return Arn.split(address)
-        .flatMap(arn ->
-            types.reversed().stream()
-                .map(ResourceType::names)
-                .filter(names -> names.covers(arn))
-                .findFirst())
+        .flatMap(arn -> ResourceType.find(types, arn))
         .map(ResourceType.Names::noun);
   }
 }

@@ -7,6 +7,7 @@ import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.StatsLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -66,6 +68,14 @@ public class DefinitionReader<D extends Resource> {
   /** Completes, on that executor, when the mirror has everything acknowledged before now. */
   public CompletableFuture<Void> upToDate(Executor home) {
     return barrier.get().whenCompleteAsync((_, _) -> {}, home);
+  }
+
+  /** For statistics: without a leader of the catalogue, what this node knows is good enough. */
+  public CompletableFuture<Void> nearlyUpToDate(Caller caller) {
+    return caller.bringHome(
+        upToDate(caller.home())
+            .orTimeout(StatsLimits.CATALOGUE_MILLIS, TimeUnit.MILLISECONDS)
+            .exceptionally(_ -> null));
   }
 
   /** Those of an account in a region, by name, after the name that is given. */

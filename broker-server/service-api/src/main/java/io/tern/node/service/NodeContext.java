@@ -7,17 +7,21 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.NodeMemory;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a node offers to each {@link Service}.
@@ -56,5 +60,19 @@ public record NodeContext(
   /** Passes the barrier, or fails within the time of a call. */
   public CompletableFuture<Void> upToDate() {
     return barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Asks each partition's leader once. It never fails: late and failed answers are left out. */
+  public <Q, A> CompletableFuture<Map<PartitionId, A>> askLeaders(
+      Stream<PartitionId> partitions, LeaderCall<Q, A> call, Q question, long waitMillis) {
+    Map<PartitionId, A> answers = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            partitions
+                .distinct()
+                .map(each ->
+                    router.ask(each, call, question).thenAccept(got -> answers.put(each, got)))
+                .toArray(CompletableFuture<?>[]::new))
+        .orTimeout(waitMillis, TimeUnit.MILLISECONDS)
+        .handle((_, _) -> Map.copyOf(answers));
   }
 }

@@ -18,4 +18,9 @@ public interface Resource {
     String arn = arn();
     return arn.substring(Math.max(arn.lastIndexOf('/'), arn.lastIndexOf(':')) + 1);
   }
+
+  /** Whether it passes a filter by name. An empty filter passes all. */
+  default boolean isNamed(String filter) {
+    return filter.isEmpty() || displayName().equals(filter);
+  }
 }

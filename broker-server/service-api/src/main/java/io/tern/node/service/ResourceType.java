@@ -60,7 +60,11 @@ public record ResourceType<D extends Resource>(
     this(names, list, null);
   }
 
-  public ResourceType<D> with(BackgroundWork<D> work) {
-    return new ResourceType<>(names, list, work);
+  /** The type of an ARN. One that lives within another is declared later, and wins. */
+  public static Optional<Names> find(List<ResourceType<?>> types, Arn arn) {
+    return types.reversed().stream()
+        .map(ResourceType::names)
+        .filter(names -> names.covers(arn))
+        .findFirst();
   }
 }

@@ -3,7 +3,7 @@ package io.tern.state.limits;
 /** The numbers of the figures that people look at, beside {@link Limits}. */
 public final class StatsLimits {
 
-  /** Queues, topics or subscriptions of one page; promised to callers. */
+  /** Resources on one page; promised to callers. */
   public static final int PAGE_ROWS = 100;
 
   /** Queues in need of care, and as many conditions and moves, that the overview names. */
@@ -60,6 +60,9 @@ public final class StatsLimits {
 
   /** How long it waits for the counts of one queue, from leaders that were just heard of. */
   public static final long COUNTS_MILLIS = 2_000;
+
+  /** How long the statistics of a service wait for the catalogue's leader. */
+  public static final long CATALOGUE_MILLIS = 2_000;
 
   /** For how long all who look share what the nodes said. */
   public static final long SHARED_MILLIS = 1_000;

@@ -23,12 +23,6 @@ public final class FirehoseLimits {
   /** The pause between two searches for the buffers of deleted delivery streams. */
   public static final long UPKEEP_MILLIS = 10_000;
 
-  /** Delivery streams on one page of the console. */
-  public static final int PAGE_DELIVERY_STREAMS = 100;
-
-  /** How long such a page waits for a catalogue without a leader. */
-  public static final long STATS_MILLIS = 2_000;
-
   /** Delivery streams that have metrics of their own. */
   public static final int METERED_DELIVERY_STREAMS = 100;
 

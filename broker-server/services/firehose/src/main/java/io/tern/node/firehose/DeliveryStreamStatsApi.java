@@ -4,19 +4,15 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.deliverystreams.DeliveryStream;
-import io.tern.node.deliverystreams.FirehoseLimits;
 import io.tern.node.outbound.Quotes;
+import io.tern.node.service.Page;
 import io.tern.proto.console.DeliveryStreamStats;
 import io.tern.proto.console.ListDeliveryStreamStatsRequest;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.proto.console.ReaderStats;
 import io.tern.protocols.OperationTable;
-import io.tern.state.limits.Limits;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** ListDeliveryStreamStats: what the console and {@code tern firehose} show of delivery streams. */
 record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorizer) {
@@ -26,40 +22,26 @@ record DeliveryStreamStatsApi(DeliveryStreams parts, RequestAuthorizer authorize
     return handlers;
   }
 
-  /** While the catalogue has no leader, what this node knows is better than nothing. */
   private CompletableFuture<ListDeliveryStreamStatsResult> list(
       Caller caller, ListDeliveryStreamStatsRequest request) {
-    return caller
-        .bringHome(
-            parts
-                .directory()
-                .upToDate(caller.home())
-                .orTimeout(FirehoseLimits.STATS_MILLIS, TimeUnit.MILLISECONDS)
-                .exceptionally(_ -> null))
-        .thenCompose(_ -> page(caller, request));
+    return parts.directory().nearlyUpToDate(caller).thenCompose(_ -> page(caller, request));
   }
 
   private CompletableFuture<ListDeliveryStreamStatsResult> page(
       Caller caller, ListDeliveryStreamStatsRequest request) {
-    String contains = request.getContains().toLowerCase(Locale.ROOT);
-    List<DeliveryStream> matching =
-        parts.directory().list(caller.region(), caller.account(), "", Limits.RESOURCES).stream()
-            .filter(
-                each -> request.getName().isEmpty() || each.name().name().equals(request.getName()))
-            .filter(each -> each.name().name().toLowerCase(Locale.ROOT).contains(contains))
-            .toList();
-    List<DeliveryStream> page =
-        matching.stream()
-            .skip(Integer.toUnsignedLong(request.getPage()) * FirehoseLimits.PAGE_DELIVERY_STREAMS)
-            .limit(FirehoseLimits.PAGE_DELIVERY_STREAMS)
-            .toList();
+    Page<DeliveryStream> page =
+        Page.search(
+            parts.directory().list(caller).stream().filter(each -> each.isNamed(request.getName())),
+            DeliveryStream::displayName,
+            request.getContains(),
+            request.getPage());
     return parts
-        .stats(page, caller.home())
+        .stats(page.rows(), caller.home())
         .thenApply(stats ->
             ListDeliveryStreamStatsResult.newBuilder()
                 .addAllDeliveryStreams(
-                    page.stream().map(each -> shown(caller, each, stats)).toList())
-                .setMatching(matching.size())
+                    page.rows().stream().map(each -> shown(caller, each, stats)).toList())
+                .setMatching(page.matching())
                 .setReadMillis(parts.streams().node().clock().wallMillis())
                 .build());
   }

@@ -3,10 +3,9 @@ package io.tern.node.kinesis;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.service.Page;
 import io.tern.node.streams.KinesisStream;
-import io.tern.node.streams.StreamLimits;
 import io.tern.node.streams.StreamName;
-import io.tern.node.streams.StreamStatsLimits;
 import io.tern.node.streams.StreamUsage;
 import io.tern.node.streams.Streams;
 import io.tern.proto.console.GetStreamStatsRequest;
@@ -19,24 +18,12 @@ import io.tern.proto.kinesis.HashKeyRange;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.ShardUsage;
 import io.tern.protocols.OperationTable;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** ListStreamStats and GetStreamStats: what the console and {@code tern stream} show of streams. */
-final class StreamStatsApi {
-  private static final String DESCRIBE = "kinesis:DescribeStreamSummary";
-
-  private final Streams streams;
-  private final RequestAuthorizer authorizer;
-
-  StreamStatsApi(Streams streams, RequestAuthorizer authorizer) {
-    this.streams = streams;
-    this.authorizer = authorizer;
-  }
+record StreamStatsApi(Streams streams, RequestAuthorizer authorizer) {
 
   OperationHandlers handlers() {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
@@ -47,33 +34,26 @@ final class StreamStatsApi {
 
   private CompletableFuture<ListStreamStatsResult> list(
       Caller caller, ListStreamStatsRequest request) {
-    return caughtUp(caller).thenCompose(_ -> page(caller, request));
+    return streams.directory().nearlyUpToDate(caller).thenCompose(_ -> page(caller, request));
   }
 
   private CompletableFuture<ListStreamStatsResult> page(
       Caller caller, ListStreamStatsRequest request) {
-    String contains = request.getContains().toLowerCase(Locale.ROOT);
-    List<KinesisStream> matching =
-        streams
-            .directory()
-            .list(caller.region(), caller.account(), "", StreamLimits.ACCOUNT_SHARDS)
-            .stream()
-            .filter(stream -> stream.name().name().startsWith(request.getPrefix()))
-            .filter(stream -> stream.name().name().toLowerCase(Locale.ROOT).contains(contains))
-            .toList();
-    List<KinesisStream> page =
-        matching.stream()
-            .skip(Integer.toUnsignedLong(request.getPage()) * StreamStatsLimits.PAGE_STREAMS)
-            .limit(StreamStatsLimits.PAGE_STREAMS)
-            .toList();
+    Page<KinesisStream> page =
+        Page.search(
+            streams.directory().list(caller).stream()
+                .filter(stream -> stream.displayName().startsWith(request.getPrefix())),
+            KinesisStream::displayName,
+            request.getContains(),
+            request.getPage());
     return caller
-        .bringHome(StreamUsage.ofStreams(streams.node(), page))
+        .bringHome(StreamUsage.ofStreams(streams.node(), page.rows()))
         .thenApply(usage -> {
           ListStreamStatsResult.Builder result =
-              ListStreamStatsResult.newBuilder().setMatching(matching.size());
-          for (KinesisStream stream : page) {
+              ListStreamStatsResult.newBuilder().setMatching(page.matching());
+          for (KinesisStream stream : page.rows()) {
             result.addStreams(
-                authorizer.allows(caller, DESCRIBE, stream.name().arn())
+                authorizer.allows(caller, StreamName.TYPE.describeAction(), stream.arn())
                     ? described(stream, usage)
                     : listed(stream).setDenied(true));
           }
@@ -84,22 +64,14 @@ final class StreamStatsApi {
   private CompletableFuture<GetStreamStatsResult> get(
       Caller caller, GetStreamStatsRequest request) {
     StreamName name = StreamNames.of(caller, request.getStreamName(), "");
-    return caughtUp(caller)
+    return streams
+        .directory()
+        .nearlyUpToDate(caller)
         .thenApply(_ -> streams.directory().known(name).orElseThrow(name::notFound))
         .thenCompose(stream ->
             caller
                 .bringHome(StreamUsage.ofShards(streams.node(), stream))
                 .thenApply(usage -> withShards(stream, usage)));
-  }
-
-  /** While the catalogue has no leader, what this node knows is better than nothing. */
-  private CompletableFuture<Void> caughtUp(Caller caller) {
-    return caller.bringHome(
-        streams
-            .directory()
-            .upToDate(caller.home())
-            .orTimeout(StreamStatsLimits.WAIT_MILLIS, TimeUnit.MILLISECONDS)
-            .exceptionally(_ -> null));
   }
 
   private GetStreamStatsResult withShards(KinesisStream stream, StreamUsage usage) {

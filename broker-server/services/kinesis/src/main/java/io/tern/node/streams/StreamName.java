@@ -5,7 +5,6 @@ import io.tern.node.service.ResourceType;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamState;
 import io.tern.protocols.TernException;
-import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Optional;
@@ -28,14 +27,12 @@ public record StreamName(String region, String account, String name) implements 
   /** Begins the names of streams that other services keep for themselves. They sort last. */
   public static final String HIDDEN = "~";
 
-  private static final Pattern RESOURCE = Pattern.compile(PREFIX + "[a-zA-Z0-9_.-]+");
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]+");
 
   /** Empty unless the whole text is the ARN of a stream. That of a consumer is not. */
   public static Optional<StreamName> ofArn(String text) {
-    return Arn.parse("kinesis", text)
-        .filter(arn -> RESOURCE.matcher(arn.resource()).matches())
-        .map(arn ->
-            new StreamName(arn.region(), arn.account(), arn.resource().substring(PREFIX.length())));
+    return TYPE.parse(text, (arn, name) -> new StreamName(arn.region(), arn.account(), name))
+        .filter(stream -> NAME.matcher(stream.name).matches());
   }
 
   static StreamName of(ResourceKey key) {
@@ -54,7 +51,7 @@ public record StreamName(String region, String account, String name) implements 
 
   @Override
   public String arn() {
-    return Arn.of("kinesis", region, account, PREFIX + name);
+    return TYPE.arn(region, account, name);
   }
 
   /** As AWS's error messages name a stream. */

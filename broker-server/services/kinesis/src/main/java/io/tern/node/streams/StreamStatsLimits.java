@@ -1,12 +1,10 @@
 package io.tern.node.streams;
 
 /** The limits of the statistics and metrics of streams. */
-public final class StreamStatsLimits {
-  /** Streams on one page of a list. */
-  public static final int PAGE_STREAMS = 100;
+final class StreamStatsLimits {
 
   /** How long statistics wait for a leader before they do without it. */
-  public static final long WAIT_MILLIS = 2_000;
+  static final long WAIT_MILLIS = 2_000;
 
   /** Index rows that one partition reads to count the records of a stream. */
   static final int COUNTED_SEGMENTS = 2_000;

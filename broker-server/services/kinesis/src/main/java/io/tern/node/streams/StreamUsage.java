@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Asks the leaders of partitions how much streams store. For the console and the command. */
 public final class StreamUsage {
@@ -51,18 +50,9 @@ public final class StreamUsage {
             .addAllStreams(streams.stream().map(KinesisStream::id).toList())
             .setByShard(byShard)
             .build();
-    Map<PartitionId, UsageResult> answers = new ConcurrentHashMap<>();
-    return CompletableFuture.allOf(
-            streams.stream()
-                .flatMap(stream -> stream.partitions().stream())
-                .distinct()
-                .map(partition ->
-                    node.router()
-                        .ask(partition, CALL, request)
-                        .thenAccept(answer -> answers.put(partition, answer)))
-                .toArray(CompletableFuture<?>[]::new))
-        .orTimeout(StreamStatsLimits.WAIT_MILLIS, TimeUnit.MILLISECONDS)
-        .handle((_, _) -> new StreamUsage(Map.copyOf(answers)));
+    Stream<PartitionId> homes = streams.stream().flatMap(stream -> stream.partitions().stream());
+    return node.askLeaders(homes, CALL, request, StreamStatsLimits.WAIT_MILLIS)
+        .thenApply(StreamUsage::new);
   }
 
   /** What one replica of each shard stores; empty if a partition has not answered. */

@@ -7,7 +7,6 @@ import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.ResourceMeters;
-import io.tern.node.metrics.ResourceMeters.Kind;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.outbound.FunctionClient;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The parts of a node that run event source mappings, wired together. */
@@ -131,7 +129,7 @@ public final class Mappings implements Tenant, AutoCloseable {
    * Waits until the leaders that run the mapping have followed its last change. It never fails,
    * because a leader that does not answer follows by itself.
    */
-  public CompletableFuture<Void> awaitLeaders(Mapping mapping) {
+  public CompletableFuture<?> awaitLeaders(Mapping mapping) {
     Stream<PartitionId> ofQueue =
         mapping.queue().flatMap(node.mirror()::find).map(QueueDefinition::partition).stream();
     Stream<PartitionId> ofStream =
@@ -139,14 +137,11 @@ public final class Mappings implements Tenant, AutoCloseable {
             .flatMap(stream -> stream.definition().getShardsList().stream())
             .map(ShardDefinition::getPartition)
             .map(PartitionId::new);
-    return CompletableFuture.allOf(
-            Stream.concat(ofQueue, ofStream)
-                .distinct()
-                .map(partition ->
-                    node.router().ask(partition, followCall, Empty.getDefaultInstance()))
-                .toArray(CompletableFuture<?>[]::new))
-        .orTimeout(MappingLimits.ASK_MILLIS, TimeUnit.MILLISECONDS)
-        .exceptionally(_ -> null);
+    return node.askLeaders(
+        Stream.concat(ofQueue, ofStream),
+        followCall,
+        Empty.getDefaultInstance(),
+        MappingLimits.ASK_MILLIS);
   }
 
   /** Lag and last error by the mapping's id, from the leaders that answer in time. */
@@ -212,16 +207,14 @@ public final class Mappings implements Tenant, AutoCloseable {
   private static Reading reading(Mapping mapping, ReaderStats stats, Map<Metric, Long> counts) {
     boolean isFailing = stats.getFailing() && mapping.isEnabled();
     List<Value> values = new ArrayList<>();
-    values.add(new Value(MappingMetric.FAILING, Kind.MAX, isFailing ? 1 : 0));
+    values.add(MappingMetric.FAILING.max(isFailing ? 1 : 0));
     for (Metric metric : MappingMetric.COUNTERS) {
-      values.add(new Value(metric, Kind.COUNT, (double) counts.getOrDefault(metric, 0L)));
+      values.add(metric.count(counts.getOrDefault(metric, 0L)));
     }
     if (mapping.stream().isPresent()) {
-      values.add(new Value(MappingMetric.DROPPED, Kind.COUNT, (double) stats.getExpiredRecords()));
-      values.add(
-          new Value(MappingMetric.RECORDS_BEHIND, Kind.SUM, (double) stats.getRecordsBehind()));
-      values.add(
-          new Value(MappingMetric.ITERATOR_AGE, Kind.MAX, stats.getMillisBehind() / 1_000.0));
+      values.add(MappingMetric.DROPPED.count(stats.getExpiredRecords()));
+      values.add(MappingMetric.RECORDS_BEHIND.sum(stats.getRecordsBehind()));
+      values.add(MappingMetric.ITERATOR_AGE.max(stats.getMillisBehind() / 1_000.0));
     }
     return new Reading(
         List.of(mapping.region(), mapping.account(), mapping.uuid()),

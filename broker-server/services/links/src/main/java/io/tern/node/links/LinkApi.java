@@ -3,7 +3,6 @@ package io.tern.node.links;
 import io.tern.node.api.Caller;
 import io.tern.node.api.ConnectorNeeds;
 import io.tern.node.api.Replies;
-import io.tern.node.partition.LeaderCall;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.connectors.ConnectorGrant;
@@ -25,9 +24,7 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The operations on links. They block, on a virtual thread of their own. */
 record LinkApi(
@@ -92,8 +89,8 @@ record LinkApi(
       node.mirror()
           .find(link.queue())
           .filter(buffer -> queues.count(buffer).join() == 0)
-          .ifPresent(buffer ->
-              directory.edit(caller, () -> Optional.of(new Command.DeleteQueue(buffer.queue()))));
+          .ifPresent(
+              buffer -> directory.edit(caller, () -> new Command.DeleteQueue(buffer.queue())));
     }
     return DeleteLinkResult.getDefaultInstance();
   }
@@ -130,16 +127,8 @@ record LinkApi(
   /** Waits until the change is in force where the link runs. It soon is, also without an answer. */
   private void settle(LinkDefinition link) {
     UpdateLinkRequest question = UpdateLinkRequest.newBuilder().setName(link.name()).build();
-    ask(directory.home(link), runner.settle, question, UpdateLinkResult.getDefaultInstance())
-        .join();
-  }
-
-  private <Q, A> CompletableFuture<A> ask(
-      PartitionId partition, LeaderCall<Q, A> call, Q question, A otherwise) {
-    return node.router()
-        .ask(partition, call, question)
-        .exceptionally(_ -> otherwise)
-        .completeOnTimeout(otherwise, LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+    Stream<PartitionId> home = Stream.of(directory.home(link));
+    node.askLeaders(home, runner.settle, question, LinkLimits.ANSWER_MILLIS).join();
   }
 
   private LinkDefinition find(String name) {

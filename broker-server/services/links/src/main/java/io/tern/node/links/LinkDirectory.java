@@ -14,7 +14,7 @@ import io.tern.proto.links.Remote;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
-import io.tern.state.TopicDefinitionCommand;
+import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds remotes and links in this node's mirror of the catalogue, and changes them. */
 final class LinkDirectory {
@@ -94,8 +95,7 @@ final class LinkDirectory {
             checkNew(link);
             LinkDefinition created =
                 LinkDefinition.create(link, node.directory().ownAccount(), epoch, grant);
-            return Optional.ofNullable(
-                store.creation(LinkKeys.link(link.getName()), created).command());
+            return store.creation(LinkKeys.link(link.getName()), created).command();
           }
           LinkChecks.require(
               existing.get().link().toBuilder()
@@ -103,7 +103,7 @@ final class LinkDirectory {
                   .build()
                   .equals(link.toBuilder().clearPaused().build()),
               "A link named " + link.getName() + " already exists with other settings.");
-          return Optional.empty();
+          return null;
         });
   }
 
@@ -113,14 +113,13 @@ final class LinkDirectory {
         caller,
         () -> {
           Stored<LinkDefinition> current = existing(name);
-          return Optional.ofNullable(
-              store.update(current, current.definition().in(epoch)).command());
+          return store.update(current, current.definition().in(epoch)).command();
         });
   }
 
   /** For {@link #edit}. */
-  Optional<Command.CatalogueCommand> removal(String name) {
-    return Optional.ofNullable(store.removal(existing(name)).command());
+  Command.@Nullable CatalogueCommand removal(String name) {
+    return store.removal(existing(name)).command();
   }
 
   private Stored<LinkDefinition> existing(String name) {
@@ -130,12 +129,7 @@ final class LinkDirectory {
   /** The epoch in which links run, which is begun if there is none. Blocks. */
   String epoch(Caller caller) {
     SortedMap<String, String> fresh = new TreeMap<>(Map.of(EPOCH, RandomIds.next().toString()));
-    edit(
-        caller,
-        () ->
-            storedEpoch().isEmpty()
-                ? Optional.of(new TopicDefinitionCommand.PutResource(LinkKeys.EPOCH, 0, fresh))
-                : Optional.empty());
+    edit(caller, () -> storedEpoch().isEmpty() ? new PutResource(LinkKeys.EPOCH, 0, fresh) : null);
     return storedEpoch();
   }
 
@@ -173,10 +167,10 @@ final class LinkDirectory {
    * Changes the catalogue, and blocks until the mirror has the change.
    *
    * @param decision reads a mirror that is up to date, and runs again if another change comes
-   *     between; it is empty if there is nothing to do, and throws to refuse
+   *     between; it returns null if there is nothing to do, and throws to refuse
    */
-  void edit(Caller caller, Supplier<Optional<Command.CatalogueCommand>> decision) {
-    store.decide(caller, () -> new Edit<>(decision.get().orElse(null), true)).join();
+  void edit(Caller caller, Supplier<Command.@Nullable CatalogueCommand> decision) {
+    store.decide(caller, () -> new Edit<>(decision.get(), true)).join();
     upToDate().join();
   }
 

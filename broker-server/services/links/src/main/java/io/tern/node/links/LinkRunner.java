@@ -17,6 +17,7 @@ import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.proto.links.UpdateLinkResult;
+import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,19 +190,13 @@ final class LinkRunner implements Tenant {
 
   /** The statuses of these links, from the leaders that answer in time. */
   CompletableFuture<Map<Link, LinkStatus>> survey(List<LinkDefinition> links) {
-    Map<Link, LinkStatus> known = new ConcurrentHashMap<>();
-    return CompletableFuture.allOf(
-            links.stream()
-                .map(directory::home)
-                .distinct()
-                .map(home ->
-                    node.router()
-                        .ask(home, list, ListLinksRequest.getDefaultInstance())
-                        .thenAccept(answer ->
-                            answer.getLinksList().forEach(each -> known.put(each.getLink(), each))))
-                .toArray(CompletableFuture<?>[]::new))
-        .orTimeout(LinkLimits.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-        .handle((_, _) -> known);
+    Stream<PartitionId> homes = links.stream().map(directory::home);
+    return node.askLeaders(
+            homes, list, ListLinksRequest.getDefaultInstance(), LinkLimits.ANSWER_MILLIS)
+        .thenApply(answers ->
+            answers.values().stream()
+                .flatMap(answer -> answer.getLinksList().stream())
+                .collect(Collectors.toMap(LinkStatus::getLink, each -> each, (one, _) -> one)));
   }
 
   private ListLinksResult statuses() {

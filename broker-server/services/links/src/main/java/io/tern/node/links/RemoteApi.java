@@ -12,7 +12,6 @@ import io.tern.proto.links.Remote;
 import io.tern.state.Arn;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.catalogue.ResourceDefinition;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,9 +32,8 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
           LinkChecks.amongRemotes(remote, directory.remotes());
           long revision =
               directory.remote(remote.getName()).map(ResourceDefinition::revision).orElse(0L);
-          return Optional.of(
-              new RemoteDefinition(remote, request.getSecret())
-                  .put(revision, node.mirror().keyring()));
+          return new RemoteDefinition(remote, request.getSecret())
+              .put(revision, node.mirror().keyring());
         });
     topics.linkSubscribed(caller, remote);
     return PutRemoteResult.getDefaultInstance();
@@ -73,7 +71,7 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
                 !link.link().getRemote().equals(name),
                 "Link " + link.name() + " uses the remote. Delete its links first.");
           }
-          return Optional.of(new TopicDefinitionCommand.RemoveResource(remote.key()));
+          return new TopicDefinitionCommand.RemoveResource(remote.key());
         });
     return DeleteRemoteResult.getDefaultInstance();
   }

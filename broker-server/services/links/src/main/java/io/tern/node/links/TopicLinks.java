@@ -62,7 +62,7 @@ final class TopicLinks {
       directory.checkNew(link);
     }
     if (mirror.find(buffer).isEmpty()) {
-      directory.edit(caller, () -> Optional.of(LinkedQueues.creation(buffer, attributes(buffer))));
+      directory.edit(caller, () -> LinkedQueues.creation(buffer, attributes(buffer)));
     }
     if (directory.link(queueArn).isEmpty()) {
       directory.create(caller, link, ConnectorGrant.getDefaultInstance());

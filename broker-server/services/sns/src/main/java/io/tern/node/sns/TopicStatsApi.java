@@ -2,6 +2,7 @@ package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.service.Page;
 import io.tern.proto.console.ListSubscriptionFiguresRequest;
 import io.tern.proto.console.ListSubscriptionFiguresResult;
 import io.tern.proto.console.ListTopicFiguresRequest;
@@ -11,10 +12,8 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.Limits;
-import io.tern.state.limits.StatsLimits;
 import io.tern.topics.policy.ArnChecks;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -37,18 +36,18 @@ record TopicStatsApi(
 
   private CompletableFuture<ListTopicFiguresResult> topics(
       Caller caller, ListTopicFiguresRequest request) {
-    String part = request.getContains().toLowerCase(Locale.ROOT);
-    List<TopicDefinition> matching =
-        directory.topics(caller, "", Limits.STANDARD_TOPICS + Limits.FIFO_TOPICS).stream()
-            .filter(topic -> topic.name().name().toLowerCase(Locale.ROOT).contains(part))
-            .toList();
-    List<TopicDefinition> page = page(matching, request.getPage());
-    var result = ListTopicFiguresResult.newBuilder().setMatching(matching.size());
-    return HomeStats.ask(ports.router(), page, List.of())
+    Page<TopicDefinition> page =
+        Page.search(
+            directory.topics(caller, "", Limits.STANDARD_TOPICS + Limits.FIFO_TOPICS).stream(),
+            topic -> topic.name().name(),
+            request.getContains(),
+            request.getPage());
+    var result = ListTopicFiguresResult.newBuilder().setMatching(page.matching());
+    return HomeStats.ask(ports.router(), page.rows(), List.of())
         .thenApplyAsync(
             readings -> {
               VisibleTopics sight = sights.apply(caller);
-              page.forEach(topic -> result.addTopics(sight.figures(topic, readings)));
+              page.rows().forEach(topic -> result.addTopics(sight.figures(topic, readings)));
               return result.build();
             },
             ports.pool());
@@ -70,7 +69,7 @@ record TopicStatsApi(
   private CompletableFuture<ListSubscriptionFiguresResult> subscriptions(
       Caller caller, TopicDefinition topic, int number) {
     List<SubscriptionDefinition> all = directory.subscriptions(topic);
-    List<SubscriptionDefinition> page = page(all, number);
+    List<SubscriptionDefinition> page = Page.of(all, number).rows();
     return HomeStats.ask(ports.router(), List.of(topic), page)
         .thenApplyAsync(
             readings -> {
@@ -89,12 +88,5 @@ record TopicStatsApi(
                   .build();
             },
             ports.pool());
-  }
-
-  private static <T> List<T> page(List<T> all, int number) {
-    return all.stream()
-        .skip(Integer.toUnsignedLong(number) * StatsLimits.PAGE_ROWS)
-        .limit(StatsLimits.PAGE_ROWS)
-        .toList();
   }
 }

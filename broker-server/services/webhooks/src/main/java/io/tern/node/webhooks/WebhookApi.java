@@ -8,6 +8,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.config.RandomIds;
 import io.tern.node.service.DefinitionReader.Stored;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Page;
 import io.tern.proto.webhooks.CreateWebhookRequest;
 import io.tern.proto.webhooks.CreateWebhookResult;
 import io.tern.proto.webhooks.DeleteWebhookRequest;
@@ -173,28 +174,23 @@ record WebhookApi(
   }
 
   private CompletableFuture<ListWebhooksResult> list(Caller caller, ListWebhooksRequest request) {
-    String part = request.getContains().toLowerCase(Locale.ROOT);
+
     return directory
         .upToDate(caller.home())
         .thenCompose(_ -> {
-          List<WebhookDefinition> matching =
-              directory.list(caller).stream()
-                  .filter(each -> each.name().name().toLowerCase(Locale.ROOT).contains(part))
-                  .filter(each ->
-                      request.getName().isEmpty() || each.name().name().equals(request.getName()))
-                  .toList();
-          List<WebhookDefinition> page =
-              matching.stream()
-                  .skip(Integer.toUnsignedLong(request.getPage()) * WebhookLimits.PAGE_ROWS)
-                  .limit(WebhookLimits.PAGE_ROWS)
-                  .toList();
+          Page<WebhookDefinition> page =
+              Page.search(
+                  directory.list(caller).stream().filter(each -> each.isNamed(request.getName())),
+                  WebhookDefinition::displayName,
+                  request.getContains(),
+                  request.getPage());
           return caller
-              .bringHome(traffic.totals(page))
+              .bringHome(traffic.totals(page.rows()))
               .thenApply(totals ->
                   ListWebhooksResult.newBuilder()
-                      .setMatching(matching.size())
+                      .setMatching(page.matching())
                       .addAllWebhooks(
-                          page.stream().map(each -> listed(caller, each, totals)).toList())
+                          page.rows().stream().map(each -> listed(caller, each, totals)).toList())
                       .build());
         });
   }

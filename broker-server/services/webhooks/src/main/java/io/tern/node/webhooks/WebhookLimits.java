@@ -30,8 +30,6 @@ final class WebhookLimits {
   /** Bucket events in one request. They are sent one after the other. */
   static final int EVENTS = 100;
 
-  static final int PAGE_ROWS = 100;
-
   /** What is kept of a webhook's last error. */
   static final int ERROR_CHARACTERS = 300;
 
