@@ -36,7 +36,6 @@ run tern-cluster-status tern-cluster-backup tern-cluster-restore
 rm -r /var/backups/tern /var/lib/tern/*
 page docs/backup.md
 run back-up incremental-backups
-page docs/scheduled-backups.md
 run backup-sets verify-backups
 says 'is intact'
 page docs/cli.md

@@ -9,7 +9,7 @@ stop node
 named() { for i; do echo "10.0.$i.5 n$i.tern-nodes tern-nodes" >>hosts; done; }
 named 1 2 3
 
-page docs/backup.md
+page docs/disaster-recovery.md
 run restore
 mv /var/lib/tern/* n1
 for each in n2 n3; do tern cluster restore /var/backups/tern/monday --data $each --node-id $each; done

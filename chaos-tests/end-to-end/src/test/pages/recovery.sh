@@ -19,7 +19,7 @@ source n1/root-key
 export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
 tern queue create orders
 
-page docs/point-in-time-restore.md
+page docs/backup.md
 block archive-the-log >archive.sh
 bash -c "exec $(cat archive.sh)" >/var/log/tern/archive.log 2>&1 &
 archiver=$!
@@ -54,7 +54,6 @@ start_all
 tern queue receive orders --wait 20s >output
 says 'two coffees'
 
-page docs/point-in-time-restore.md
 stop n1 n2 n3
 rm -r n1/* n2/* n3/*
 block restore-to-a-point-in-time >restore.sh

@@ -142,13 +142,13 @@ class PackagesTest {
   /** The timer is off at first, and survives an upgrade once it is on. */
   private static void backUpByTheTimer(EmptyMachine server, String upgrade, Caller caller)
       throws IOException {
-    PrintedCommands page = PrintedCommands.of("docs/scheduled-backups.md");
+    PrintedCommands page = PrintedCommands.of("docs/backup.md");
     server.run("! systemctl is-enabled tern-backup.timer");
     assertThat(
             server.run(
                 "systemd-analyze verify tern-backup.timer tern-backup.service tern-log-archive.service"))
         .isEmpty();
-    assertThat(server.run(page.block("## With systemd"))).contains("every file matches");
+    assertThat(server.run(page.block("### With systemd"))).contains("every file matches");
     server.run(upgrade + "\nsystemctl is-active tern-backup.timer");
     caller.awaitReady();
     server.run("tern cluster backup /var/backups/tern/scheduled --verify");

@@ -46,7 +46,7 @@ class SemanticsTest {
 
   SemanticsTest() throws IOException {
     Path docs = repository.root().resolve("docs");
-    matrixPage = Files.readString(docs.resolve("test-matrix.md"));
+    matrixPage = Files.readString(repository.root().resolve("chaos-tests/test-matrix.md"));
     matrix = SemanticsTable.of(matrixPage);
     reference = SemanticsTable.of(Files.readString(docs.resolve("semantics.md")));
   }
