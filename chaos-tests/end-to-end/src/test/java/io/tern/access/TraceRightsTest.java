@@ -87,5 +87,43 @@ class TraceRightsTest {
     assertThat(node.awaitOutput(node.owner, "trace " + id, "dropped")).contains(reason);
     assertThat(node.logLine("notifications are dropped", "traced-lost"))
         .contains("misspelt does not exist");
+    node.awaitOutput(node.owner, "topology --topic traced-lost", "delivery stream does not exist");
+  }
+
+  @Test
+  void aSubscribedQueueOfAnotherAccountMakesTheTraceIncomplete() throws IOException {
+    Visitor partner = node.user(ClosedNode.B, "traced_partner", "*", List.of("*"));
+    Things theirs = new Things(partner, "partner-news");
+    Things ours = new Things(node.owner, "traced-guest");
+    ours.queuePolicy(ClosedNode.policy("Allow", "sqs:SendMessage", "'*'"));
+    theirs
+        .call("sns Subscribe Protocol=sqs TopicArn={topic} Endpoint=" + ours.get("queue-arn"))
+        .done();
+    String id = theirs.call("sns Publish TopicArn={topic} Message=tea").get("MessageId");
+
+    assertThat(node.awaitOutput(partner, "trace " + id, "copies found"))
+        .contains("queues of other accounts were not searched")
+        .doesNotContain("traced-guest");
+  }
+
+  @Test
+  void aCopyThatAFifoQueueDiscardsIsExplained() throws IOException {
+    for (String words :
+        List.of(
+            "queue create twice.fifo",
+            "topic create twice.fifo",
+            "subscription create twice.fifo --queue twice.fifo",
+            "recording start --topic twice.fifo")) {
+      node.awaitOutput(node.owner, words, "twice.fifo");
+    }
+    Things things = new Things(node.owner, "twice");
+    String same = ".fifo MessageGroupId=g MessageDeduplicationId=1";
+    things.call("sqs SendMessage MessageBody=tea QueueUrl=" + things.get("queue") + same).done();
+    String id =
+        things
+            .call("sns Publish Message=tea TopicArn=" + things.get("topic") + same)
+            .get("MessageId");
+
+    node.awaitOutput(node.owner, "trace " + id, "as a duplicate");
   }
 }

@@ -4,13 +4,18 @@ import io.tern.node.config.WallClock;
 import io.tern.node.outbound.Outcome;
 import io.tern.proto.peer.DeliveryReading;
 import io.tern.state.limits.TopologyLimits;
+import io.tern.topics.policy.Protocol;
 
 /** The last attempt of a subscription that failed in this term; {@link Settlement} tells it. */
 final class LastFailure {
   private DeliveryReading last = DeliveryReading.getDefaultInstance();
 
   /** Returns the reading as of this attempt. */
-  synchronized DeliveryReading ended(Outcome outcome, WallClock clock) {
+  synchronized DeliveryReading ended(Protocol protocol, Outcome outcome, WallClock clock) {
+    String unsent =
+        protocol == Protocol.FIREHOSE
+            ? "the delivery stream does not exist or cannot take the record"
+            : "the request could not be sent";
     last =
         switch (outcome) {
           case Outcome.Delivered _ ->
@@ -18,7 +23,7 @@ final class LastFailure {
           case Outcome.Retry(int status, String reason) ->
               failure(kind(status, "the endpoint did not respond"), reason, clock);
           case Outcome.Refused(int status, String reason) ->
-              failure(kind(status, "the request could not be sent"), reason, clock);
+              failure(kind(status, unsent), reason, clock);
           case Outcome.Forbidden(String reason) ->
               failure("its address is not allowed by --delivery-allow", reason, clock);
         };

@@ -59,7 +59,7 @@ final class Settlement {
       Outcome outcome,
       DeliveryMetrics.@Nullable OfSubscription meters) {
     Delivery delivery = message.delivery();
-    DeliveryReading result = lastFailure.ended(outcome, ports.clock());
+    DeliveryReading result = lastFailure.ended(to.protocol(), outcome, ports.clock());
     if (result.getFailing()) {
       record(to, message, TraceState.FAILED, result.getFailure(), result.getDetail());
     } else if (ports.recorder().records(queue)) {

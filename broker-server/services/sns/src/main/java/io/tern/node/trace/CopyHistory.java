@@ -144,6 +144,11 @@ final class CopyHistory {
 
   private TracedCopy gone(MessageEvent end, TracedCopy.Builder copy) {
     TraceState state = end.getState();
+    if (state == TraceState.PUBLISHED && copy.getLocation().endsWith(".fifo")) {
+      return copy.setReason(
+              "no arrival was recorded; the queue may have discarded it as a duplicate")
+          .build();
+    }
     if (!Copies.leavesQueue(state)) {
       return copy.setReason(
               join("not found in a queue, and nothing further was recorded", lastFailure()))

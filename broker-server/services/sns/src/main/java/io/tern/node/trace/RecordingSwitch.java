@@ -54,7 +54,14 @@ record RecordingSwitch(String arn, long resource, long startMillis, long endMill
   }
 
   boolean isOn(CatalogueMirror mirror, long nowMillis) {
-    return nowMillis < endMillis && (queue(mirror).isPresent() || topic(mirror).isPresent());
+    return includes(nowMillis) && (queue(mirror).isPresent() || topic(mirror).isPresent());
+  }
+
+  /**
+   * A recording that a wrong clock has dated in the future does not run all the time until then.
+   */
+  boolean includes(long nowMillis) {
+    return startMillis - TraceLimits.CLOCK_SKEW_MILLIS <= nowMillis && nowMillis < endMillis;
   }
 
   Recording shown() {

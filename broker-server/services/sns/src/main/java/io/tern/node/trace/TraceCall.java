@@ -132,7 +132,7 @@ final class TraceCall {
                 topic.isEmpty() ? each.getState() == TraceState.ENQUEUED : each.getQueue() == 0);
     boolean isFull = copies.size() > TraceLimits.COPIES || hits().count() > TraceLimits.COPIES;
 
-    warnOfSearch();
+    warnOfSearch(topic, !copies.isEmpty());
     warnOfRecording(answers, sentMillis(events, present));
     warnIf(
         isFull || answers.values().stream().anyMatch(EventsAnswer::getTruncated),
@@ -206,7 +206,11 @@ final class TraceCall {
         .orElse(0);
   }
 
-  private void warnOfSearch() {
+  private void warnOfSearch(String topic, boolean isFound) {
+    Set<String> topics = scope.topicsWithHiddenQueues();
+    warnIf(
+        isFound ? topics.contains(topic) : !topics.isEmpty(),
+        "Subscribed queues of other accounts were not searched.");
     warnIf(scope.isPartial(), "Queues and subscriptions that you may not read were not searched.");
     String cause =
         Logic.MESSAGE_TRACE.in(node.mirror().cluster().logic())

@@ -7,6 +7,9 @@ final class TraceLimits {
   /** The longest recording. */
   static final int RECORDING_SECONDS = 86_400;
 
+  /** How far the clock of the node that started a recording may be ahead. */
+  static final long CLOCK_SKEW_MILLIS = 900_000;
+
   /** Recordings in a cluster. */
   static final int RECORDINGS = 50;
 

@@ -15,13 +15,16 @@ import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.SubscriptionDefinition;
+import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.Endpoints;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The queues and subscriptions that the caller of a trace may see, for one call. */
@@ -32,6 +35,7 @@ final class TraceScope {
   private final Map<QueueId, QueueName> queues = new HashMap<>();
   private final Map<QueueId, SubscriptionDefinition> deliveryQueues = new HashMap<>();
   private final Map<PartitionId, List<Long>> parts = new TreeMap<>();
+  private final Set<String> topicsWithHiddenQueues = new HashSet<>();
   private boolean isPartial;
 
   /** Checks every queue of the cluster, so it must not run on an event loop. */
@@ -54,8 +58,16 @@ final class TraceScope {
       for (int index = 0; index < queue.parts(); index++) {
         partsIn(queue.part(index).partition()).add(queue.part(index).queue().number());
       }
+    } else if (queue.name().account().equals(caller.account())) {
+      isPartial = true;
     } else {
-      isPartial |= queue.name().account().equals(caller.account());
+      mirror
+          .subscriptions()
+          .feeding(queue.name())
+          .flatMap(each -> mirror.topic(each.topic()).stream())
+          .map(TopicDefinition::name)
+          .filter(topic -> topic.account().equals(caller.account()))
+          .forEach(topic -> topicsWithHiddenQueues.add(Arn.of(topic)));
     }
   }
 
@@ -83,6 +95,13 @@ final class TraceScope {
   /** Whether it leaves out something of the caller's own account. */
   boolean isPartial() {
     return isPartial;
+  }
+
+  /**
+   * The ARNs of the account's topics that deliver to foreign queues which the caller may not read.
+   */
+  Set<String> topicsWithHiddenQueues() {
+    return topicsWithHiddenQueues;
   }
 
   boolean isDelivery(MessageEvent event) {
