@@ -45,7 +45,10 @@ final class Relocation {
     if (value.name().equalsIgnoreCase("tags") || !value.isPresent()) {
       return value;
     }
-    return KEYS.matcher(value.name()).matches()
+    boolean isDeliveryStream =
+        value.name().equalsIgnoreCase("endpoint")
+            && value.text().startsWith(from.arn("firehose", ""));
+    return isDeliveryStream || KEYS.matcher(value.name()).matches()
         ? value.withText(moved(YamlDocument.json(value.plain())))
         : mapped(value, this::setting);
   }

@@ -158,6 +158,8 @@ final class TemplateConnectors {
     if (given.has("TumblingWindowInSeconds") && given.get("TumblingWindowInSeconds").number() > 0) {
       throw given.mistake("TumblingWindowInSeconds is not supported");
     }
+    given.get("FilterCriteria").allowOnly("FilterCriteria", "Filters");
+    given.get("DestinationConfig").allowOnly("DestinationConfig", "OnFailure");
     MappingSettings settings = new MappingSettings();
     ApiMembers.setAll(settings.values(), given, MEMBERS);
     if (given.has("FilterCriteria")) {

@@ -214,4 +214,19 @@ class ExportedFileTest {
     assertThat(AwsReply.parse("{\"a\":" + "[".repeat(900) + "]".repeat(900) + "}")).isEmpty();
     assertThat(AwsReply.parse("<a>" + "&quot;".repeat(200_000) + "</a>")).isPresent();
   }
+
+  @Test
+  void aSubscribedDeliveryStreamMovesToTheNewAccountButARemoteQueueDoesNot() {
+    String remote = "arn:aws:sqs:us-west-2:111122223333:far";
+    subscribe("firehose", "arn:aws:firehose:eu-west-1:111122223333:deliverystream/logs", Map.of());
+    subscribe("sqs", remote, Map.of());
+    Account target = new Account("000000000000", "us-east-1");
+    Plan plan =
+        ConfigurationFile.tern(Element.of("", "", file().document()), Path.of(""))
+            .plan(() -> target);
+
+    assertThat(plan.subscriptions())
+        .map(Plan.Subscription::endpoint)
+        .containsExactly(target.arn("firehose", "deliverystream/logs"), remote);
+  }
 }

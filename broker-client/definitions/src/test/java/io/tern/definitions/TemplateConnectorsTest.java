@@ -68,6 +68,8 @@ class TemplateConnectorsTest {
           !GetAtt Work.Arn   | !Ref Circle                                          | nested too deeply
           !GetAtt Work.Arn   | f, BatchSize: many                                   | must be a whole number
           !GetAtt Work.Arn   | f, FilterCriteria: {Filters: [{Pattern: !Ref Role}]} | Role is not created by Tern
+          !GetAtt Work.Arn   | f, FilterCriteria: {Filter: []}                      | unknown key "Filter"
+          !GetAtt Clicks.Arn | f, DestinationConfig: {Destination: q}               | unknown key "Destination"
           !GetAtt Clicks.Arn | f                                                    | has no StartingPosition
           !GetAtt Clicks.Arn | f, TumblingWindowInSeconds: 5                        | is not supported
           "arn:aws:sqs:eu-west-1:999999999999:Work" | f                             | of this account and region
