@@ -440,7 +440,7 @@ var SHAPES = {
   ListStreamStatsResult: { streams: [[], "StreamStats"], matching: [0] },
   GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"], readMillis: [0] },
   GetStreamLagResult: { applications: [[], "ApplicationLag"], omitted: [0], unavailableTables: [[]], streamArn: [""] },
-  ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"] },
+  ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"], otherRegions: [[]] },
   ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
   DrainNodeResult: { handedOver: [0], kept: [0] },
   DescribeAccessResult: { mode: ["ACCESS_MODE_UNSPECIFIED"], declared: [null, "Declaration"], warnings: [[]] },

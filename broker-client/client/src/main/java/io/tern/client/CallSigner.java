@@ -25,7 +25,14 @@ public final class CallSigner implements ClientInterceptor {
    * @param sessionToken of temporary credentials; empty for others
    */
   public CallSigner(String accessKey, String secretKey, String sessionToken) {
-    this.signer = new RequestSigner(accessKey, secretKey, sessionToken, "");
+    this(accessKey, secretKey, sessionToken, "");
+  }
+
+  /**
+   * @param region whose topics and streams the calls use; empty for the node's region
+   */
+  public CallSigner(String accessKey, String secretKey, String sessionToken, String region) {
+    this.signer = new RequestSigner(accessKey, secretKey, sessionToken, region);
   }
 
   @Override

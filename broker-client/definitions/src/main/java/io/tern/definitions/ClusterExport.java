@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.OtherRegions;
 import io.tern.support.rpc.Session;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -109,6 +110,10 @@ public final class ClusterExport {
         .forEach(arn -> notes.add(arn + " is left out: a definitions file cannot hold its type"));
     if (attempt("any platform applications are", lists::hasPlatformApplications).orElse(false)) {
       notes.add("platform applications and their endpoints are left out");
+    }
+    OtherRegions.note(session).ifPresent(notes::add);
+    if (written.isEmpty() && !prefix.isEmpty()) {
+      notes.add("nothing with the prefix \"" + prefix + "\" was exported");
     }
     ExportedFile file = rest.file(others.isEmpty() ? null : Account.of(session), others);
     notes.forEach(file::note);

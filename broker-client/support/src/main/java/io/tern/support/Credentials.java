@@ -62,8 +62,15 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
     return !accessKey.isEmpty() && !secretKey.isEmpty();
   }
 
-  public List<ClientInterceptor> signers() {
-    return isThere() ? List.of(new CallSigner(accessKey, secretKey, sessionToken)) : List.of();
+  /**
+   * @param region empty for the node's. Only a signature can name another, so without a key the
+   *     calls are signed with a placeholder, which an open cluster accepts.
+   */
+  public List<ClientInterceptor> signers(String region) {
+    if (isThere()) {
+      return List.of(new CallSigner(accessKey, secretKey, sessionToken, region));
+    }
+    return region.isEmpty() ? List.of() : List.of(new CallSigner("anonymous", "none", "", region));
   }
 
   /** Has a client sign with them, if there are any. */

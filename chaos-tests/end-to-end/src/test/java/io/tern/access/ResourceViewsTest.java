@@ -49,6 +49,9 @@ class ResourceViewsTest {
           .contains("function=http")
           .doesNotContain("sesame");
 
+      Visitor reader = node.user(ClosedNode.A, "views_streams", "*", List.of("kinesis:*"));
+      node.awaitOutput(reader, "stream lag viewed_stream", "connectors that you may not list");
+
       Visitor viewer =
           node.user(ClosedNode.A, "views_mappings", "*", List.of("lambda:*", "sqs:ListQueues"));
       assertThat(list(viewer, "source: '" + queue.replace("us-east-1", "eu-west-1") + "'"))

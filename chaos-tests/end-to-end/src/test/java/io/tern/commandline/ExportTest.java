@@ -103,6 +103,20 @@ class ExportTest {
   }
 
   @Test
+  void otherRegionsAreNamedAndCanBeChosen() {
+    String ireland = "--in-region=eu-west-1";
+    tern.run("topic", "create", "irish", ireland).done();
+    tern.run("stream", "create", "swedish", "--in-region=eu-north-1").done();
+
+    assertThat(tern.run("export").err()).contains("in eu-north-1, eu-west-1 are left out");
+    assertThat(tern.run("export", ireland).out()).contains("irish:").doesNotContain("swedish");
+    assertThat(tern.run("export", "--prefix=typo").err()).contains("nothing with the prefix");
+    assertThat(tern.run("recording", "stop", "--topic=irish", ireland).done().out())
+        .contains("no recording was running for arn:aws:sns:eu-west-1:");
+    assertThat(tern.run("export", "--in-region=a/b").err()).contains("such as eu-west-1");
+  }
+
+  @Test
   void aPartialExportCanBeImported() throws IOException {
     results(everything);
     String prefixed = tern.run("export", "--prefix=to-").out();

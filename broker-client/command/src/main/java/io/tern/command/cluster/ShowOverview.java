@@ -15,6 +15,7 @@ import io.tern.proto.console.RunningMove;
 import io.tern.proto.console.Severity;
 import io.tern.proto.console.Totals;
 import io.tern.support.Printable;
+import io.tern.support.rpc.OtherRegions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,12 @@ public final class ShowOverview implements Callable<Integer> {
               session
                   .console()
                   .getOverview(GetOverviewRequest.newBuilder().setWithProblems(true).build());
-          return new Answer(lines(overview), document(overview));
+          Answer answer = new Answer(lines(overview), document(overview));
+          // "Healthy" must name what it leaves out. A cluster in trouble may not answer a second
+          // call.
+          return overview.getSeverity() == Severity.WELL
+              ? OtherRegions.note(session).map(Printable::cell).map(answer::andLine).orElse(answer)
+              : answer;
         });
   }
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The connectors that read a queue or stream, for the commands that describe it. */
-public record SourceConnectors(List<ResourceSummary> all) {
+public record SourceConnectors(List<ResourceSummary> all, boolean isComplete) {
   /** None if the node is of a release that cannot list them. */
   public static SourceConnectors of(Session session, String sourceArn) {
     ListResourcesRequest.Builder request = ListResourcesRequest.newBuilder().setSource(sourceArn);
@@ -27,12 +27,15 @@ public record SourceConnectors(List<ResourceSummary> all) {
         all.addAll(page.getResourcesList());
         request.setPage(request.getPage() + 1);
       } while (page.getResourcesCount() > 0 && all.size() < page.getMatching());
+      return new SourceConnectors(
+          all,
+          page.getTypesList().stream().allMatch(type -> !type.getHasWork() || type.getMayList()));
     } catch (StatusRuntimeException failure) {
       if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
         throw failure;
       }
     }
-    return new SourceConnectors(all);
+    return new SourceConnectors(all, false);
   }
 
   /**

@@ -74,6 +74,15 @@ public final class ClientOptions {
               + " or else no TLS.")
   private String authorities = "";
 
+  @CommandLine.Option(
+      names = "--in-region",
+      paramLabel = "REGION",
+      order = 105,
+      description =
+          "Uses the topics, streams, tables and connectors that clients created in this region."
+              + " Defaults to the node's region. All regions share the same queues.")
+  private String region = "";
+
   /** TLS or plain text, for all connections of this command. */
   public ChannelCredentials transport() {
     if (authorities.isBlank()) {
@@ -121,9 +130,13 @@ public final class ClientOptions {
       throw CommandFailure.usage(
           "give 1 to " + CommandLimits.ENDPOINTS + " endpoints, not " + endpoints.size());
     }
+    if (!region.matches("[\\w-]{0,64}")) {
+      throw CommandFailure.usage("--in-region must be a name such as eu-west-1");
+    }
     ChannelCredentials transport = transport();
     Credentials key = credentials();
-    try (Session session = Session.open(endpoints, transport, key.signers(), timeout.count())) {
+    try (Session session =
+        Session.open(endpoints, transport, key.signers(region), timeout.count())) {
       return conversation.hold(session);
     } catch (StatusRuntimeException refusal) {
       throw explained(Failures.of(refusal), key);

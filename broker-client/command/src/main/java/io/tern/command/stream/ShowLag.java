@@ -58,23 +58,25 @@ public final class ShowLag implements Callable<Integer> {
           SourceConnectors connectors =
               application.isEmpty() && !lag.getStreamArn().isEmpty()
                   ? SourceConnectors.of(session, lag.getStreamArn())
-                  : new SourceConnectors(List.of());
-          return connectors.addTo(answer(lag, !connectors.all().isEmpty()));
+                  : new SourceConnectors(List.of(), true);
+          return connectors.addTo(answer(lag, connectors));
         });
   }
 
-  private Answer answer(GetStreamLagResult result, boolean hasConnectors) {
+  private Answer answer(GetStreamLagResult result, SourceConnectors connectors) {
     List<ShownLag> shown = result.getApplicationsList().stream().map(ShownLag::new).toList();
     Answer answer =
         Answer.of(
             new Table(HEADINGS, shown.stream().flatMap(each -> each.rows().stream()).toList()),
-            "no applications",
+            connectors.isComplete()
+                ? "no applications"
+                : "no applications; connectors that you may not list are left out",
             Value.fields()
                 .with("stream", name)
                 .with("applications", shown.stream().map(ShownLag::value).toList())
                 .with("omitted", result.getOmitted())
                 .with("unavailableTables", Value.texts(result.getUnavailableTablesList())));
-    if (hasConnectors && shown.isEmpty()) {
+    if (!connectors.all().isEmpty() && shown.isEmpty()) {
       answer = new Answer(List.of(), answer.document());
     }
     for (ApplicationLag lag : result.getApplicationsList()) {

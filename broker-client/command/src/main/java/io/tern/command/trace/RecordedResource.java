@@ -45,9 +45,13 @@ final class RecordedResource {
                           .setSeconds(seconds)
                           .build())
                   .getRecording();
+      String stopped =
+          recording.getStartMillis() == recording.getEndMillis()
+              ? "no recording was running for "
+              : "stopped recording ";
       return Answer.of(
           seconds == 0
-              ? "stopped recording " + recording.getArn()
+              ? stopped + recording.getArn()
               : "recording "
                   + recording.getArn()
                   + " until "

@@ -2,6 +2,7 @@ package io.tern.node.stats;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.service.Page;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -11,6 +12,11 @@ import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Arn;
+import io.tern.state.TopicName;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,7 +92,7 @@ final class ResourceList {
                 (Row row) -> request.getContains().isEmpty() ? 0 : row.name().length())
             .thenComparingInt(Row::type)
             .thenComparing(Row::name));
-    result.setMatching(rows.size());
+    result.setMatching(rows.size()).addAllOtherRegions(otherRegions(caller, request));
     List<Row> page = Page.of(rows, request.getPage()).rows();
     List<CompletableFuture<Iterator<ResourceSummary>>> byType =
         IntStream.range(0, types.size())
@@ -111,6 +117,29 @@ final class ResourceList {
         ? CompletableFuture.completedFuture(shown.stream().map(view::summary).iterator())
         : view.statuses(shown)
             .thenApply(known -> shown.stream().map(each -> view.summary(each, known)).iterator());
+  }
+
+  private List<String> otherRegions(Caller caller, ListResourcesRequest request) {
+    if (!request.getWithOtherRegions() || !ports.authorizer().allows(caller, "sns:ListTopics")) {
+      return List.of();
+    }
+    CatalogueMirror mirror = ports.directory().mirror();
+    return Stream.concat(
+            mirror.topics().all().stream()
+                .map(TopicDefinition::name)
+                .filter(name -> name.account().equals(caller.account()))
+                .map(TopicName::region),
+            mirror
+                .resources()
+                .all(ResourceKind.SERVICE_DEFINITION)
+                .map(ResourceDefinition::key)
+                .filter(key -> key.account().equals(caller.account()))
+                .map(ResourceKey::region))
+        .filter(region -> !region.isEmpty() && !region.equals(caller.region()))
+        .distinct()
+        .sorted()
+        .limit(StatsLimits.PAGE_ROWS)
+        .toList();
   }
 
   /** The first connectors of each type, with recent statuses. It waits for no silent node. */
