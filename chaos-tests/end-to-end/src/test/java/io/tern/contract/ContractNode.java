@@ -14,6 +14,7 @@ import io.grpc.StatusRuntimeException;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FileTrees;
 import io.tern.chaos.NodeProcess;
+import io.tern.chaos.SigningFiles;
 import io.tern.chaos.TernCluster;
 import io.tern.client.CallSigner;
 import io.tern.commandline.Outcome;
@@ -55,6 +56,7 @@ final class ContractNode implements AutoCloseable {
                 .leavesAtOnce()
                 .withFlags("--log-format=json")
                 .withFlags(destination.nodeFlags())
+                .withFlags(SigningFiles.options().toArray(String[]::new))
                 .withFlags(flags.toArray(String[]::new)),
             all -> all.node(0).reconfigure(ContractNode::withOmissions));
     channel =

@@ -15,11 +15,11 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
  * An operator's key for the clusters of tests, made once: a node with the first compiler only needs
  * seconds of a processor for one. Nodes that are alone still make their own.
  */
-final class SigningFiles {
+public final class SigningFiles {
   private SigningFiles() {}
 
   /** The options that name the files. */
-  static synchronized List<String> options() {
+  public static synchronized List<String> options() {
     Path folder = Path.of("target").toAbsolutePath();
     Path key = folder.resolve("signing-key.pem");
     Path certificate = folder.resolve("signing-certificate.pem");

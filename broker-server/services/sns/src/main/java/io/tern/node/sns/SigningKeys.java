@@ -31,6 +31,12 @@ final class SigningKeys implements Tenant {
   /** The first requests come then, and a key takes a processor for some hundred milliseconds. */
   private static final long REST_MILLIS = 500;
 
+  /**
+   * How long a request waits for the first key. The search for primes can take over ten seconds on
+   * a busy machine. This is just below the usual timeout of clients.
+   */
+  static final long WAIT_MILLIS = 25_000;
+
   private final @Nullable SigningKey own;
   private final CatalogueMirror mirror;
   private final Executor work;

@@ -8,7 +8,6 @@ import io.tern.node.config.WallClock;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.TextLimits;
 import io.tern.topics.envelope.SubscriptionArns;
 import java.security.SecureRandom;
@@ -75,7 +74,7 @@ public final class SnsApi {
     return mirror
         .resources()
         .firstSigningKey()
-        .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
+        .orTimeout(SigningKeys.WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   static CatalogueEdits edits(PartitionRouter router, CatalogueMirror mirror) {
