@@ -90,7 +90,9 @@ class RealFunctionTest {
       until(() -> count("processed_records", uuid) == 2);
       assertThat(count("failed_calls", uuid)).isEqualTo(2);
       assertThat(lambda.count(queue)).isEqualTo(2);
-      assertThat(node.log()).content().contains("mapping=" + uuid + ": The function failed");
+      assertThat(node.log())
+          .content()
+          .containsPattern("mapping=" + uuid + " source=.*: The function failed");
       assertThat(Files.readString(log)).contains("processed tea", "processed coffee");
     }
   }
