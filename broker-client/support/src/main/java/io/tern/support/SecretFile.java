@@ -14,8 +14,8 @@ public final class SecretFile {
       throw CommandFailure.refused(
           "the file "
               + file
-              + " with a secret does not exist; create one with: (umask 077; openssl rand"
-              + " -base64 30 > "
+              + " with a secret does not exist; write the secret into it, or"
+              + " create one with: (umask 077; openssl rand -base64 30 > "
               + file
               + ")");
     }

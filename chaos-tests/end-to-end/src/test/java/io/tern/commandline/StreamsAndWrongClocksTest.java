@@ -1,16 +1,13 @@
 package io.tern.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FileTrees;
 import io.tern.chaos.TernCluster;
-import io.tern.chaos.container.Shell;
 import io.tern.chaos.container.ShiftedClock;
 import io.tern.functions.FunctionServer;
 import io.tern.functions.Lambda;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,13 +28,9 @@ class StreamsAndWrongClocksTest {
 
   StreamsAndWrongClocksTest(@TempDir Path folder) {
     this.folder = folder;
-    String library = folder.resolve("clock.so").toString();
-    var _ =
-        Shell.attempt(
-            "cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
-    assumeTrue(Files.exists(Path.of(library)), "no C compiler");
+
     clock = ShiftedClock.create(folder.resolve("shift"));
-    environment = Map.of("LD_PRELOAD", library, "TERN_CLOCK", folder.resolve("shift").toString());
+    environment = clock.environment();
   }
 
   @Test

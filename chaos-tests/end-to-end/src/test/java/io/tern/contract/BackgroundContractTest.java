@@ -6,7 +6,6 @@ import static io.tern.contract.ContractNode.WITHIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tern.chaos.container.Shell;
 import io.tern.chaos.container.ShiftedClock;
 import io.tern.conformance.ClosedRun;
 import io.tern.proto.console.ConnectorStatus;
@@ -100,18 +99,14 @@ class BackgroundContractTest {
   /** A restored copy must not use the original's remotes until an operator says so. */
   @Test
   void anOldBackupExpiresNothingAndPausesWhatIsShared() throws IOException {
-    String library = folder.resolve("clock.so").toString();
-    var _ =
-        Shell.attempt(
-            "cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
-    assertThat(Path.of(library)).exists();
-    ShiftedClock.create(folder.resolve("shift")).jump(Duration.ofDays(20));
+    ShiftedClock clock = ShiftedClock.create(folder.resolve("shift"));
+    clock.jump(Duration.ofDays(20));
     destination.setDown(true);
     List<String> records = feed(withRecords, 2, "");
     node.stopAuthenticating();
 
     node.restore(folder.resolve("backup"));
-    node.start(Map.of("LD_PRELOAD", library, "TERN_CLOCK", folder.resolve("shift").toString()));
+    node.start(clock.environment());
 
     awaitMetric("waiting_records", 2);
     List<Instance> paused =

@@ -1,21 +1,27 @@
 package io.tern.chaos.container;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Map;
 
 /** A node's wall clock, moved from outside while it runs. See {@code shifted_clock.c}. */
 public final class ShiftedClock {
   private static final int NUMBER_BYTES = 8;
 
+  private final Path file;
   private final MappedByteBuffer control;
 
-  private ShiftedClock(MappedByteBuffer control) {
+  private ShiftedClock(Path file, MappedByteBuffer control) {
+    this.file = file;
     this.control = control;
   }
 
@@ -25,7 +31,7 @@ public final class ShiftedClock {
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       MappedByteBuffer control = channel.map(FileChannel.MapMode.READ_WRITE, 0, 3L * NUMBER_BYTES);
       control.order(ByteOrder.nativeOrder());
-      return new ShiftedClock(control);
+      return new ShiftedClock(file, control);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -47,5 +53,15 @@ public final class ShiftedClock {
   public void heal() {
     control.putLong(NUMBER_BYTES, 0);
     control.putLong(0, 0);
+  }
+
+  /** Compiles the library, and returns the environment that gives a local process this clock. */
+  public Map<String, String> environment() {
+    String library = file.resolveSibling("clock.so").toString();
+    var _ =
+        Shell.attempt(
+            "cc", "-shared", "-fPIC", "-o", library, "chaos/src/test/native/shifted_clock.c");
+    assumeTrue(Files.exists(Path.of(library)), "no C compiler");
+    return Map.of("LD_PRELOAD", library, "TERN_CLOCK", file.toString());
   }
 }

@@ -45,7 +45,11 @@ final class NodeRecorder implements Recorder, AutoCloseable {
    * @param coverage null while nothing is
    */
   private record Snapshot(
-      long switchChanges, long routeChanges, long endMillis, @Nullable Coverage coverage) {}
+      long switchChanges,
+      long routeChanges,
+      long takenMillis,
+      long endMillis,
+      @Nullable Coverage coverage) {}
 
   private final NodeContext node;
   private final CatalogueMirror mirror;
@@ -65,7 +69,7 @@ final class NodeRecorder implements Recorder, AutoCloseable {
           Thread.ofPlatform().daemon().name("recorder").factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  private volatile Snapshot snapshot = new Snapshot(-1, -1, 0, null);
+  private volatile Snapshot snapshot = new Snapshot(-1, -1, 0, 0, null);
   private volatile long skippedMillis;
   private EventBuffer buffer = new EventBuffer(mostBytes);
 
@@ -123,15 +127,21 @@ final class NodeRecorder implements Recorder, AutoCloseable {
 
   /** Reads the switches again. */
   void refresh() {
+    long previousMillis = snapshot.takenMillis();
     long switchChanges = mirror.resources().serviceChanges();
     long routeChanges = routeChanges();
     long nowMillis = node.clock().wallMillis();
     List<RecordingSwitch> running =
         RecordingSwitch.all(mirror).stream().filter(each -> each.isOn(mirror, nowMillis)).toList();
+    // A clock that was ahead may have ended a recording, which now resumes with a gap.
+    if (nowMillis < previousMillis && !running.isEmpty() && !recordsEverything) {
+      skippedMillis = nowMillis;
+    }
     snapshot =
         new Snapshot(
             switchChanges,
             routeChanges,
+            nowMillis,
             running.stream().mapToLong(RecordingSwitch::endMillis).min().orElse(0),
             running.isEmpty() ? null : new Coverage(mirror, running));
   }

@@ -23,6 +23,7 @@ import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.BrowseLimits;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -235,17 +236,23 @@ final class TraceCall {
             RecordingSwitch.all(node.mirror()).stream()
                 .filter(each -> each.endMillis() >= oldestMillis)
                 .toList());
+    List<Long> leaderChanges = new ArrayList<>();
     answers.forEach((partition, answer) -> {
       long neededMillis = Math.max(sentMillis, coverage.startMillis(partition));
-      warnIf(
-          answer.getTermStartMillis() > neededMillis,
-          "The recording may be incomplete: partition %d got a new leader at %s."
-              .formatted(partition.number(), Instant.ofEpochMilli(answer.getTermStartMillis())));
+      if (answer.getTermStartMillis() > neededMillis) {
+        leaderChanges.add(answer.getTermStartMillis());
+      }
       warnIf(
           answer.getDiscardedMillis()
               >= Math.max(1, node.config().testMode() ? sentMillis : neededMillis),
-          "The recording may be incomplete: some events did not fit into memory.");
+          "The recording may be incomplete: memory for events was full, or the clock jumped.");
     });
+    leaderChanges.stream()
+        .max(Long::compare)
+        .map(Instant::ofEpochMilli)
+        .ifPresent(last ->
+            warnings.add(
+                "The recording may be incomplete: a partition got a new leader at " + last + "."));
   }
 
   private boolean hasUnrecordedSubscriptions(String topicArn) {
