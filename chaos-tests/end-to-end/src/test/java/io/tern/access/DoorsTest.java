@@ -8,6 +8,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.dynamodb.DynamoDbGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
@@ -152,6 +153,8 @@ class DoorsTest {
     known.add(LambdaGrpc.SERVICE_NAME);
     // WebhooksTest checks those of its operations.
     known.add(WebhooksGrpc.SERVICE_NAME);
+    // See the next test.
+    known.add(DynamoDbGrpc.SERVICE_NAME);
     SERVICES.values().forEach(service -> known.add(service.getName()));
     assertThat(
             Pattern.compile("name: \"(.*)\"")
@@ -160,6 +163,42 @@ class DoorsTest {
                 .map(name -> name.group(1)))
         .isNotEmpty()
         .isSubsetOf(known);
+  }
+
+  @Test
+  void everyTableOperationOnGrpcNeedsAPermission() {
+    // A request is validated before its permissions are checked.
+    Map<String, String> required =
+        Map.of(
+            "CreateTable",
+            "key_schema { attribute_name: 'k' key_type: 'HASH' }",
+            "UpdateTimeToLive",
+            "time_to_live_specification { enabled: true attribute_name: 'k' }",
+            "UpdateContinuousBackups",
+            "point_in_time_recovery_specification { point_in_time_recovery_enabled: true }",
+            "TagResource",
+            "tags { key: 'k' value: 'v' }",
+            "UntagResource",
+            "tag_keys: 'k'");
+    for (MethodDescriptor<?, ?> method :
+        OperationTable.of(DynamoDbGrpc.getServiceDescriptor())
+            .withoutDataEvents()
+            .grpc()
+            .getMethods()) {
+      String field = Needs.of(method).rights().getFirst().field();
+      String request =
+          field.isEmpty()
+              ? ""
+              : field
+                  + ": 'arn:aws:dynamodb:us-east-1:000000000000:table/leases' "
+                  + required.getOrDefault(method.getBareMethodName(), "");
+      assertThat(node.nobody.grpc(method, request).text())
+          .as(method.getFullMethodName())
+          .containsPattern("PERMISSION_DENIED|UNAUTHENTICATED");
+      assertThat(idle.grpc(method, request).text())
+          .as(method.getFullMethodName())
+          .contains("PERMISSION_DENIED");
+    }
   }
 
   @Test

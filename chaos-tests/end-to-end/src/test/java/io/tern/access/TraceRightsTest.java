@@ -30,9 +30,10 @@ class TraceRightsTest {
     open.call("sqs ReceiveMessage QueueUrl={queue} WaitTimeSeconds=20 VisibilityTimeout=900")
         .done();
 
+    // Other classes leave queues on this node that even the owner may not read.
     assertThat(node.awaitOutput(node.owner, trace, "waiting"))
         .contains("traced-secret", "in-flight", "by arn:aws:iam::")
-        .doesNotContain("warning");
+        .doesNotContain("incomplete");
     Visitor reader =
         node.user(ClosedNode.A, "tracer", open.get("queue-arn"), List.of("sqs:ReceiveMessage"));
     assertThat(node.awaitOutput(reader, trace, "copies found: 1"))
