@@ -1,5 +1,6 @@
 package io.tern.contract;
 
+import org.junit.jupiter.api.TestInfo;
 import static io.tern.contract.ContractNode.ALL;
 import static io.tern.contract.ContractNode.OWNER;
 import static io.tern.contract.ContractNode.WITHIN;
@@ -38,9 +39,9 @@ class BackgroundContractTest {
   private final List<Instance> connectors;
   private final List<Instance> withRecords;
 
-  BackgroundContractTest(@TempDir Path folder) {
+  BackgroundContractTest(@TempDir Path folder, TestInfo test) {
     this.folder = folder;
-    destination = new Destination(folder);
+    destination = new Destination(folder, test.getDisplayName().contains("PrivateCa"));
     node =
         new ContractNode(
             destination, Stream.concat(ClosedRun.FLAGS.stream(), Stream.of("-Xmx256m")).toList());

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An HTTPS server with a private CA that acts as a function, a Firehose endpoint and a remote
+ * A web server that acts as a function, a Firehose endpoint and a remote
  * queue. While it is down, it answers 503 to every delivery.
  */
 final class Destination implements AutoCloseable {
@@ -30,14 +30,20 @@ final class Destination implements AutoCloseable {
   private final Set<String> delivered = ConcurrentHashMap.newKeySet();
   private volatile boolean isDown;
 
+  /** With TLS and a private CA. */
   Destination(Path folder) {
+    this(folder, true);
+  }
+
+  /** TLS is too slow for a heavy load in the JVMs of tests, which have no optimizing compiler. */
+  Destination(Path folder, boolean hasTls) {
     tls = TlsFiles.make(folder.resolve("tls"), 90);
-    server = RecordingServer.start(tls.pair("tls").context());
+    server = hasTls ? RecordingServer.start(tls.pair("tls").context()) : RecordingServer.start();
     server.handle("/", this::answer);
   }
 
   String url() {
-    return "https://localhost:" + server.port();
+    return server.url();
   }
 
   String[] nodeFlags() {

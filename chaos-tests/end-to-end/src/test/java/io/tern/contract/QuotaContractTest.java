@@ -28,7 +28,7 @@ class QuotaContractTest {
   void theQuotaRefuses(Sample sample, @TempDir Path folder) {
     String[] quota = sample.value("quota").split(" ", 2);
     int limit = Integer.parseInt(quota[0]);
-    try (Destination destination = new Destination(folder);
+    try (Destination destination = new Destination(folder, /* hasTls= */ false);
         ContractNode node = new ContractNode(destination, List.of())) {
       destination.setDown(true);
       String base = node.prepare(sample, "base").name();
