@@ -1,6 +1,5 @@
 package io.tern.contract;
 
-import org.junit.jupiter.api.TestInfo;
 import static io.tern.contract.ContractNode.ALL;
 import static io.tern.contract.ContractNode.OWNER;
 import static io.tern.contract.ContractNode.WITHIN;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**

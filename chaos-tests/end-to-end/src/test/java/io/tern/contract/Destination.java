@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A web server that acts as a function, a Firehose endpoint and a remote
- * queue. While it is down, it answers 503 to every delivery.
+ * A web server that acts as a function, a Firehose endpoint and a remote queue. While it is down,
+ * it answers 503 to every delivery.
  */
 final class Destination implements AutoCloseable {
   /** Begins each record. Twelve bytes, so that its Base64 has a fixed beginning too. */
