@@ -113,6 +113,7 @@ public final class PeerClient implements AutoCloseable {
             address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
         .disableRetry()
+        .intercept(new IndependentCalls())
         .eventLoopGroup(loop)
         .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
         .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)

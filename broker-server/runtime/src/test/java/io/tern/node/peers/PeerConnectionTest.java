@@ -2,14 +2,21 @@ package io.tern.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftFailure;
 import io.tern.proto.peer.PeerAnswer;
+import io.tern.proto.peer.PeerCall;
+import io.tern.proto.peer.PeerGrpc;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
@@ -87,6 +94,43 @@ class PeerConnectionTest {
       } finally {
         peers.close();
       }
+    }
+  }
+
+  @Test
+  void theStreamOutlivesTheClientCallThatOpenedIt() throws Exception {
+    Server other =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(new AnswersEveryCall())
+            .build()
+            .start();
+    try (PeerClient peers = new PeerClient(WallClock.system());
+        Context.CancellableContext client = Context.ROOT.withCancellation()) {
+      peers.know("n2", "127.0.0.1:" + other.getPort());
+      client.cancel(null);
+      CompletableFuture<PeerAnswer> answer =
+          client.call(() -> peers.call("n2", new PartitionId(1), _ -> {}));
+      assertThat(answer.get(60, TimeUnit.SECONDS).getId()).isEqualTo(1);
+    } finally {
+      other.shutdownNow();
+    }
+  }
+
+  private static final class AnswersEveryCall extends PeerGrpc.PeerImplBase {
+    @Override
+    public StreamObserver<PeerCall> exchange(StreamObserver<PeerAnswer> answers) {
+      return new StreamObserver<>() {
+        @Override
+        public void onNext(PeerCall call) {
+          answers.onNext(PeerAnswer.newBuilder().setId(call.getId()).build());
+        }
+
+        @Override
+        public void onError(Throwable reason) {}
+
+        @Override
+        public void onCompleted() {}
+      };
     }
   }
 
