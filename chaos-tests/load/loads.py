@@ -9,6 +9,7 @@ import time
 from statistics import mean, median
 
 from processes import TARGET, cpu_seconds, end_with_parent, host_seconds, java, say
+from steady_stream import steady_stream
 
 # With its second compiler a generator's JVM would take a core from the server for longer than a run lasts.
 GENERATOR_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Xmx1g"]
@@ -17,7 +18,7 @@ JVM_LEAD_IN_SECONDS = 3  # a generator that has just started batches badly
 IDLE_LEAD_IN_SECONDS = 4  # Ratis has a timer for each append, which runs out three seconds after the load
 PREFILL_A_SECOND = 40_000  # messages loaded for each second of receive-delete; it may end early
 SLOWEST_RUN_SECONDS = 300  # beyond its duration: prefill, drain
-FIRST_PARTITION = 1  # where an empty cluster puts a queue
+COUNTS = ("entries", "wake_ups", "allocated_bytes")
 NO_FAILURES = {"errors": 0, "entry_failures": 0, "unanswered": 0, "ended_early": 0}
 
 
@@ -40,11 +41,14 @@ def run(row, server, queue, duration, lead_in):
     elif row.at and len(server.nodes) > 1:
         line = at_one_node(row, server, queue, duration, lead_in)
     else:
-        with generator(row, server, queue, duration, lead_in) as process:
+        with steady_stream(server, queue, row.stream_megabytes) as stream, generator(row, server, queue, duration, lead_in) as process:
             line = result(process, duration + lead_in)
+        line |= stream
     used = {name: value - before[name] for name, value in server.counters().items()}
     if used.get("entries"):
         line["commands_per_entry"] = used["commands"] / used["entries"]
+    if messages := line["msgs_per_s"] * (line["seconds"] + lead_in):
+        line["per_message"] = {name: used[name] / messages for name in COUNTS if name in used}
     return line | {"compiler_share": max(0, used["compiler"]) / used["cpu"]}
 
 
@@ -88,13 +92,14 @@ def result(process, seconds):
 
 def at_one_node(row, server, queue, duration, lead_in):
     """Only at the queue's leader, or at a follower. The logs show afterwards whether it was so."""
-    before = server.leaders().get(FIRST_PARTITION)
+    partition = server.create_queue(queue)
+    before = server.leaders().get(partition)
     if not before:
         raise LoadFailed("the queue's partition has no leader")
     url = server.urls[(before["node"] + (row.at == "follower")) % len(server.urls)]
     with generator(row, server, queue, duration, lead_in, "--url", url) as process:
         line = result(process, duration + lead_in)
-    after = server.leaders().get(FIRST_PARTITION)
+    after = server.leaders().get(partition)
     if not after or after["term"] != before["term"] or after["log"] - before["log"] < line["msgs"] // line["conns"]:
         raise LoadFailed("the leader changed, or the queue was in another partition")
     return line

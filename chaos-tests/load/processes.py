@@ -3,6 +3,7 @@
 import contextlib
 import ctypes
 import os
+import re
 import shutil
 import signal
 import socket
@@ -108,6 +109,14 @@ class Node:
                     nanos += int((thread / "schedstat").read_text().split()[0])
         return nanos / 1e9
 
+    def wake_ups(self) -> int:
+        """How often its present threads have gone to sleep, and so had to be woken."""
+        count = 0
+        for status in Path(f"/proc/{self.process.pid}/task").glob("*/status"):
+            with contextlib.suppress(OSError):
+                count += sum(map(int, re.findall(r"^voluntary_ctxt_switches:\s+(\d+)", status.read_text(), re.M)))
+        return count
+
     def resident_bytes(self):
         return int(Path(f"/proc/{self.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
 
@@ -160,7 +169,11 @@ class Server:
 
     def counters(self):
         """What is read before and after each run, by name."""
-        return {"cpu": self.cpu_seconds(), "compiler": sum(node.compiler_seconds() for node in self.nodes)}
+        return {
+            "cpu": self.cpu_seconds(),
+            "compiler": sum(node.compiler_seconds() for node in self.nodes),
+            "wake_ups": sum(node.wake_ups() for node in self.nodes),
+        }
 
     def check_alive(self):
         for node in self.nodes:

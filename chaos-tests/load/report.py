@@ -8,6 +8,7 @@ import subprocess
 import sys
 from statistics import median
 
+import cost_tables
 from rows import WARM_ROW
 from starts import COLD_SECONDS
 
@@ -351,6 +352,7 @@ SECTIONS = [
         f"report, and within single seconds. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms or more.",
         ORDINARY_HEADINGS, ordinary_table,
     ),
+    *cost_tables.SECTIONS,
 ]  # fmt: skip
 
 

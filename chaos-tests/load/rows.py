@@ -3,6 +3,8 @@
 import dataclasses
 
 WARM_ROW = "send-16"  # what the rows about starts are compared with
+ALONE_ROW = "pc-16-rate200"  # what the queue beside a stream is compared with
+EVERYDAY = "pc --conns 16 --consumers 8 --rate 200 --wait 1 --verify"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -18,6 +20,7 @@ class Row:
     at: str = ""  # "leader" or "follower": all connections go to one node
     needs_cluster: bool = False
     restarts: bool = False
+    stream_megabytes: int = 0  # a second, written to a stream meanwhile
     only_on: str = ""  # the name of a server
 
     def is_publish(self):
@@ -38,7 +41,7 @@ class Row:
             return False
         if self.is_idle():
             return True
-        if self.needs_cluster or (self.restarts and not self.perf_test):
+        if self.needs_cluster or self.stream_megabytes or (self.restarts and not self.perf_test):
             return server.kind == "tern" and not server.closing and (len(server.nodes) > 1 or not self.needs_cluster)
         if self.at and server.closing and len(server.nodes) > 1:
             return False  # it does not tell strangers who leads
@@ -91,9 +94,11 @@ ROWS = [
     row("cold", "send --conns 16 --timeline", restarts=True),
     row("send-16-rate1000", "send --conns 16 --rate 1000", by_default=False),
     row("pc-16-rate1000", "pc --conns 16 --consumers 8 --rate 1000 --wait 1 --verify", by_default=False),
+    row(ALONE_ROW, EVERYDAY, by_default=False),
+    row("beside-stream", EVERYDAY, by_default=False, stream_megabytes=20),
     row("in-flight-120k", "cycle --conns 16 --hold 119900", by_default=False),
     row(
-        "ordinary", "pc --conns 16 --consumers 8 --rate 200 --wait 1 --verify --timeline", by_default=False,
+        "ordinary", f"{EVERYDAY} --timeline", by_default=False,
         restarts=True, perf_test="--producers 1 --rate 200 --confirm 8 --consumers 8 --qos 10",
     ),  # fmt: skip
 ]

@@ -8,15 +8,27 @@ import subprocess
 import urllib.request
 from pathlib import Path
 
-from closing import Closing
+from closing import OWNER, Closing
 from processes import ROOT, Node, Server, ServerFailed, answers, java, require_free
+from stream_clients import signed
 
 JAR = "broker-server/node/target/tern.jar"
 HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node that leaves; by the controller
+PROBE_MESSAGES = 20
+COUNTERS = {
+    "commands": "tern_batcher_commands_total",
+    "entries": "tern_batcher_entries_total",
+    # The counter grows only at collections; what was allocated since the last one is in Eden.
+    "allocated_bytes": "jvm_gc_memory_allocated_bytes_total|jvm_memory_used_bytes.*Eden",
+}
+
+
+def samples(metrics: str, series: str) -> list[float]:
+    return [float(value) for value in re.findall(rf"^(?:{series}).* (\S+)$", metrics, re.M)]
 
 
 class Tern(Server):
-    """A server that can be asked about its partitions, unless it is closed."""
+    """A server that can be asked about its partitions."""
 
     def __init__(self, admin_urls, recording, **server):
         super().__init__(**server)
@@ -40,17 +52,26 @@ class Tern(Server):
             return json.load(reply)
 
     def pages(self, path):
+        headers = signed("tern", b"", {}, "GET", path, tuple(OWNER.values())) if self.closing else {}
         for url in self.admin_urls:
-            with urllib.request.urlopen(url + path, timeout=30) as reply:
+            with urllib.request.urlopen(urllib.request.Request(url + path, headers=headers), timeout=30) as reply:
                 yield reply.read().decode()
 
     def counters(self):
-        counters = super().counters()
-        if not self.closing:
-            metrics = "".join(self.pages("/metrics"))
-            for name in ("commands", "entries"):
-                counters[name] = sum(map(float, re.findall(rf"^tern_batcher_{name}_total.* (\S+)$", metrics, re.M)))
-        return counters
+        metrics = "".join(self.pages("/metrics"))
+        return super().counters() | {name: sum(samples(metrics, series)) for name, series in COUNTERS.items()}
+
+    def longest_pause_seconds(self) -> float:
+        """Of the garbage collector of any node, in about the last two minutes."""
+        return max(samples("".join(self.pages("/metrics")), "jvm_gc_pause_seconds_max"), default=0)
+
+    def create_queue(self, name: str) -> int:
+        """Returns its partition: the one whose log has grown most after some sends."""
+        queue = self.console("CreateQueue", QueueName=name)
+        before = {number: leader["log"] for number, leader in self.leaders().items()}
+        for _ in range(PROBE_MESSAGES):
+            self.console("SendMessage", QueueUrl=queue["QueueUrl"], MessageBody="probe")
+        return max((leader["log"] - before.get(number, 0), number) for number, leader in self.leaders().items())[1]
 
     def leaders(self):
         """By partition the replica that leads it, as /replicas shows it, with the index of its node."""
