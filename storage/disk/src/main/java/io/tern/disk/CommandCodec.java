@@ -1,8 +1,10 @@
 package io.tern.disk;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import io.tern.proto.log.LogEntry;
 import io.tern.proto.log.LoggedCommand;
@@ -32,13 +34,13 @@ public final class CommandCodec {
     return words.build().toByteArray();
   }
 
-  /** The same entry from commands that were encoded one by one, by their callers' threads. */
-  public static byte[] encode(EntryTime time, List<byte[]> encodedCommands) {
-    return encode(time, 0, encodedCommands);
-  }
-
-  /** The same with the index of the catalogue that its leader knew; 0 writes none. */
-  public static byte[] encode(EntryTime time, long catalogueIndex, List<byte[]> encodedCommands) {
+  /**
+   * The same entry from the {@link #message}s of its commands.
+   *
+   * @param catalogueIndex the index of the catalogue that its leader knew; 0 writes none
+   */
+  public static byte[] encode(
+      EntryTime time, long catalogueIndex, List<MessageLite> encodedCommands) {
     LogEntry head =
         LogEntry.newBuilder()
             .setQueueMillis(time.queueMillis())
@@ -46,15 +48,15 @@ public final class CommandCodec {
             .setCatalogueIndex(catalogueIndex)
             .build();
     int bytes = head.getSerializedSize();
-    for (byte[] command : encodedCommands) {
-      bytes += entryBytes(command.length);
+    for (MessageLite command : encodedCommands) {
+      bytes += entryBytes(command.getSerializedSize());
     }
     byte[] entry = new byte[bytes];
     CodedOutputStream out = CodedOutputStream.newInstance(entry);
     try {
       head.writeTo(out);
-      for (byte[] command : encodedCommands) {
-        out.writeByteArray(LogEntry.COMMANDS_FIELD_NUMBER, command);
+      for (MessageLite command : encodedCommands) {
+        out.writeMessage(LogEntry.COMMANDS_FIELD_NUMBER, command);
       }
       out.checkNoSpaceLeft();
     } catch (IOException e) {
@@ -72,7 +74,7 @@ public final class CommandCodec {
 
   /** Reads an entry; throws {@link UnreadableBytes}. */
   public static Entry decodeEntry(byte[] bytes) {
-    return decodeEntry(CodedInputStream.newInstance(bytes), bytes.length);
+    return decodeEntry(UnsafeByteOperations.unsafeWrap(bytes).newCodedInput(), bytes.length);
   }
 
   /** Reads an entry from what remains of the buffer, whose position does not move. */
@@ -113,17 +115,29 @@ public final class CommandCodec {
     }
   }
 
-  /** One command for a peer call, or as a part of an entry. */
+  /** One command as a part of an entry. Its content is copied only when the entry is encoded. */
+  public static MessageLite message(Command command) {
+    return CommandProtoCodec.words(command);
+  }
+
+  /** One command for a peer call. */
   public static byte[] encode(Command command) {
     return CommandProtoCodec.words(command).toByteArray();
   }
 
   /** Reads one command; throws {@link UnreadableBytes}. */
   public static Command decodeCommand(byte[] bytes) {
+    return decodeCommand(UnsafeByteOperations.unsafeWrap(bytes));
+  }
+
+  /** The same from a part of a peer call. */
+  public static Command decodeCommand(ByteString bytes) {
+    CodedInputStream in = bytes.newCodedInput();
+    in.enableAliasing(true);
     try {
-      return CommandProtoCodec.command(LoggedCommand.parseFrom(bytes));
-    } catch (InvalidProtocolBufferException e) {
-      throw new UnreadableBytes("A command of " + bytes.length + " bytes is damaged.", e);
+      return CommandProtoCodec.command(LoggedCommand.parseFrom(in));
+    } catch (IOException e) {
+      throw new UnreadableBytes("A command of " + bytes.size() + " bytes is damaged.", e);
     }
   }
 

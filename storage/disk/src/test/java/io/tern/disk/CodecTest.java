@@ -98,8 +98,8 @@ class CodecTest {
   void anEntryJoinedByHandIsTheSameAsTheGeneratedOne(Input in)
       throws InvalidProtocolBufferException {
     Entry entry = in.draw(entries());
-    List<byte[]> commands = entry.commands().stream().map(CommandCodec::encode).toList();
-    byte[] joined = CommandCodec.encode(entry.time(), commands);
+    var commands = entry.commands().stream().map(CommandCodec::message).toList();
+    byte[] joined = CommandCodec.encode(entry.time(), 0, commands);
 
     assertThat(joined).isEqualTo(CommandCodec.encode(entry));
     assertThat(LogEntry.parseFrom(joined).getCommandsCount()).isEqualTo(entry.commands().size());

@@ -55,10 +55,10 @@ final class Measurements {
     Entry deleteEntry = new Entry(time, deletes);
     byte[] bytes = CommandCodec.encode(entry);
     byte[] deleteBytes = CommandCodec.encode(deleteEntry);
-    List<byte[]> encoded = sends.stream().map(CommandCodec::encode).toList();
+    var encoded = sends.stream().map(CommandCodec::message).toList();
     micros("encode 64 sends", _ -> CommandCodec.encode(entry));
     micros("encode 64 sends one by one", _ -> sends.forEach(CommandCodec::encode));
-    micros("join 64 encoded sends", _ -> CommandCodec.encode(time, encoded));
+    micros("join 64 encoded sends", _ -> CommandCodec.encode(time, 0, encoded));
     micros("decode 64 sends", _ -> CommandCodec.decodeEntry(bytes));
     micros("encode 64 deletes", _ -> CommandCodec.encode(deleteEntry));
     micros("decode 64 deletes", _ -> CommandCodec.decodeEntry(deleteBytes));

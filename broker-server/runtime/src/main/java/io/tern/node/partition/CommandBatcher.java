@@ -1,7 +1,6 @@
 package io.tern.node.partition;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.tern.disk.CommandCodec;
 import io.tern.node.config.WallClock;
 import io.tern.node.peers.Burst;
 import io.tern.node.raft.EncodedEntry;
@@ -12,7 +11,6 @@ import io.tern.state.EntryTime;
 import io.tern.state.Reply;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -57,8 +55,7 @@ public final class CommandBatcher implements AutoCloseable {
   private final Witness witness;
   private final Consumer<Throwable> fatal;
 
-  /** Commands that wait for an entry of others, each until its time is over. */
-  private final ConcurrentLinkedQueue<WaitingCommands> patient = new ConcurrentLinkedQueue<>();
+  private final DeferredCommands deferred;
 
   /** Not yet shown to the witness; as few as are in flight, for each new entry has one shown. */
   private final ConcurrentLinkedQueue<Applied> unseen = new ConcurrentLinkedQueue<>();
@@ -101,12 +98,13 @@ public final class CommandBatcher implements AutoCloseable {
     this.riders = riders;
     this.witness = witness;
     this.fatal = fatal;
+    this.deferred = new DeferredCommands(this.clock.nanos());
     this.thread = Thread.ofPlatform().daemon().name(name).start(this::run);
   }
 
   /** Puts one command into the log. Ends with its reply or with a {@link RaftFailure}. */
   public CompletableFuture<Reply> submit(Command command) {
-    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
+    WaitingCommands.One one = new WaitingCommands.One(command);
     enqueue(one);
     return one.reply();
   }
@@ -119,14 +117,25 @@ public final class CommandBatcher implements AutoCloseable {
     if (millis == 0) {
       return submit(command);
     }
-    WaitingCommands.One one = new WaitingCommands.One(command, CommandCodec.encode(command));
-    patient.add(one);
-    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(() -> {
-          if (patient.remove(one)) {
-            enqueue(one);
-          }
-        });
+    WaitingCommands.One one = new WaitingCommands.One(command);
+    deferred.add(one, clock.nanos() + TimeUnit.MILLISECONDS.toNanos(millis));
+    wake();
+    return replyUnlessClosed(one);
+  }
+
+  /** The same for a client's command that is not urgent. It waits only under steady traffic. */
+  public CompletableFuture<Reply> submitWithNext(Command command) {
+    WaitingCommands.One one = new WaitingCommands.One(command);
+    if (!deferred.offer(one, clock.nanos())) {
+      enqueue(one);
+    }
+    return replyUnlessClosed(one);
+  }
+
+  private CompletableFuture<Reply> replyUnlessClosed(WaitingCommands.One one) {
+    if (closed) {
+      refuseWaiting();
+    }
     return one.reply();
   }
 
@@ -136,19 +145,11 @@ public final class CommandBatcher implements AutoCloseable {
    * @throws IllegalArgumentException when they are more than an entry holds
    */
   public CompletableFuture<List<Reply>> submitAll(List<Command> commands) {
-    List<byte[]> encoded = new ArrayList<>(commands.size());
-    for (Command command : commands) {
-      encoded.add(CommandCodec.encode(command));
-    }
-    return submitAll(List.copyOf(commands), encoded);
-  }
 
-  /** The same for commands whose bytes are at hand; both lists are the batcher's from now on. */
-  CompletableFuture<List<Reply>> submitAll(List<Command> commands, List<byte[]> encoded) {
     if (commands.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    WaitingCommands.Several several = new WaitingCommands.Several(commands, encoded);
+    WaitingCommands.Several several = new WaitingCommands.Several(commands);
     enqueue(several);
     return several.replies();
   }
@@ -228,6 +229,7 @@ public final class CommandBatcher implements AutoCloseable {
   private void run() {
     try {
       while (!closed) {
+        deferred.takeIfDue(clock.nanos()).forEach(this::enqueue);
         if (mayPropose()) {
           propose();
           showNext();
@@ -247,12 +249,15 @@ public final class CommandBatcher implements AutoCloseable {
     fatal.accept(failure);
   }
 
-  /** Until there is work; while callers are expected, until their time is over at most. */
+  /** Until there is work, expected callers are late, or deferred commands are due. */
   private void sleep() {
     asleep = true;
-    long nanos = expected.waitNanos(1, clock.nanos());
+    long nowNanos = clock.nanos();
+    long forCallers = expected.waitNanos(1, nowNanos);
+    long nanos =
+        Math.min(deferred.sleepNanos(nowNanos), forCallers > 0 ? forCallers : Long.MAX_VALUE);
     if (!mayPropose() && unseen.isEmpty() && !isNewlyQuiet() && !closed) {
-      if (nanos > 0) {
+      if (nanos < Long.MAX_VALUE) {
         LockSupport.parkNanos(this, nanos);
       } else {
         LockSupport.park(this);
@@ -313,11 +318,7 @@ public final class CommandBatcher implements AutoCloseable {
     int callers = entry.callers().size();
     long beganNanos = clock.nanos();
     expected.entryFormed(callers, beganNanos);
-    for (WaitingCommands rider : patient) {
-      if (entry.fits(rider) && patient.remove(rider)) {
-        entry.take(rider);
-      }
-    }
+    deferred.join(entry, beganNanos);
     riders.accept(entry);
     inFlight.incrementAndGet();
     var _ =
@@ -383,6 +384,7 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private void refuseWaiting() {
+    deferred.takeAll().forEach(left -> left.failed(RaftFailure.notLeader(null)));
     for (WaitingCommands left = waiting.poll(); left != null; left = waiting.poll()) {
       forget(left);
       left.failed(RaftFailure.notLeader(null));

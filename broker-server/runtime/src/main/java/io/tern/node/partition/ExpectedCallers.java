@@ -16,20 +16,10 @@ final class ExpectedCallers {
   /** A wait lasts as long as so many entries at most: the quicker they are, the less it saves. */
   private static final int ENTRIES_A_WAIT = 3;
 
-  /** A wait in vain adds so much doubt, and one that was of use takes 1 away. */
-  private static final int DOUBT_OF_A_MISS = 2;
-
-  /** At so much doubt nobody is expected for some entries, twice as many each time. */
-  private static final int MOST_DOUBT = 8;
-
-  private static final int FIRST_PAUSE_ENTRIES = 8;
-  private static final int LONGEST_PAUSE_ENTRIES = 256;
+  private final WaitHistory history = new WaitHistory();
 
   private volatile int expected;
   private volatile long untilNanos;
-  private int doubt;
-  private int pauseEntries = FIRST_PAUSE_ENTRIES;
-  private int entriesWithoutWait;
 
   /**
    * An entry has ended, and no other is on its way.
@@ -38,9 +28,7 @@ final class ExpectedCallers {
    * @param waiting callers that came meanwhile
    */
   synchronized void entryEnded(int answered, int waiting, long tookNanos, long nowNanos) {
-    if (entriesWithoutWait > 0) {
-      entriesWithoutWait--;
-    } else {
+    if (history.mayWait()) {
       untilNanos = nowNanos + Math.min(LONGEST_WAIT_NANOS, ENTRIES_A_WAIT * tookNanos);
       expected = waiting + answered - answered / 10;
     }
@@ -64,14 +52,9 @@ final class ExpectedCallers {
   /** The next entry goes, with so many callers. */
   synchronized void entryFormed(int callers, long nowNanos) {
     if (callers < expected && nowNanos - untilNanos >= 0) {
-      doubt = Math.min(MOST_DOUBT, doubt + DOUBT_OF_A_MISS);
-      if (doubt == MOST_DOUBT) {
-        entriesWithoutWait = pauseEntries;
-        pauseEntries = Math.min(LONGEST_PAUSE_ENTRIES, 2 * pauseEntries);
-      }
+      history.missed();
     } else if (expected > 1) {
-      doubt = Math.max(0, doubt - 1);
-      pauseEntries = doubt == 0 ? FIRST_PAUSE_ENTRIES : pauseEntries;
+      history.paidOff();
     }
     expected = 0;
   }

@@ -1,6 +1,5 @@
 package io.tern.node.partition;
 
-import io.tern.disk.CommandCodec;
 import io.tern.disk.MessageReader;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
@@ -9,7 +8,6 @@ import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -151,16 +149,6 @@ public final class LeaderTerm implements TimedWork {
   public CompletableFuture<List<Reply>> execute(List<Command> commands) {
     CompletableFuture<List<Reply>> diverted = divert(commands);
     return diverted == null ? batcher.submitAll(commands) : diverted;
-  }
-
-  /** The same for commands of another node: the bytes that it sent are those of the log. */
-  CompletableFuture<List<Reply>> executeEncoded(List<byte[]> encoded) {
-    List<Command> commands = new ArrayList<>(encoded.size());
-    for (byte[] bytes : encoded) {
-      commands.add(CommandCodec.decodeCommand(bytes));
-    }
-    CompletableFuture<List<Reply>> diverted = divert(commands);
-    return diverted == null ? batcher.submitAll(commands, encoded) : diverted;
   }
 
   /**

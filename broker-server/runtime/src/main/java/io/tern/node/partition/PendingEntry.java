@@ -1,5 +1,6 @@
 package io.tern.node.partition;
 
+import com.google.protobuf.MessageLite;
 import io.tern.disk.CommandCodec;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.RaftFailure;
@@ -27,7 +28,7 @@ public final class PendingEntry {
 
   private final List<WaitingCommands> callers = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
-  private final List<byte[]> encoded = new ArrayList<>();
+  private final List<MessageLite> encoded = new ArrayList<>();
   private int bytes = HEAD_BYTES;
   private long catalogueIndex;
 
@@ -47,8 +48,7 @@ public final class PendingEntry {
 
   /** Adds riders; each has its reply. Fails when there is no {@link #room} for them. */
   public CompletableFuture<List<Reply>> add(List<Command> riders) {
-    WaitingCommands.Several several =
-        new WaitingCommands.Several(riders, riders.stream().map(CommandCodec::encode).toList());
+    WaitingCommands.Several several = new WaitingCommands.Several(riders);
     if (fits(several)) {
       take(several);
     } else {

@@ -88,7 +88,7 @@ public final class ServedStream implements StreamObserver<PeerCall> {
     } else if (call.hasExecute()) {
       answer(
           call.getId(),
-          term.executeEncoded(PeerCodec.commands(call.getExecute())),
+          term.execute(PeerCodec.commands(call.getExecute())),
           (answer, replies) -> answer.setExecuted(PeerCodec.executed(replies)));
     } else {
       fail(call.getId(), RaftFailure.unavailable("This node does not support the call"));

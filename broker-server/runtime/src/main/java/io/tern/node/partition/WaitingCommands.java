@@ -1,8 +1,10 @@
 package io.tern.node.partition;
 
+import com.google.protobuf.MessageLite;
 import io.tern.disk.CommandCodec;
 import io.tern.state.Command;
 import io.tern.state.Reply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,7 +16,7 @@ sealed interface WaitingCommands {
   /** What they add to an entry. */
   int entryBytes();
 
-  void addTo(List<Command> commands, List<byte[]> encoded);
+  void addTo(List<Command> commands, List<MessageLite> encoded);
 
   /** The replies of the whole entry; those of this caller begin at {@code from}. */
   void answered(List<Reply> replies, int from);
@@ -24,12 +26,12 @@ sealed interface WaitingCommands {
   /** A single command, by far the most frequent. */
   final class One implements WaitingCommands {
     private final Command command;
-    private final byte[] encoded;
+    private final MessageLite encoded;
     private final CompletableFuture<Reply> reply = new CompletableFuture<>();
 
-    One(Command command, byte[] encoded) {
+    One(Command command) {
       this.command = command;
-      this.encoded = encoded;
+      this.encoded = CommandCodec.message(command);
     }
 
     CompletableFuture<Reply> reply() {
@@ -43,11 +45,11 @@ sealed interface WaitingCommands {
 
     @Override
     public int entryBytes() {
-      return CommandCodec.entryBytes(encoded.length);
+      return CommandCodec.entryBytes(encoded.getSerializedSize());
     }
 
     @Override
-    public void addTo(List<Command> commands, List<byte[]> all) {
+    public void addTo(List<Command> commands, List<MessageLite> all) {
       commands.add(command);
       all.add(encoded);
     }
@@ -66,16 +68,18 @@ sealed interface WaitingCommands {
   /** The commands of a batch request. */
   final class Several implements WaitingCommands {
     private final List<Command> commands;
-    private final List<byte[]> encoded;
+    private final List<MessageLite> encoded;
     private final int entryBytes;
     private final CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
 
-    Several(List<Command> commands, List<byte[]> encoded) {
-      this.commands = commands;
-      this.encoded = encoded;
+    Several(List<Command> commands) {
+      this.commands = List.copyOf(commands);
+      this.encoded = new ArrayList<>(commands.size());
       int bytes = 0;
-      for (byte[] each : encoded) {
-        bytes += CommandCodec.entryBytes(each.length);
+      for (Command command : commands) {
+        MessageLite message = CommandCodec.message(command);
+        encoded.add(message);
+        bytes += CommandCodec.entryBytes(message.getSerializedSize());
       }
       this.entryBytes = bytes;
     }
@@ -95,7 +99,7 @@ sealed interface WaitingCommands {
     }
 
     @Override
-    public void addTo(List<Command> all, List<byte[]> allEncoded) {
+    public void addTo(List<Command> all, List<MessageLite> allEncoded) {
       all.addAll(commands);
       allEncoded.addAll(encoded);
     }

@@ -26,10 +26,10 @@ public final class PeerCodec {
     return call.build();
   }
 
-  public static List<byte[]> commands(ExecuteCall call) {
-    List<byte[]> commands = new ArrayList<>(call.getCommandsCount());
+  public static List<Command> commands(ExecuteCall call) {
+    List<Command> commands = new ArrayList<>(call.getCommandsCount());
     for (ByteString bytes : call.getCommandsList()) {
-      commands.add(bytes.toByteArray());
+      commands.add(CommandCodec.decodeCommand(bytes));
     }
     return commands;
   }

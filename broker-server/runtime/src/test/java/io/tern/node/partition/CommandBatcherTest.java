@@ -14,6 +14,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,6 +167,48 @@ class CommandBatcherTest {
     expectBack(16);
     callWithTen(7);
     assertThat(log.take().entry().entry().commands()).hasSize(70);
+  }
+
+  @Test
+  void a_deferrable_command_goes_at_once_without_steady_traffic() throws Exception {
+    var _ = batcher.submitWithNext(send(1));
+    assertThat(log.take().entry().entry().commands()).containsExactly(send(1));
+  }
+
+  @Test
+  void under_steady_traffic_it_shares_the_next_entry_and_is_answered_after_it() throws Exception {
+    CompletableFuture<Reply> deferred = deferUnderSteadyTraffic();
+    var _ = batcher.submit(send(2));
+    Log.Submitted shared = log.take();
+    assertThat(shared.entry().entry().commands()).containsExactly(send(2), send(1));
+    assertThat(deferred).isNotDone();
+    log.apply(shared);
+    assertThat(deferred.get()).isEqualTo(new Reply.MessageAccepted(4));
+  }
+
+  @Test
+  void when_the_traffic_stops_it_gets_an_entry_of_its_own() throws Exception {
+    var _ = deferUnderSteadyTraffic();
+    clock.nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(ClusterLimits.STEADY_ENTRY_MILLIS));
+    assertThat(log.take().entry().entry().commands()).containsExactly(send(1));
+  }
+
+  @Test
+  void when_the_term_ends_it_may_be_sent_to_the_next_leader() throws Exception {
+    CompletableFuture<Reply> deferred = deferUnderSteadyTraffic();
+    batcher.close();
+    assertThat(deferred.exceptionNow())
+        .isInstanceOfSatisfying(
+            RaftFailure.class,
+            failure -> assertThat(failure.kind()).isEqualTo(RaftFailure.Kind.NOT_LEADER));
+  }
+
+  private CompletableFuture<Reply> deferUnderSteadyTraffic() throws InterruptedException {
+    for (int i = 0; i < 2; i++) {
+      var _ = batcher.submit(send(10));
+      log.applyWhenAwaited(log.take());
+    }
+    return batcher.submitWithNext(send(1));
   }
 
   @Test

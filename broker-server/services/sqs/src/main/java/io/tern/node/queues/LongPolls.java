@@ -382,7 +382,7 @@ final class LongPolls {
   }
 
   /** Polls that would like to have what there is. */
-  private synchronized int receivers(QueueId queue) {
+  synchronized int receivers(QueueId queue) {
     WaitingPolls polls = waiting.get(queue);
     return polls == null ? 1 : Math.max(1, polls.submitted + polls.parked.size());
   }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of one partition during a term: their gauges, the long polls, the newest messages in
@@ -223,6 +224,18 @@ public final class QueueLeaderTask implements LeaderTask {
   @Override
   public boolean fits(Command command, MemoryPressure pressure) {
     return pressure.takes(command, gauges::find);
+  }
+
+  /** A delete is not urgent if it holds nothing back, and other consumers are idle. */
+  @Override
+  public @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
+    if (commands.size() == 1
+        && commands.getFirst() instanceof Command.DeleteMessage delete
+        && gauges.find(delete.queue()).filter(gauge -> gauge.visible() == 0).isPresent()
+        && polls.receivers(delete.queue()) > 1) {
+      return batcher.submitWithNext(delete).thenApply(List::of);
+    }
+    return null;
   }
 
   /** A parked receive stands in the entry that brings its message, which saves it a round. */
