@@ -80,8 +80,12 @@ public final class PartitionRouter implements CommandSender {
    * soon count as unknown: a paused node would keep callers until their full time is over.
    */
   public void leaderChanged(PartitionId partition, String leader) {
-    Runnable endCalls = peers.callsToOthers(partition, leader);
-    var _ = timer.schedule(endCalls, Limits.FORMER_LEADER_MILLIS, TimeUnit.MILLISECONDS);
+    peers.endCallsToOthers(
+        partition,
+        leader,
+        (end, millis) -> {
+          var _ = timer.schedule(end, millis, TimeUnit.MILLISECONDS);
+        });
   }
 
   /** The term of a partition that this node leads. */

@@ -27,7 +27,6 @@ import io.tern.proto.peer.ReplicasRequest;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,14 +205,23 @@ public final class PeerClient implements AutoCloseable {
     connections.values().forEach(PeerConnection::endOverdue);
   }
 
-  /** What ends the calls about a partition that are pending now, except those to that node. */
-  public Runnable callsToOthers(PartitionId partition, String node) {
-    List<Runnable> endings =
-        connections.entrySet().stream()
-            .filter(connection -> !connection.getKey().equals(node))
-            .map(connection -> connection.getValue().callsOf(partition))
-            .toList();
-    return () -> endings.forEach(Runnable::run);
+  /**
+   * Schedules the end of the calls about a partition that are pending now, except those to its new
+   * leader. The time for which a node has been silent already counts towards the wait.
+   *
+   * @param timer runs a task after so many milliseconds
+   */
+  public void endCallsToOthers(
+      PartitionId partition, String leader, ObjLongConsumer<Runnable> timer) {
+    connections.forEach((node, connection) -> {
+      if (!node.equals(leader)) {
+        timer.accept(
+            connection.callsOf(partition),
+            Math.max(
+                ClusterLimits.SILENT_LEADER_MILLIS,
+                Limits.FORMER_LEADER_MILLIS - connection.silentMillis()));
+      }
+    });
   }
 
   @Override

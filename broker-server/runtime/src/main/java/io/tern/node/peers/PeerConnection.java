@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Answers come on its event loop. Calls that get none end at their deadline.
  */
 final class PeerConnection {
+  private static final long ANSWERING = Long.MIN_VALUE;
+
   private record Pending(
       PartitionId partition,
       CompletableFuture<PeerAnswer> answer,
@@ -42,6 +44,9 @@ final class PeerConnection {
   private final AtomicLong lastId = new AtomicLong();
   private final ConcurrentHashMap<Long, Pending> pending = new ConcurrentHashMap<>();
   private @Nullable Exchange exchange;
+
+  /** When the first call that should be answered at once was sent after the last answer. */
+  private volatile long silentSinceNanos = ANSWERING;
 
   PeerConnection(String address, ManagedChannel channel, Executor loop, WallClock clock) {
     this.loop = loop;
@@ -62,7 +67,16 @@ final class PeerConnection {
   /** Sends a call; cancelling the future tells the other side. */
   CompletableFuture<PeerAnswer> call(
       PartitionId partition, long patienceMillis, Consumer<PeerCall.Builder> fill) {
+    if (silentSinceNanos == ANSWERING) {
+      silentSinceNanos = clock.monotonicNanos();
+    }
     return receive(partition, patienceMillis, fill, new CompletableFuture<>());
+  }
+
+  /** For how long the node has owed an answer and given none at all. */
+  long silentMillis() {
+    long since = silentSinceNanos;
+    return since == ANSWERING ? 0 : TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - since);
   }
 
   /** The same for a call that waits over there, until {@code enough} is done at the latest. */
@@ -179,6 +193,7 @@ final class PeerConnection {
 
     @Override
     public void onNext(PeerAnswer message) {
+      silentSinceNanos = ANSWERING;
       if (message.getBundleCount() == 0) {
         answered(message);
       } else {
@@ -215,6 +230,7 @@ final class PeerConnection {
     /** A call that never left may be tried elsewhere; of the others nobody knows. */
     private void broken() {
       forget(this);
+      silentSinceNanos = ANSWERING;
       List<Pending> lost =
           pending.values().stream().filter(call -> call.exchange() == this).toList();
       lost.forEach(call ->

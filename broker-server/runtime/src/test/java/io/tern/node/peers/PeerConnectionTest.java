@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -82,9 +83,10 @@ class PeerConnectionTest {
         CompletableFuture<?> former = peers.call("n2", new PartitionId(1), _ -> {});
         CompletableFuture<?> elsewhere = peers.call("n2", new PartitionId(2), _ -> {});
         CompletableFuture<?> present = peers.call("n3", new PartitionId(1), _ -> {});
-        Runnable endCalls = peers.callsToOthers(new PartitionId(1), "n3");
+        List<Runnable> endings = new ArrayList<>();
+        peers.endCallsToOthers(new PartitionId(1), "n3", (end, _) -> endings.add(end));
         CompletableFuture<?> later = peers.call("n2", new PartitionId(1), _ -> {});
-        endCalls.run();
+        endings.forEach(Runnable::run);
         assertThat(former.handle((told, failure) -> failure).get(10, TimeUnit.SECONDS))
             .extracting(RaftFailure::causeOf)
             .isInstanceOfSatisfying(
