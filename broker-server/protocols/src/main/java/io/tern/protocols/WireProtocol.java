@@ -22,6 +22,11 @@ public interface WireProtocol {
     return Limits.REQUEST_BYTES;
   }
 
+  /** Whether the operation writes bulk data. It must answer with one message, not with events. */
+  default boolean writesBulk(WireRequest request) {
+    return false;
+  }
+
   /** Whether an answer can be much larger than its request, so that memory is reserved for it. */
   default boolean hasLargeAnswers() {
     return false;

@@ -137,6 +137,10 @@ final class SegmentFolder {
     }
   }
 
+  synchronized int unsyncedCount() {
+    return unsynced.size();
+  }
+
   /** The files and folders that changed since the last call. */
   synchronized List<Path> takeUnsynced() {
     List<Path> taken = List.copyOf(unsynced);

@@ -53,6 +53,15 @@ public record SegmentFrame(
    * @throws UnreadableBytes if the frame is damaged or incomplete
    */
   public static SegmentFrame read(ByteBuffer bytes) {
+    SegmentFrame frame = reread(bytes);
+    if (crcOf(frame.content) != frame.crc) {
+      throw new UnreadableBytes("The content of a frame has a wrong checksum.");
+    }
+    return frame;
+  }
+
+  /** The same for a frame whose content was verified when it was read from its file. */
+  public static SegmentFrame reread(ByteBuffer bytes) {
     if (bytesAt(bytes) > bytes.remaining()) {
       throw new UnreadableBytes("The content of a frame is incomplete.");
     }
@@ -64,9 +73,7 @@ public record SegmentFrame(
     int crc = bytes.getInt();
     bytes.position(bytes.position() + Integer.BYTES);
     ByteBuffer content = bytes.slice(bytes.position(), length);
-    if (crcOf(content) != crc) {
-      throw new UnreadableBytes("The content of a frame has a wrong checksum.");
-    }
+
     bytes.position(bytes.position() + length);
     return new SegmentFrame(firstNumber, records, millis, flags == ENCRYPTED, crc, content);
   }

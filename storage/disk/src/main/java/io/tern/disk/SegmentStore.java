@@ -238,10 +238,19 @@ public final class SegmentStore {
     return appendedBytes.get() - atCheckpoint;
   }
 
-  /** Syncs if more than that was appended since the last time. Throws {@link StorageFailure}. */
-  public void syncIfMoreThan(long unsyncedBytes) {
-    if (appendedBytes.get() - appendedAtSync > unsyncedBytes) {
-      sync();
+  /**
+   * Syncs in the background once enough was appended. A few files are synced often and one by one,
+   * so that the fsync of a log never waits behind much data. Throws {@link StorageFailure}.
+   *
+   * @param mostBytes with more than this unsynced, it syncs however many files there are
+   */
+  public void syncIfMoreThan(long mostBytes) {
+    int files = folder.unsyncedCount();
+    if (appendedBytes.get() - appendedAtSync
+        > Math.min(mostBytes, files * SegmentLimits.UNSYNCED_FILE_BYTES)) {
+      sync(
+          Math.clamp(
+              files / SegmentLimits.FILES_PER_BACKGROUND_SYNC, 1, SegmentLimits.PARALLEL_SYNCS));
     }
   }
 
@@ -253,11 +262,15 @@ public final class SegmentStore {
 
   /** Makes all that was appended so far durable. */
   void sync() {
+    sync(SegmentLimits.PARALLEL_SYNCS);
+  }
+
+  private void sync(int atOnce) {
     synchronized (syncing) {
       appendedAtSync = appendedBytes.get();
       List<Path> changed = folder.takeUnsynced();
       if (syncFailure == null && !changed.isEmpty()) {
-        try (ExecutorService threads = Executors.newFixedThreadPool(SegmentLimits.PARALLEL_SYNCS)) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(atOnce)) {
           CompletableFuture.allOf(
                   changed.stream()
                       .map(entry -> CompletableFuture.runAsync(() -> sync(entry), threads))

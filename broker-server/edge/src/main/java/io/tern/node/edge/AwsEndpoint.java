@@ -40,6 +40,7 @@ public final class AwsEndpoint {
   private final Vertx vertx;
   private final TernConfig config;
   private final RequestHandler handler;
+  private final WireCodec codec;
   private final Authenticator authenticator;
   private final EventStreams events;
   private final LargeAnswers largeAnswers;
@@ -70,6 +71,7 @@ public final class AwsEndpoint {
       WallClock clock) {
     this.vertx = vertx;
     this.config = config;
+    this.codec = codec;
     this.authenticator = authenticator;
     this.events = new EventStreams(clock);
     this.largeAnswers = new LargeAnswers(codec, clock);
@@ -164,6 +166,7 @@ public final class AwsEndpoint {
   /** One event loop: its server and the exchanges under way on it. */
   private final class Loop extends VerticleBase {
     private final Map<Exchange, Long> underWay = new LinkedHashMap<>();
+    private final BulkRequests requests = BulkRequests.of(handler, codec);
 
     @Override
     public Future<?> start() {
@@ -210,7 +213,7 @@ public final class AwsEndpoint {
           return route;
         }
       }
-      return handler;
+      return requests;
     }
 
     private void begin(HttpServerRequest request, Exchange.Handler answering, Executor executor) {

@@ -90,7 +90,7 @@ final class HostedReplicas {
         heal(each.getKey(), damaged.reason());
       }
     }
-    RaftServer built = host.build(partitions.size(), group -> require(RatisNames.partition(group)));
+    RaftServer built = host.build(group -> require(RatisNames.partition(group)));
     server = built;
     built.start();
     Map<PartitionId, List<RaftPeer>> groups = new TreeMap<>();

@@ -41,14 +41,11 @@ public record RaftSettings(
   /** Closed segments whose entries stay in memory; the open one always does. */
   static final int CACHED_SEGMENTS = 1;
 
-  /** Replicas that a node has room for at least, however few it begins with. */
-  private static final int LEAST_REPLICAS = 8;
-
   /** Of all partitions, however small the heap is: so many replicas a node may have. */
   private static final long MOST_LOG_BYTES = 256 * MEBIBYTE;
 
-  private static final long LARGEST_SEGMENT_BYTES = 16 * MEBIBYTE;
-  private static final long SMALLEST_SEGMENT_BYTES = 4 * MEBIBYTE;
+  /** Small, because Ratis keeps whole segments in the heap, where each collection copies them. */
+  static final long SEGMENT_BYTES = 4 * MEBIBYTE;
 
   /**
    * Ratis refuses a larger entry and deposes the leader. An entry of ours is at most {@link
@@ -152,20 +149,10 @@ public record RaftSettings(
     check(
         Limits.ENTRY_BYTES + ENTRY_OVERHEAD_BYTES <= APPEND_BYTES,
         "Limits.ENTRY_BYTES, which Ratis must be able to append");
-    long least = partitionBytes(SMALLEST_SEGMENT_BYTES) * partitions;
+    long least = (2L * APPEND_BYTES + (CACHED_SEGMENTS + 1) * SEGMENT_BYTES) * partitions;
     check(
         least <= Math.max(logMemoryBytes, MOST_LOG_BYTES),
         "memory for the log: " + partitions + " partitions need " + least + " bytes");
-  }
-
-  /** The budget divided: the open segment, the cached ones, the write and the append buffers. */
-  long segmentBytes(int partitions) {
-    long share = logMemoryBytes / Math.max(partitions, LEAST_REPLICAS) - partitionBytes(0);
-    return Math.clamp(share / (CACHED_SEGMENTS + 1), SMALLEST_SEGMENT_BYTES, LARGEST_SEGMENT_BYTES);
-  }
-
-  private static long partitionBytes(long segmentBytes) {
-    return 2L * APPEND_BYTES + (CACHED_SEGMENTS + 1) * segmentBytes;
   }
 
   Path raftFolder() {

@@ -56,9 +56,9 @@ final class RatisHost {
    * Ratis would open the groups it finds on disk without their peers. It is shown an empty place
    * while it is built, and given each group with its peers afterwards.
    */
-  RaftServer build(int partitions, StateMachine.Registry replicas) throws IOException {
+  RaftServer build(StateMachine.Registry replicas) throws IOException {
     Files.createDirectories(settings.raftFolder());
-    RaftProperties properties = RatisProperties.of(settings, self, partitions);
+    RaftProperties properties = RatisProperties.of(settings, self);
     RatisProperties.storageFolder(properties, settings.data().resolve("raft-none"));
     timeouts.applyToFirstElections(properties);
     // Ratis has one setting for two things. The server reads it now, as the pause of the process

@@ -30,7 +30,7 @@ final class RatisProperties {
 
   private RatisProperties() {}
 
-  static RaftProperties of(RaftSettings settings, Peer self, int partitions) {
+  static RaftProperties of(RaftSettings settings, Peer self) {
     RaftProperties p = new RaftProperties();
     storageFolder(p, settings.raftFolder());
     RaftConfigKeys.Rpc.setType(p, new PeerAppender.Type());
@@ -44,7 +44,7 @@ final class RatisProperties {
     GrpcConfigKeys.Server.setWorkerGroupSize(p, loops);
     GrpcConfigKeys.Client.setWorkerGroupSize(p, loops);
     elections(p, settings);
-    log(p, settings.segmentBytes(partitions));
+    log(p);
     purge(p);
     reads(p);
     writes(p);
@@ -79,16 +79,17 @@ final class RatisProperties {
     RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(365, TimeUnit.DAYS));
   }
 
-  private static void log(RaftProperties p, long segmentBytes) {
+  private static void log(RaftProperties p) {
     Log.setUseMemory(p, false);
     Log.setCorruptionPolicy(p, Log.CorruptionPolicy.EXCEPTION);
     Log.setUnsafeFlushEnabled(p, false);
     Log.setAsyncFlushEnabled(p, false);
     Log.setLogMetadataEnabled(p, false);
     Log.setAppendEntriesComposeEnabled(p, false);
-    Log.setSegmentSizeMax(p, bytes(segmentBytes));
+    Log.setSegmentSizeMax(p, bytes(RaftSettings.SEGMENT_BYTES));
     Log.setSegmentCacheNumMax(p, RaftSettings.CACHED_SEGMENTS);
-    Log.setSegmentCacheSizeMax(p, bytes(segmentBytes * (RaftSettings.CACHED_SEGMENTS + 1)));
+    Log.setSegmentCacheSizeMax(
+        p, bytes(RaftSettings.SEGMENT_BYTES * (RaftSettings.CACHED_SEGMENTS + 1)));
     Log.setPreallocatedSize(p, bytes(LogPreallocation.USUAL_BYTES));
     Log.setForceSyncNum(p, WAITING_ENTRIES);
     Log.setQueueElementLimit(p, 16 * WAITING_ENTRIES);

@@ -65,7 +65,7 @@ class InstallationTest {
             TlsConfig.NONE);
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", self.raftPort()).usePlaintext().build();
-    try (RaftServer server = host.build(1, _ -> new SlowToOpen());
+    try (RaftServer server = host.build(_ -> new SlowToOpen());
         AutoCloseable _ = () -> mayOpen.complete(null)) {
       server.start();
       CompletableFuture<Void> added = CompletableFuture.runAsync(() -> add(host, server));

@@ -118,7 +118,7 @@ class RatisBehaviourTest {
     if (restored != null) {
       machine.notifyTermIndexUpdated(restored.getTerm(), restored.getIndex());
     }
-    RaftProperties properties = RatisProperties.of(RaftSettings.single(folder), self, 1);
+    RaftProperties properties = RatisProperties.of(RaftSettings.single(folder), self);
     RaftServerConfigKeys.setStorageDir(properties, List.of(new File(folder.toString())));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(4_096));
     GrpcConfigKeys.Server.setPort(properties, self.raftPort());

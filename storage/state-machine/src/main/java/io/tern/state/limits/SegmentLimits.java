@@ -28,6 +28,12 @@ public final class SegmentLimits {
   /** A store's segments are synced in the background once this much was appended. */
   public static final long UNSYNCED_BYTES = 16L << 20;
 
+  /** Or once this much was appended to each changed file, on average. */
+  public static final long UNSYNCED_FILE_BYTES = 512 * 1_024;
+
+  /** A sync in the background has one thread for this many files. */
+  public static final int FILES_PER_BACKGROUND_SYNC = 16;
+
   /** Bytes for segments count towards the next checkpoint divided by this. */
   public static final int CHECKPOINT_WEIGHT_DIVISOR = 8;
 

@@ -73,6 +73,11 @@ public final class KinesisProtocol implements StreamingProtocol {
   }
 
   @Override
+  public boolean writesBulk(WireRequest request) {
+    return request.header("x-amz-target").startsWith("PutRecord", targetStart.length());
+  }
+
+  @Override
   public boolean hasLargeAnswers() {
     return true;
   }

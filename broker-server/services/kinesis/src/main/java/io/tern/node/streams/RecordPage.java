@@ -34,7 +34,7 @@ public record RecordPage(
       while (buffer.hasRemaining()) {
         int start = buffer.position();
         next.setSegment(frames.getSegment()).setOffset(frames.getOffset() + start);
-        SegmentFrame frame = SegmentFrame.read(buffer);
+        SegmentFrame frame = SegmentFrame.reread(buffer);
         long clockMillis =
             frames.hasBlock()
                 ? Shards.clockMillis(frames.getBlock(), frame.millis())
