@@ -1,25 +1,39 @@
 package io.tern.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tern.command.output.Console;
 import io.tern.disk.Folders;
 import io.tern.node.config.AccessConfig;
+import io.tern.node.config.MasterKeyConfig;
 import io.tern.node.config.Member;
 import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
+import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.tls.Certificates;
+import io.tern.node.tls.PemFile;
+import io.tern.node.tls.PortTls;
 import io.tern.node.training.TrainingLoad;
 import io.tern.node.users.SecretKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import picocli.CommandLine;
 
 /**
  * Three nodes in this process, for the code that a node alone never meets: that of elections, of
@@ -29,6 +43,7 @@ import java.util.function.Supplier;
 final class ClusterTraining {
   private static final int NODES = 3;
   private static final int PORTS = 5;
+  private static final int MASTER_KEY_BYTES = 32;
   private static final long STOP_MILLIS = 60_000;
   private static final String HOST = "127.0.0.1";
 
@@ -50,7 +65,7 @@ final class ClusterTraining {
    * @param loadSeconds of load, so that the JVM keeps profiles too; 0 for the classes alone
    */
   void run(int loadSeconds) throws Exception {
-    List<TernConfig> configs = configs(loadSeconds > 0 ? verifying() : alone.security());
+    List<TernConfig> configs = configs(loadSeconds > 0 ? asInProduction() : _ -> alone.security());
     // Each waits for the others before it is there.
     List<TernNode> nodes = together(configs, this::started);
     try {
@@ -58,7 +73,7 @@ final class ClusterTraining {
         new ServeTraining(config).run();
       }
       if (loadSeconds > 0) {
-        TrainingLoad.run(configs, loadSeconds);
+        TrainingLoad.run(configs, folder().resolve("ca.crt"), loadSeconds);
         // As in a rolling upgrade: hand over, begin from what is on disk, catch up.
         stopped(nodes.removeFirst());
         nodes.add(started(configs.getFirst()));
@@ -94,16 +109,37 @@ final class ClusterTraining {
     return node;
   }
 
-  /** Signatures are verified, and requests without one are served too: both ways are trained. */
-  private static Security verifying() {
-    String secret = SecretKeys.secret();
-    return new Security(
-        new AccessConfig("log", TrainingLoad.ACCESS_KEY, secret, null, "", false),
-        Security.NONE.tls(),
-        Security.NONE.masterKey());
+  /**
+   * With signatures, policies, encryption and TLS. Unsigned requests and plaintext are served too,
+   * and the first node calls the others in plaintext, so that both ways are trained.
+   */
+  private IntFunction<Security> asInProduction() throws IOException, GeneralSecurityException {
+    Instant now = Instant.ofEpochMilli(WallClock.system().wallMillis());
+    var _ =
+        CommandLine.populateCommand(
+                new CertificatesCommand(Console.ofProcess(), now), "--out=" + folder())
+            .call();
+    PortTls clients = new PortTls(new Certificates(pem("tls.crt"), pem("tls.key"), null), true);
+    PortTls nodes =
+        new PortTls(new Certificates(pem("node.crt"), pem("node.key"), pem("ca.crt")), true);
+    AccessConfig access =
+        new AccessConfig("log", TrainingLoad.ACCESS_KEY, SecretKeys.secret(), null, "", false);
+    byte[] key = Arrays.copyOf(SecretKeys.secret().getBytes(UTF_8), MASTER_KEY_BYTES);
+    MasterKeyConfig masterKey =
+        new MasterKeyConfig(
+            Base64.getEncoder().encodeToString(key), null, "", MasterKeyConfig.NONE.service());
+    return number ->
+        new Security(
+            access,
+            new TlsConfig(clients, null, nodes, number == 0 ? null : nodes.certificates()),
+            masterKey);
   }
 
-  private List<TernConfig> configs(Security security) throws IOException {
+  private PemFile pem(String name) {
+    return new PemFile("the training's file", folder().resolve(name));
+  }
+
+  private List<TernConfig> configs(IntFunction<Security> security) throws IOException {
     List<Integer> ports = freePorts();
     List<Member> members = new ArrayList<>();
     for (int number = 0; number < NODES; number++) {
@@ -131,7 +167,7 @@ final class ClusterTraining {
               true,
               SNAPSHOT_LOG_BYTES,
               alone.delivery(),
-              security));
+              security.apply(number)));
     }
     return configs;
   }

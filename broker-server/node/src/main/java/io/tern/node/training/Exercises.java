@@ -1,6 +1,10 @@
 package io.tern.node.training;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tern.node.config.DeliveryConfig.Credentials;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -23,6 +27,8 @@ final class Exercises {
   private static final int BATCH = 10;
   private static final int GROUPS = 100;
   private static final Pattern HANDLE = Pattern.compile("\"ReceiptHandle\"\\s*:\\s*\"([^\"]+)");
+  private static final Pattern KEY_ID = Pattern.compile("<AccessKeyId>([^<]+)");
+  private static final Pattern SECRET = Pattern.compile("<SecretAccessKey>([^<]+)");
   private static final Pattern ARN = Pattern.compile("(arn:[^\"<]+)");
   private static final Pattern QUEUES = Pattern.compile("(http:[^\"]+/)");
 
@@ -34,11 +40,13 @@ final class Exercises {
   private final AtomicLong numbers = new AtomicLong();
   private final String urlStart;
   private final String topic;
+  private final StreamExercise stream;
 
-  /** Makes the queues and the topic. */
+  /** Makes the queues, the topic and the stream. */
   Exercises(SignedCalls node) throws IOException {
     urlStart = found(QUEUES, create(node, PLAIN)).getFirst();
     create(node, STREAMED_QUEUE);
+    stream = new StreamExercise(node);
     node.json("CreateQueue", "'QueueName':'" + FIFO + "','Attributes':{'FifoQueue':'true'}");
     topic = found(ARN, node.form("sns", "CreateTopic", "Name=news")).getFirst();
     for (String queue : SUBSCRIBED) {
@@ -56,7 +64,22 @@ final class Exercises {
   }
 
   List<Exercise> all() {
-    return List.of(this::sends, this::cycle, this::batches, this::ordered, this::publishes);
+    return List.of(this::sends, this::cycle, this::batches, this::ordered, this::publishes, stream);
+  }
+
+  /** The key of a new user. Policies decide about its calls, unlike those of the owner. */
+  static Credentials user(SignedCalls owner) throws IOException {
+    String policy =
+        "{'Statement':[{'Effect':'Allow','Action':['sqs:*','sns:*','kinesis:*'],'Resource':'arn:aws:*:*:*:*'}]}";
+    owner.form("iam", "CreateUser", "UserName=client");
+    owner.form(
+        "iam",
+        "PutUserPolicy",
+        "UserName=client&PolicyName=all&PolicyDocument="
+            + URLEncoder.encode(policy.replace('\'', '"'), UTF_8));
+    String key = owner.form("iam", "CreateAccessKey", "UserName=client");
+    return new Credentials(
+        found(KEY_ID, key).getFirst(), found(SECRET, key).getFirst(), owner.key().region(), "");
   }
 
   String url(String queue) {

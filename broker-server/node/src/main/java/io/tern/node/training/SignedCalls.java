@@ -15,7 +15,7 @@ import java.net.URI;
 import java.util.Map;
 
 /** Calls to one node as an SDK makes them, for {@link Exercises}. An error is an exception. */
-record SignedCalls(String address, String region, String secret, WallClock clock) {
+record SignedCalls(String url, Credentials key, WallClock clock) {
   /** The members of the request have single quotes for double ones. */
   String json(String operation, String members) throws IOException {
     return post(
@@ -29,7 +29,8 @@ record SignedCalls(String address, String region, String secret, WallClock clock
   }
 
   String form(String service, String operation, String parameters) throws IOException {
-    String version = service.equals("sns") ? "2010-03-31" : "2012-11-05";
+    String version =
+        Map.of("sns", "2010-03-31", "iam", "2010-05-08").getOrDefault(service, "2012-11-05");
     return post(
         service,
         "Action=" + operation + "&Version=" + version + "&" + parameters.replace(":", "%3A"),
@@ -37,9 +38,10 @@ record SignedCalls(String address, String region, String secret, WallClock clock
   }
 
   private String post(String service, String text, Map<String, String> headers) throws IOException {
-    byte[] body = text.getBytes(UTF_8);
-    String url = "http://" + address + "/";
-    Credentials key = new Credentials(TrainingLoad.ACCESS_KEY, secret, region, "");
+    return new String(post(service, text.getBytes(UTF_8), headers), UTF_8);
+  }
+
+  byte[] post(String service, byte[] body, Map<String, String> headers) throws IOException {
     HttpURLConnection connection =
         (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
     connection.setDoOutput(true);
@@ -49,7 +51,7 @@ record SignedCalls(String address, String region, String secret, WallClock clock
       request.write(body);
     }
     try (InputStream answer = connection.getInputStream()) {
-      return new String(answer.readAllBytes(), UTF_8);
+      return answer.readAllBytes();
     }
   }
 }

@@ -2,12 +2,15 @@ package io.tern.node.training;
 
 import io.tern.client.TernClient;
 import io.tern.command.bench.MessageCycle;
+import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +20,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Load on nodes whose JVM records profiles. It comes from a process of its own: in theirs, the
@@ -27,14 +32,16 @@ public final class TrainingLoad {
   public static final String ACCESS_KEY = "training";
 
   private static final String SECRET_VARIABLE = "TRAINING_SECRET";
-  private static final int CALLERS = 15;
+  private static final int CALLERS = 18;
   private static final int STREAMED_MESSAGES = 40;
   private static final int SPARE_SECONDS = 180;
 
   private TrainingLoad() {}
 
-  /** Loads nodes of this machine that speak no TLS, and returns when that is over. */
-  public static void run(List<TernConfig> nodes, int seconds)
+  /**
+   * Loads nodes of this machine that serve both TLS and plaintext, and returns when that is over.
+   */
+  public static void run(List<TernConfig> nodes, Path authority, int seconds)
       throws IOException, InterruptedException {
     ProcessBuilder command =
         new ProcessBuilder(
@@ -50,7 +57,8 @@ public final class TrainingLoad {
             addresses(nodes, TernConfig.Listen::port),
             addresses(nodes, TernConfig.Listen::grpcPort),
             nodes.getFirst().identity().region(),
-            Integer.toString(seconds));
+            Integer.toString(seconds),
+            authority.toString());
     String secret = nodes.getFirst().security().access().rootSecret();
     command.environment().put(SECRET_VARIABLE, secret);
     Process clients = command.inheritIO().start();
@@ -72,14 +80,22 @@ public final class TrainingLoad {
 
   /** The process that {@link #run} starts. */
   public static void main(String[] arguments)
-      throws IOException, InterruptedException, ExecutionException {
+      throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
     String secret = System.getenv().getOrDefault(SECRET_VARIABLE, "");
     WallClock clock = WallClock.system();
-    List<SignedCalls> nodes =
-        Arrays.stream(arguments[0].split(",", -1))
-            .map(address -> new SignedCalls(address, arguments[2], secret, clock))
-            .toList();
-    Exercises exercises = new Exercises(nodes.getFirst());
+    trust(Path.of(arguments[4]));
+    List<String> addresses = List.of(arguments[0].split(",", -1));
+    SignedCalls owner =
+        new SignedCalls(
+            "http://" + addresses.getFirst() + "/",
+            new Credentials(ACCESS_KEY, secret, arguments[2], ""),
+            clock);
+    Exercises exercises = new Exercises(owner);
+    Credentials user = Exercises.user(owner);
+    List<SignedCalls> nodes = new ArrayList<>(List.of(owner));
+    addresses.stream()
+        .skip(1)
+        .forEach(each -> nodes.add(new SignedCalls("https://" + each + "/", user, clock)));
     try (TernClient client =
             TernClient.builder()
                 .endpoints(arguments[1].split(",", -1))
@@ -109,6 +125,18 @@ public final class TrainingLoad {
       System.out.printf(
           "trained nodes=%s rounds=%s lost=%s%n", nodes.size(), rounds, streams.finish());
     }
+  }
+
+  private static void trust(Path authority) throws IOException, GeneralSecurityException {
+    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+    trusted.load(null, null);
+    trusted.setCertificateEntry(
+        "authority", new PemFile("the authority", authority).certificates().getFirst());
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    SSLContext.setDefault(context);
   }
 
   /** An election on a busy machine may fail a round; an exercise that never works is broken. */
