@@ -30,6 +30,19 @@ async function confirm(page, id, item) {
   await button.press("Enter");
 }
 
+test("the busiest partitions name their queues", async ({ page, open }) => {
+  const name = unique("busy");
+  const { QueueUrl } = await sqs("CreateQueue", { QueueName: name });
+  await open("#/cluster");
+  const Entries = Array.from({ length: 10 }, (_, i) => ({ Id: `m${i}`, MessageBody: "load" }));
+  await until(async () => {
+    await sqs("SendMessageBatch", { QueueUrl, Entries });
+    return page.getByRole("table", { name: "Busiest partitions" }).getByText(`queue ${name}`).isVisible();
+  });
+  await pictures(page, "cluster-busy");
+  await sqs("DeleteQueue", { QueueUrl });
+});
+
 test("the map shows all nodes and changes settings", async ({ page, open, tolerate }) => {
   await open("#/cluster");
   for (const { id } of nodes) await card(page, id).getByText("Ready", { exact: true }).waitFor();

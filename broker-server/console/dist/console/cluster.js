@@ -296,6 +296,19 @@ function State({ partition }) {
     moves && a("span", { class: "info", children: a(Text, { children: move.adding ? `Moving to ${move.adding}: ${move.percent} %` : `Leaving ${move.removing}` }) })
   ] });
 }
+function Busiest({ cluster }) {
+  let rows = cluster.partitions.flatMap(({ number, traffic }) => number > 0 && traffic ? [{ number, ...traffic }] : []).sort((a2, b) => b.load - a2.load).slice(0, 3), columns = [
+    { label: "Partition", cell: (row) => row.number },
+    {
+      label: "Main sources",
+      kind: "wrap",
+      cell: (row) => a(Text, { children: row.sources.map((it) => `${it.kind} ${it.name} (${it.percent} %)`).join(", ") })
+    },
+    { label: "Commands/s", kind: "number", cell: (row) => count(row.commandsPerSecond) },
+    { label: "Data/s", kind: "number", hide: "narrow", cell: (row) => bytes(row.bytesPerSecond) }
+  ];
+  return rows.length === 0 ? null : a(Card, { flush: !0, title: "Busiest partitions", children: a(Table, { label: "Busiest partitions", columns, rows, rowKey: (row) => row.number }) });
+}
 function Replicas({ cluster, members }) {
   let { replicas = 1, leaderZone = "" } = cluster.settings ?? {}, columns = [
     { label: "Partition", cell: (row) => a("span", { class: "name", children: partitionName(row) }) },
@@ -363,6 +376,7 @@ function Cluster() {
           )) }),
           members.length === 1 && a(Notice, { children: "This cluster has one node, so your data is not replicated. With three nodes, the cluster survives the failure of any one." }),
           a(Replicas, { cluster, members }),
+          a(Busiest, { cluster }),
           a(Backups, { status: cluster.backups }),
           a(LogReaders, { readers: cluster.logReaders }),
           a(Security, { members, encrypted: !!poll.data?.encrypted })

@@ -494,7 +494,7 @@ var SHAPES = {
   Recording: { arn: [""], startMillis: [0], endMillis: [0] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
-  Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"] },
+  Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
   BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0], clusterId: [""] },
   LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
@@ -511,8 +511,10 @@ var SHAPES = {
   TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
   Replica: { nodeId: [""], healing: [!1] },
   Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
+  PartitionTraffic: { commandsPerSecond: [0], bytesPerSecond: [0], load: [0], sources: [[], "TrafficSource"] },
   CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
   SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
+  TrafficSource: { kind: [""], id: [""], percent: [0], name: [""] },
   SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
 };
 

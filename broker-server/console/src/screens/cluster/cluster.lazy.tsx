@@ -9,7 +9,7 @@ import { type NodeAct, NodeDialog, SettingsDialog } from "./acts";
 import { Backups } from "./backups";
 import { LogReaders } from "./log-readers";
 import { NodeCard } from "./node";
-import { Replicas } from "./replicas";
+import { Busiest, Replicas } from "./replicas";
 import { Security } from "./security";
 import { type Member, membersOf } from "./standing";
 
@@ -71,6 +71,7 @@ export function Cluster() {
                 </Notice>
               )}
               <Replicas cluster={cluster} members={members} />
+              <Busiest cluster={cluster} />
               <Backups status={cluster.backups} />
               <LogReaders readers={cluster.logReaders} />
               <Security members={members} encrypted={!!poll.data?.encrypted} />

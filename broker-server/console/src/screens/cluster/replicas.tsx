@@ -1,5 +1,5 @@
 // Partitions down, nodes across. Each cell has a shape and a word, so the map is its own table.
-import { count, plural, visible } from "../../format";
+import { bytes, count, plural, visible } from "../../format";
 import { Card, type Column, Count, Status, Table, Text } from "../../parts";
 import {
   type Described,
@@ -52,6 +52,29 @@ function State({ partition }: { partition: Partition }) {
         </span>
       )}
     </div>
+  );
+}
+
+/** Nothing while the cluster is idle. */
+export function Busiest({ cluster }: { cluster: Described }) {
+  const rows = cluster.partitions
+    .flatMap(({ number, traffic }) => (number > 0 && traffic ? [{ number, ...traffic }] : []))
+    .sort((a, b) => b.load - a.load)
+    .slice(0, 3);
+  const columns: Column<(typeof rows)[number]>[] = [
+    { label: "Partition", cell: (row) => row.number },
+    {
+      label: "Main sources",
+      kind: "wrap",
+      cell: (row) => <Text>{row.sources.map((it) => `${it.kind} ${it.name} (${it.percent} %)`).join(", ")}</Text>,
+    },
+    { label: "Commands/s", kind: "number", cell: (row) => count(row.commandsPerSecond) },
+    { label: "Data/s", kind: "number", hide: "narrow", cell: (row) => bytes(row.bytesPerSecond) },
+  ];
+  return rows.length === 0 ? null : (
+    <Card flush title="Busiest partitions">
+      <Table label="Busiest partitions" columns={columns} rows={rows} rowKey={(row) => row.number} />
+    </Card>
   );
 }
 

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,7 +205,10 @@ final class StreamSimulation implements RaftGroup.Witness {
     leadership.ask(advance, _ -> {});
     StreamDefinition.Builder stream =
         StreamDefinition.newBuilder().setId(seed).setVersion(1).setRetentionHours(24);
-    new Lineage(stream, DATA_PARTITIONS, leadership.member().node().wallMillis())
+    new Lineage(
+            stream,
+            IntStream.rangeClosed(1, DATA_PARTITIONS).boxed().toList(),
+            leadership.member().node().wallMillis())
         .addFirstShards(StreamUser.FIRST_SHARDS);
     leadership.ask(
         StreamInternals.creation(SimulatedKinesis.NAME, stream.build()), _ -> created = true);

@@ -61,7 +61,9 @@ public enum Logic {
   MESSAGE_TRACE(
       22,
       "2026-12-28",
-      "The catalogue may hold recordings, and a redriven message its earlier IDs.");
+      "The catalogue may hold recordings, and a redriven message its earlier IDs."),
+  PLACEMENT_BY_LOAD(
+      23, "2026-12-29", "The catalogue may list busy partitions, which new resources avoid.");
 
   private final int level;
   private final String since;

@@ -1,8 +1,12 @@
 package io.tern.command.cluster;
 
+import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.cluster.DescribeClusterResult;
+import io.tern.proto.console.GetClusterMapRequest;
+import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -29,9 +33,25 @@ public final class ClusterStatus implements Callable<Integer> {
   public Integer call() throws IOException {
     return client.ask(
         console,
-        session ->
-            new ClusterView(
-                    session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance()))
-                .status());
+        session -> {
+          DescribeClusterResult cluster =
+              session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
+          return new ClusterView(cluster).status(withNames(BusiestPartitions.of(cluster), session));
+        });
+  }
+
+  /** The names come from the statistics, which a cluster in trouble may be unable to collect. */
+  private static BusiestPartitions withNames(BusiestPartitions unnamed, Session session) {
+    try {
+      return unnamed.partitions().isEmpty()
+          ? unnamed
+          : BusiestPartitions.of(
+              session
+                  .console()
+                  .getClusterMap(GetClusterMapRequest.getDefaultInstance())
+                  .getCluster());
+    } catch (StatusRuntimeException unavailable) {
+      return unnamed;
+    }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster in tables and as data. For the commands of this package. */
 final class ClusterView {
@@ -26,7 +27,7 @@ final class ClusterView {
   }
 
   /** How the cluster is, in a few lines. */
-  Answer status() {
+  Answer status(BusiestPartitions busiest) {
     List<Node> members =
         cluster.getNodesList().stream()
             .filter(node -> node.getState() != NodeState.LOST)
@@ -59,7 +60,7 @@ final class ClusterView {
                 List.of("backup", newestBackup().orElse("none recorded")),
                 List.of("asked", cluster.getNodeId() + ", tern " + cluster.getVersion())));
     return new Answer(
-        lines,
+        Stream.concat(lines.stream(), busiest.lines().stream()).toList(),
         backupFields()
             .with("healthy", healthy)
             .with("nodes", nodes)
@@ -71,6 +72,7 @@ final class ClusterView {
             .with("silentReplicas", silent)
             .with("moves", moves)
             .with("queues", queues)
+            .with("busiestPartitions", busiest.values())
             .with("logic", cluster.getLogic())
             .with("nodeId", cluster.getNodeId())
             .with("version", cluster.getVersion()));
@@ -166,6 +168,8 @@ final class ClusterView {
             .withIf(isLed(partition), "leader", partition.getLeader())
             .with("term", partition.getTerm())
             .with("queues", partition.getQueues())
+            .with("commandsPerSecond", partition.getTraffic().getCommandsPerSecond())
+            .with("bytesPerSecond", partition.getTraffic().getBytesPerSecond())
             .with("replicas", replicas);
     return partition.hasMove() ? fields.with("move", Moves.value(partition.getMove())) : fields;
   }

@@ -65,24 +65,31 @@ final class AccessExport {
                   .setKeys(text(said, AccessNames.KEYS))
                   .setCa(text(said, AccessNames.CA))
                   .setKeysFromKubernetes(said.containsKey(AccessNames.KEYS_FROM_KUBERNETES)));
-      case ACCESS_KEY ->
-          all.addKeys(
-              AccessKey.newBuilder()
-                  .setId(name)
-                  .setAccount(shown(text(said, AccessNames.ACCOUNT)))
-                  .setUser(text(said, AccessNames.USER))
-                  .setDisabled(said.containsKey(AccessNames.DISABLED))
-                  .setCallsPerSecond((int) number(said, AccessNames.CALLS))
-                  .setBytesPerSecond(number(said, AccessNames.BYTES))
-                  .setLastUsed(KeyUsageTracker.lastSeconds(resources, name))
-                  .setMade(number(said, AccessNames.MADE)));
-      case ACCESS_SETTINGS, CLUSTER_KEY, SERVICE_DEFINITION, BACKUP_RECORD, LOG_READER -> {}
+      case ACCESS_KEY -> all.addKeys(key(name, said));
+      case ACCESS_SETTINGS,
+          CLUSTER_KEY,
+          SERVICE_DEFINITION,
+          BACKUP_RECORD,
+          LOG_READER,
+          BUSY_PARTITIONS -> {}
       case PLATFORM_APPLICATION,
           PLATFORM_ENDPOINT,
           SMS_ATTRIBUTES,
           OPTED_OUT_NUMBER,
           SANDBOX_NUMBER -> {}
     }
+  }
+
+  private AccessKey.Builder key(String name, Map<String, String> said) {
+    return AccessKey.newBuilder()
+        .setId(name)
+        .setAccount(shown(text(said, AccessNames.ACCOUNT)))
+        .setUser(text(said, AccessNames.USER))
+        .setDisabled(said.containsKey(AccessNames.DISABLED))
+        .setCallsPerSecond((int) number(said, AccessNames.CALLS))
+        .setBytesPerSecond(number(said, AccessNames.BYTES))
+        .setLastUsed(KeyUsageTracker.lastSeconds(resources, name))
+        .setMade(number(said, AccessNames.MADE));
   }
 
   private static User.Builder user(String account, String name, Map<String, String> said) {

@@ -4,6 +4,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.ResourceType;
+import io.tern.proto.console.GetClusterMapRequest;
 import io.tern.proto.console.GetOverviewRequest;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetTopologyRequest;
@@ -32,6 +33,7 @@ public final class ResourceApi {
   private final StatsApi stats;
   private final StatsPorts ports;
   private final ResourceList resources;
+  private final TrafficNames names;
   private final OperationHandlers ofTopics;
 
   /**
@@ -42,10 +44,15 @@ public final class ResourceApi {
     this.ports = stats.ports();
     this.resources = new ResourceList(types, ports, stats.thread());
     this.ofTopics = ofTopics;
+    this.names = new TrafficNames(types, ports);
   }
 
   public void addTo(OperationHandlers table) {
     table.and(ofTopics);
+    table.add(
+        "GetClusterMap",
+        GetClusterMapRequest.class,
+        (caller, _) -> stats.clusterMap(caller, names));
     table.add("GetTopology", GetTopologyRequest.class, this::topology);
     table.add("GetOverview", GetOverviewRequest.class, this::overview);
     table.add("ListResources", ListResourcesRequest.class, this::list);

@@ -5,7 +5,6 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RecentClients;
 import io.tern.node.queues.QueueCounts;
 import io.tern.proto.console.DeniedRequest;
-import io.tern.proto.console.GetClusterMapRequest;
 import io.tern.proto.console.GetClusterMapResult;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetSeriesRequest;
@@ -83,7 +82,6 @@ public final class StatsApi {
 
   public void addTo(OperationHandlers table) {
 
-    table.add("GetClusterMap", GetClusterMapRequest.class, (caller, _) -> clusterMap(caller));
     table.add("ListQueueFigures", ListQueueFiguresRequest.class, this::list);
     table.add("GetSeries", GetSeriesRequest.class, this::series);
     table.add(
@@ -113,15 +111,19 @@ public final class StatsApi {
         .thenApplyAsync(overview::with, thread);
   }
 
-  private CompletableFuture<GetClusterMapResult> clusterMap(Caller caller) {
+  CompletableFuture<GetClusterMapResult> clusterMap(Caller caller, TrafficNames names) {
     return aside(
         caller,
         () ->
             shared()
                 .surveys
                 .recent()
-                .thenApply(
-                    survey -> map(survey).whole().toBuilder().setEncrypted(isEncrypted()).build()));
+                .thenApplyAsync(
+                    survey ->
+                        names.addedTo(
+                            map(survey).whole().toBuilder().setEncrypted(isEncrypted()).build(),
+                            caller),
+                    thread));
   }
 
   private boolean isEncrypted() {

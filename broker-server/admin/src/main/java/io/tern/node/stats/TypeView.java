@@ -46,8 +46,12 @@ record TypeView<D extends Resource>(
         .filter(
             each -> source.isEmpty() || canonical(caller, summary(each).getSource()).equals(source))
         .filter(each -> text.isEmpty() || searched(each).toLowerCase(Locale.ROOT).contains(text))
-        .filter(each -> allows(type.names().describeAction(), each.arn()))
+        .filter(this::mayDescribe)
         .toList();
+  }
+
+  boolean mayDescribe(Resource resource) {
+    return allows(type.names().describeAction(), resource.arn());
   }
 
   /** A queue has an ARN in every region. */

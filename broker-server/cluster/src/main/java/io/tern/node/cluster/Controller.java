@@ -1,5 +1,6 @@
 package io.tern.node.cluster;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
@@ -37,16 +38,17 @@ final class Controller {
   private final RemovedNodeCleanup leftovers;
   private final MoveSteps steps;
   private final LeaderBalancer leaders;
+  private final LoadMonitor loads;
 
   /**
    * What a controller works with.
    *
-   * @param cluster the catalogue as this node knows it
+   * @param mirror the catalogue as this node knows it
    * @param configured the members of the first start
    * @param sender the way to the partitions, the catalogue too
    */
   record Ports(
-      Supplier<KnownCluster> cluster,
+      CatalogueMirror mirror,
       List<Member> configured,
       ReplicaWork work,
       CommandSender sender,
@@ -58,7 +60,8 @@ final class Controller {
    * @param again asks for another round soon; called on any thread
    */
   Controller(Ports ports, Runnable again) {
-    this.cluster = ports.cluster();
+    this.cluster = ports.mirror()::cluster;
+    this.loads = new LoadMonitor(ports);
     this.watch = new NodeMonitor(ports.work(), ports.clock());
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
     this.levels = new LogicLevels(ports.sender());
@@ -89,7 +92,8 @@ final class Controller {
             List.copyOf(known.membership().nodes()),
             placements,
             known.membership().settings(),
-            watch.health(placements));
+            watch.health(placements),
+            loads.round(watch.loads()));
     repairs.round(placements, watch, steps::concern);
     leftovers.round(known, watch);
     steps.carryOut(

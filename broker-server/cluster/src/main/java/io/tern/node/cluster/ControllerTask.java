@@ -1,6 +1,6 @@
 package io.tern.node.cluster;
 
-import io.tern.node.catalogue.KnownCluster;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
@@ -11,7 +11,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,18 +31,18 @@ public final class ControllerTask implements LeaderTask {
   /**
    * Begins the rounds.
    *
-   * @param cluster the catalogue as this node knows it
+   * @param mirror the catalogue as this node knows it
    * @param configured the nodes that this one was started with
    * @param sender the way to the partitions, the catalogue too
    */
   public ControllerTask(
-      Supplier<KnownCluster> cluster,
+      CatalogueMirror mirror,
       List<Member> configured,
       ReplicaWork work,
       CommandSender sender,
       WallClock clock) {
     this.controller =
-        new Controller(new Controller.Ports(cluster, configured, work, sender, clock), this::again);
+        new Controller(new Controller.Ports(mirror, configured, work, sender, clock), this::again);
     var _ =
         thread.scheduleWithFixedDelay(
             this::round,

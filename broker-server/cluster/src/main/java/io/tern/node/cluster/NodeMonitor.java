@@ -162,6 +162,19 @@ final class NodeMonitor {
     return leaders;
   }
 
+  /** The load of each data partition that has a leader, as that one reports it. */
+  SortedMap<PartitionId, Long> loads() {
+    SortedMap<PartitionId, Long> loads = new TreeMap<>();
+    leaders()
+        .forEach((partition, leader) -> {
+          ReplicaStatus leading = replicas(partition).get(leader);
+          if (leading != null && !partition.isCatalogue()) {
+            loads.put(partition, leading.traffic().getLoad());
+          }
+        });
+    return loads;
+  }
+
   /** Who has a vote in the partition, as its leader says; empty while nobody leads. */
   List<PeerId> voters(PartitionId partition) {
     PeerId leader = leaders().get(partition);

@@ -72,6 +72,10 @@ final class PartitionReport {
             .setTerm(newest == null ? 0 : newest.term())
             .setQueues(queues.applyAsLong(partition));
     replicas(partition).forEach(peer -> told.addReplicas(replica(partition, peer)));
+    ReplicaStatus leading = leader.isEmpty() ? null : status(partition, new PeerId(leader));
+    if (leading != null && leading.traffic().getLoad() > 0) {
+      told.setTraffic(leading.traffic());
+    }
     ReplicaMove move = cluster.membership().placement(partition).move();
     if (move != null) {
       told.setMove(move(partition, move, newest));

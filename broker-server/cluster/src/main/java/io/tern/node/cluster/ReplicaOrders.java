@@ -163,6 +163,7 @@ public final class ReplicaOrders {
         .setDiskIsLow(status.diskIsLow())
         .setMemoryIsLow(status.memoryIsLow())
         .setSegmentsAreFull(status.segmentsAreFull())
+        .setTraffic(status.traffic())
         .build();
   }
 
@@ -186,6 +187,7 @@ public final class ReplicaOrders {
         List.copyOf(replica.getVotersList()),
         replica.getDiskIsLow(),
         replica.getMemoryIsLow(),
-        replica.getSegmentsAreFull());
+        replica.getSegmentsAreFull(),
+        replica.getTraffic());
   }
 }

@@ -132,7 +132,9 @@ final class RatisNames {
             .map(voter -> voter.getId().toString())
             .toList(),
         diskIsLow,
-        replica.memory.isLow());
+        replica.memory.isLow(),
+        false,
+        replica.meter.traffic());
   }
 
   /** Before that, Ratis has no log to speak of. */

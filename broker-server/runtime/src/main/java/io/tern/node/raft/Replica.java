@@ -58,6 +58,7 @@ final class Replica extends BaseStateMachine {
 
   private final ReplicaEnd end;
   final NodeMemory.Part memory;
+  final TrafficMeter meter;
 
   /** Ratis closes the partition here when its membership ends, and that is as it should be. */
   private volatile boolean leaving;
@@ -85,6 +86,7 @@ final class Replica extends BaseStateMachine {
     this.leaving = marks.find(PartitionMarks.Mark.LEAVING).isPresent();
     this.end = new ReplicaEnd(partition, ports.clock());
     this.memory = ports.memory().open();
+    this.meter = new TrafficMeter(ports.clock());
     boolean suspect = marks.find(PartitionMarks.Mark.SUSPECT).isPresent();
     this.live = suspect ? shelf.open(ports, Long.MAX_VALUE) : shelf.open(ports);
     shelf.restored(live.restored());
@@ -232,6 +234,7 @@ final class Replica extends BaseStateMachine {
           proposal == null ? CommandCodec.decodeEntry(data.toByteArray()) : proposal.entry();
       AppliedEntry applied = live.apply(index, entry);
       countLogBytes(data.size());
+      meter.applied(entry, data.size(), applied);
       events.entryApplied(index, entry.time(), applied, live.machine());
       updateLastAppliedTermIndex(index.term(), index.index());
       this.applied = new AppliedState(index, live.hash());

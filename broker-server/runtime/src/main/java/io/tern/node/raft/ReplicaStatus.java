@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.proto.cluster.PartitionTraffic;
 import io.tern.state.PartitionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,10 @@ public record ReplicaStatus(
     List<String> voters,
     boolean diskIsLow,
     boolean memoryIsLow,
-    boolean segmentsAreFull) {
+    boolean segmentsAreFull,
+    PartitionTraffic traffic) {
 
-  /** On a node that has room for segments. */
+  /** Without traffic, on a node that has room for segments. */
   public ReplicaStatus(
       PartitionId partition,
       Role role,
@@ -64,7 +66,8 @@ public record ReplicaStatus(
         voters,
         diskIsLow,
         memoryIsLow,
-        false);
+        false,
+        PartitionTraffic.getDefaultInstance());
   }
 
   /** The same on a node that has no room for segments. */
@@ -83,7 +86,8 @@ public record ReplicaStatus(
         voters,
         diskIsLow,
         memoryIsLow,
-        true);
+        true,
+        traffic);
   }
 
   static ReplicaStatus healing(PartitionId partition) {

@@ -1,11 +1,16 @@
 package io.tern.node.service;
 
+import io.tern.state.Attributed;
 import java.util.Map;
 
 /** One resource of a {@link ResourceType}, as lists and permission checks see it. */
 public interface Resource {
   /** For a type that keeps its own storage and has no background work. */
   record Plain(String arn, Map<String, String> tags) implements Resource {}
+
+  /** The same for one that causes traffic in a partition. */
+  record WithTraffic(String arn, Map<String, String> tags, Attributed.Source trafficSource)
+      implements Resource, Attributed {}
 
   String arn();
 

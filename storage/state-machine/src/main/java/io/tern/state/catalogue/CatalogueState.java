@@ -69,7 +69,9 @@ final class CatalogueState implements CatalogueView {
     logic = image.logic();
     dataPartitions = image.dataPartitions();
     membership = new Membership(image.membership());
-    load = new PartitionLoad(dataPartitions + membership.addedPartitions(), this::isOpen);
+    load =
+        new PartitionLoad(
+            dataPartitions + membership.addedPartitions(), this::isOpen, this::isBusy);
     topics = new TopicDefinitions(load, definitionBytes);
     nextQueue = image.nextQueue();
     restored = image.restored();
@@ -310,6 +312,10 @@ final class CatalogueState implements CatalogueView {
       old.add(deletion);
     }
     return old;
+  }
+
+  private boolean isBusy(PartitionId partition) {
+    return BusyPartitions.lists(topics.resource(BusyPartitions.KEY), partition);
   }
 
   @Override

@@ -37,7 +37,7 @@ public interface CatalogueView {
   /** The deletions of that time or before, oldest first, at most so many. */
   List<Deletion> deletionsUpTo(long queueMillis, int limit);
 
-  /** The data partition with the fewest queues and topics, the lowest of several. */
+  /** Of the data partitions that are not busy, the first with the fewest queues and topics. */
   PartitionId emptiestPartition();
 
   /** So many others than these, the emptiest first; fewer when there are no more. */

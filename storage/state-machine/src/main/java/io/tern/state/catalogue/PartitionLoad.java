@@ -9,18 +9,20 @@ import java.util.function.Predicate;
 
 /**
  * How many queues and topics each data partition has, delivery queues too; {@link CatalogueState}
- * counts, and new ones go where there are fewest.
+ * counts, and new ones go where there are fewest, and to a busy partition last.
  */
 final class PartitionLoad {
   private int[] load;
   private final Predicate<PartitionId> isOpen;
+  private final Predicate<PartitionId> isBusy;
 
   /**
    * Counts for so many partitions.
    *
    * @param isOpen whether new queues may go there: the first partition always is
    */
-  PartitionLoad(int partitions, Predicate<PartitionId> isOpen) {
+  PartitionLoad(int partitions, Predicate<PartitionId> isOpen, Predicate<PartitionId> isBusy) {
+    this.isBusy = isBusy;
     load = new int[partitions];
     this.isOpen = isOpen;
   }
@@ -36,13 +38,7 @@ final class PartitionLoad {
 
   /** The lowest of several. */
   PartitionId emptiest() {
-    int emptiest = 0;
-    for (int i = 1; i < load.length; i++) {
-      if (load[i] < load[emptiest] && isOpen.test(new PartitionId(i + 1))) {
-        emptiest = i;
-      }
-    }
-    return new PartitionId(emptiest + 1);
+    return load.length == 0 ? new PartitionId(1) : emptiest(List.of(), 1).getFirst();
   }
 
   /** So many others than these, the emptiest first; fewer when there are no more. */
@@ -55,7 +51,8 @@ final class PartitionLoad {
       }
     }
     free.sort(
-        Comparator.comparingInt((PartitionId each) -> load[each.number() - 1])
+        Comparator.comparing(isBusy::test)
+            .thenComparingInt(each -> load[each.number() - 1])
             .thenComparing(Comparator.naturalOrder()));
     return List.copyOf(free.subList(0, Math.min(count, free.size())));
   }

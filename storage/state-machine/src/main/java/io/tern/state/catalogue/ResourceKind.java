@@ -27,7 +27,9 @@ public enum ResourceKind {
   /** When the newest backup was taken, and how old it may get. There is at most one. */
   BACKUP_RECORD,
   /** Somebody who follows the logs from outside, and how far they have come. */
-  LOG_READER;
+  LOG_READER,
+  /** See {@link BusyPartitions}. */
+  BUSY_PARTITIONS;
 
   /** The level of logic from which every node can decode it; empty if every version can. */
   public Optional<Logic> level() {
@@ -50,6 +52,7 @@ public enum ResourceKind {
           Optional.of(Logic.ACCESS);
       case SERVICE_DEFINITION -> Optional.of(Logic.SERVICES);
       case BACKUP_RECORD -> Optional.of(Logic.BACKUP_RECORD);
+      case BUSY_PARTITIONS -> Optional.of(Logic.PLACEMENT_BY_LOAD);
       case LOG_READER -> Optional.of(Logic.LOG_READERS);
     };
   }
@@ -74,7 +77,8 @@ public enum ResourceKind {
           SANDBOX_NUMBER,
           SERVICE_DEFINITION,
           BACKUP_RECORD,
-          LOG_READER ->
+          LOG_READER,
+          BUSY_PARTITIONS ->
           false;
     };
   }

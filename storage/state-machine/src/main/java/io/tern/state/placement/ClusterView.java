@@ -1,9 +1,12 @@
 package io.tern.state.placement;
 
+import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ClusterSettings;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.Placement;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What planners look at. The controller makes it of the catalogue and of what it sees.
@@ -11,9 +14,20 @@ import java.util.List;
  * @param nodes of every state
  * @param placements of every partition, the catalogue's too; what is not recorded is either left
  *     out or, of a partition to be created, has no replicas
+ * @param weights the lasting load of partitions, see {@link LoadHistory}
  */
 public record ClusterView(
     List<NodeDefinition> nodes,
     List<Placement> placements,
     ClusterSettings settings,
-    ClusterHealth health) {}
+    ClusterHealth health,
+    SortedMap<PartitionId, Long> weights) {
+  /** Of a cluster without load. */
+  public ClusterView(
+      List<NodeDefinition> nodes,
+      List<Placement> placements,
+      ClusterSettings settings,
+      ClusterHealth health) {
+    this(nodes, placements, settings, health, new TreeMap<>());
+  }
+}

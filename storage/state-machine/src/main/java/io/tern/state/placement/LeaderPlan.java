@@ -11,15 +11,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which leadership to hand over next, so that nodes lead equally many partitions as far as
- * their replicas allow, in the preferred zone where one is set. Called by the controller, again
- * after each transfer: like {@link PlacementPlanner} it remembers nothing.
+ * Says which leadership to hand over next, so that nodes lead about the same load, and then equally
+ * many partitions, as far as their replicas allow, in the preferred zone where one is set. Called
+ * by the controller, again after each transfer: like {@link PlacementPlanner} it remembers nothing.
  */
 public final class LeaderPlan {
   private final ClusterView view;
+  private final NodeWeights weights;
   private final TreeMap<PeerId, NodeDefinition> nodes = new TreeMap<>();
   private final TreeMap<PeerId, Integer> led = new TreeMap<>();
 
@@ -28,6 +30,7 @@ public final class LeaderPlan {
 
   private LeaderPlan(ClusterView view) {
     this.view = view;
+    this.weights = new NodeWeights(view);
   }
 
   /** The replica that leads the partition hands over to the other one. */
@@ -65,6 +68,7 @@ public final class LeaderPlan {
       mayLead.put(placement.partition(), best);
       best.forEach(peer -> led.putIfAbsent(peer, 0));
       led.merge(leader, 1, Integer::sum);
+      weights.count(placement.partition(), leader, 1);
     }
   }
 
@@ -113,15 +117,28 @@ public final class LeaderPlan {
         free.put(placement.partition(), leader);
       }
     }
-    EvenLoads.Link link = new EvenLoads(led, (from, to) -> carried(free, from, to)).next();
+    EvenLoads.Link link =
+        weights
+            .best(
+                free.entrySet().stream().flatMap(each -> transfers(each.getKey(), each.getValue())))
+            .orElse(null);
+    if (link == null) {
+      link = new EvenLoads(led, (from, to) -> carried(free, from, to)).next();
+    }
     return link == null ? null : new Transfer(link.partition(), link.from(), link.to());
+  }
+
+  private Stream<EvenLoads.Link> transfers(PartitionId partition, PeerId leader) {
+    return mayLead.getOrDefault(partition, List.of()).stream()
+        .map(to -> new EvenLoads.Link(partition, leader, to));
   }
 
   private @Nullable PartitionId carried(
       SortedMap<PartitionId, PeerId> free, PeerId from, PeerId to) {
     for (var entry : free.entrySet()) {
       if (entry.getValue().equals(from)
-          && mayLead.getOrDefault(entry.getKey(), List.of()).contains(to)) {
+          && mayLead.getOrDefault(entry.getKey(), List.of()).contains(to)
+          && weights.allows(new EvenLoads.Link(entry.getKey(), from, to))) {
         return entry.getKey();
       }
     }

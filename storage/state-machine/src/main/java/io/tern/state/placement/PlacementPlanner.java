@@ -9,12 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says what to do next so that each partition has its replicas, one in each zone as far as there
- * are zones, and nodes have equally many. Called by the controller, again after each step: it
- * remembers nothing, so that whoever leads the catalogue goes on where another one stopped.
+ * are zones, and nodes have about the same load, and then equally many. Called by the controller,
+ * again after each step: it remembers nothing, so that whoever leads the catalogue goes on where
+ * another one stopped.
  *
  * <p>Promises: the same view gives the same plan; a replica is added before another one is removed,
  * unless that one is dead; no step leaves a partition with fewer healthy replicas than a majority,
@@ -79,7 +81,16 @@ public final class PlacementPlanner {
     }
     while (draft.hasRoom()) {
       EvenLoads.Link link =
-          new EvenLoads(draft.loads(), (from, to) -> movable(draft, movable, from, to)).next();
+          draft
+              .weights()
+              .best(
+                  movable.values().stream()
+                      .filter(each -> !draft.weights().isQuiet(each.partition()))
+                      .flatMap(each -> moves(draft, each)))
+              .orElse(null);
+      if (link == null) {
+        link = new EvenLoads(draft.loads(), (from, to) -> movable(draft, movable, from, to)).next();
+      }
       Placement placement = link == null ? null : movable.remove(link.partition());
       if (link == null || placement == null) {
         return;
@@ -88,19 +99,33 @@ public final class PlacementPlanner {
     }
   }
 
-  /** The lowest partition that may have a replica there instead of here, its zones no worse. */
+  /** The lowest partition that may have a replica there instead of here. */
   private static @Nullable PartitionId movable(
       PlanDraft draft, SortedMap<PartitionId, Placement> movable, PeerId from, PeerId to) {
     for (Placement placement : movable.values()) {
-      List<PeerId> replicas = placement.replicas();
-      if (placement.holds(from)
-          && !placement.holds(to)
-          && draft.hasSpace(to)
-          && (draft.zone(from).equals(draft.zone(to))
-              || draft.inZoneOf(to, replicas) < draft.inZoneOf(from, replicas))) {
+      if (mayMove(draft, placement, from, to)
+          && draft.weights().allows(new EvenLoads.Link(placement.partition(), from, to))) {
         return placement.partition();
       }
     }
     return null;
+  }
+
+  private static Stream<EvenLoads.Link> moves(PlanDraft draft, Placement placement) {
+    return placement.replicas().stream()
+        .flatMap(from ->
+            draft.loads().keySet().stream()
+                .filter(to -> mayMove(draft, placement, from, to))
+                .map(to -> new EvenLoads.Link(placement.partition(), from, to)));
+  }
+
+  /** The zones of the replicas must get no worse. */
+  private static boolean mayMove(PlanDraft draft, Placement placement, PeerId from, PeerId to) {
+    List<PeerId> replicas = placement.replicas();
+    return placement.holds(from)
+        && !placement.holds(to)
+        && draft.hasSpace(to)
+        && (draft.zone(from).equals(draft.zone(to))
+            || draft.inZoneOf(to, replicas) < draft.inZoneOf(from, replicas));
   }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PlanDraft {
   private final ClusterView view;
   private final PlacementLimits limits;
+  private final NodeWeights weights;
   private final TreeMap<PeerId, NodeDefinition> nodes = new TreeMap<>();
   private final TreeMap<PartitionId, TreeSet<PeerId>> targets = new TreeMap<>();
 
@@ -35,6 +36,7 @@ final class PlanDraft {
   PlanDraft(ClusterView view, PlacementLimits limits) {
     this.view = view;
     this.limits = limits;
+    this.weights = new NodeWeights(view);
     for (NodeDefinition node : view.nodes()) {
       nodes.put(node.peer(), node);
       if (isUsable(node.peer())) {
@@ -75,20 +77,25 @@ final class PlanDraft {
     TreeSet<PeerId> target = placement.target();
     TreeSet<PeerId> before = targets.put(placement.partition(), target);
     if (!placement.partition().isCatalogue()) {
-      count(before == null ? List.of() : before, -1);
-      count(target, 1);
+      count(placement.partition(), before == null ? List.of() : before, -1);
+      count(placement.partition(), target, 1);
     }
   }
 
-  private void count(Collection<PeerId> peers, int by) {
+  private void count(PartitionId partition, Collection<PeerId> peers, int by) {
     for (PeerId peer : peers) {
       loads.computeIfPresent(peer, (_, load) -> load + by);
+      weights.count(partition, peer, by);
     }
   }
 
   /** Replicas of data partitions on each node that can take more, moves under way included. */
   SortedMap<PeerId, Integer> loads() {
     return loads;
+  }
+
+  NodeWeights weights() {
+    return weights;
   }
 
   int load(PeerId peer) {

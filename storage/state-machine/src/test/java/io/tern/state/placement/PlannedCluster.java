@@ -29,6 +29,8 @@ final class PlannedCluster {
   final TreeMap<PeerId, NodeDefinition> nodes = new TreeMap<>();
   final TreeMap<PartitionId, Placement> records = new TreeMap<>();
 
+  final TreeMap<PartitionId, Long> weights = new TreeMap<>();
+
   /** Whom Raft believes to be members. */
   final TreeMap<PartitionId, TreeSet<PeerId>> members = new TreeMap<>();
 
@@ -169,7 +171,8 @@ final class PlannedCluster {
         List.copyOf(nodes.values()),
         List.copyOf(records.values()),
         settings,
-        new ClusterHealth(away, new TreeSet<>()));
+        new ClusterHealth(away, new TreeSet<>()),
+        weights);
   }
 
   /** Does one step of each partition that needs one; whether there was any. */

@@ -7,6 +7,7 @@ import io.tern.proto.streams.Piece;
 import io.tern.proto.streams.Release;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamState;
+import io.tern.state.Attributed;
 
 /** One fact about the streams of a partition, decided by {@link ShardMachine}. */
 public sealed interface ShardChange {
@@ -27,7 +28,12 @@ public sealed interface ShardChange {
 
   /** Records were added to the end of a segment. */
   record FrameAppended(ShardKey shard, long segment, long offset, SegmentFrame frame)
-      implements ShardChange {}
+      implements ShardChange, Attributed {
+    @Override
+    public Attributed.Source trafficSource() {
+      return ShardKey.source(shard.stream());
+    }
+  }
 
   /** Some frames have an index row. */
   record BlockIndexed(ShardKey shard, Extent block) implements ShardChange {}

@@ -1,6 +1,7 @@
 package io.tern.node.shards;
 
 import io.tern.proto.streams.ShardState;
+import io.tern.state.Attributed;
 import java.util.HexFormat;
 
 /** One shard of one stream, by the stream's id and the shard's index. */
@@ -23,5 +24,10 @@ public record ShardKey(long stream, int shard) {
   /** The name of the segment that begins with this number. */
   String segment(long firstNumber) {
     return folder() + firstNumber;
+  }
+
+  /** How the traffic of a partition names the stream. */
+  public static Attributed.Source source(long stream) {
+    return new Attributed.Source("stream", stream);
   }
 }

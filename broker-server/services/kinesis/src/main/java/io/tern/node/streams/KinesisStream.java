@@ -2,9 +2,11 @@ package io.tern.node.streams;
 
 import io.tern.node.service.Definition;
 import io.tern.node.service.Resource;
+import io.tern.node.shards.ShardKey;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.StreamDefinition;
 import io.tern.proto.streams.StreamState;
+import io.tern.state.Attributed;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
 import java.util.Arrays;
@@ -19,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One revision of a stream's definition, prepared for requests. It never changes. */
-public final class KinesisStream implements Resource {
+public final class KinesisStream implements Resource, Attributed {
 
   private final ResourceDefinition source;
   private final StreamName name;
@@ -136,5 +138,10 @@ public final class KinesisStream implements Resource {
       }
     }
     return state.build();
+  }
+
+  @Override
+  public Attributed.Source trafficSource() {
+    return ShardKey.source(id());
   }
 }

@@ -16,15 +16,15 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Lineage {
   private final StreamDefinition.Builder stream;
-  private final int dataPartitions;
+  private final List<Integer> partitions;
   private final long nowMillis;
 
   /**
    * @param stream the definition that receives the plan
    */
-  public Lineage(StreamDefinition.Builder stream, int dataPartitions, long nowMillis) {
+  public Lineage(StreamDefinition.Builder stream, List<Integer> partitions, long nowMillis) {
     this.stream = stream;
-    this.dataPartitions = dataPartitions;
+    this.partitions = partitions;
     this.nowMillis = nowMillis;
   }
 
@@ -99,7 +99,7 @@ public final class Lineage {
     }
     return ShardDefinition.newBuilder()
         .setIndex(index)
-        .setPartition(1 + Math.floorMod(stream.getId() + index, dataPartitions))
+        .setPartition(partitions.get(Math.floorMod(stream.getId() + index, partitions.size())))
         .setFirstHash(HashKey.of(first).bytes())
         .setLastHash(HashKey.of(last).bytes())
         .addAllParents(parents.stream().map(ShardDefinition::getIndex).toList())

@@ -10,13 +10,17 @@ import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.catalogue.BusyPartitions;
+import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +57,15 @@ public final class StreamEdits {
     this.commands = commands;
   }
 
-  /** Plans shards for that definition, over the partitions that the cluster has now. */
+  /** Plans shards for that definition, over the partitions that are not busy now. */
   public Lineage lineage(StreamDefinition.Builder stream) {
-    return new Lineage(stream, mirror.cluster().dataPartitions(), clock.wallMillis());
+    ResourceDefinition busy = mirror.resource(BusyPartitions.KEY).orElse(null);
+    List<Integer> partitions =
+        IntStream.rangeClosed(1, mirror.cluster().dataPartitions())
+            .filter(number -> !BusyPartitions.lists(busy, new PartitionId(number)))
+            .boxed()
+            .toList();
+    return new Lineage(stream, partitions, clock.wallMillis());
   }
 
   /** Creates a stream with these settings. Its partitions learn of it when it is first used. */

@@ -6,6 +6,7 @@ import io.tern.node.streams.Lineage;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.StreamDefinition;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class SequenceNumberTest {
   @Test
   void childrenHaveHigherNumbersThanTheirParentsEvenWithinOneSecond() {
     StreamDefinition.Builder stream = StreamDefinition.newBuilder();
-    Lineage lineage = new Lineage(stream, 2, 1_700_000_000_000L);
+    Lineage lineage = new Lineage(stream, List.of(1, 2), 1_700_000_000_000L);
     lineage.addFirstShards(16);
     ShardDefinition parent = stream.getShards(15);
     ShardDefinition child = lineage.split(parent, Lineage.last(parent)).getFirst();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The plans of UpdateShardCount and of on-demand growth, and the quota that bounds them. */
 class ReshardingPlansTest {
   private final StreamDefinition.Builder stream = StreamDefinition.newBuilder();
-  private final Lineage lineage = new Lineage(stream, 3, 1_000);
+  private final Lineage lineage = new Lineage(stream, List.of(1, 2, 3), 1_000);
 
   @ParameterizedTest
   @CsvSource({"2, 4, 6", "4, 2, 6", "4, 5, 15", "3, 6, 9", "6, 3, 9", "7, 7, 7", "4, 3, 11"})

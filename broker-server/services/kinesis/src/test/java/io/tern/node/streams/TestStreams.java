@@ -2,6 +2,7 @@ package io.tern.node.streams;
 
 import io.tern.proto.streams.StreamDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
+import java.util.List;
 
 /** Streams for tests that need no catalogue. */
 public final class TestStreams {
@@ -10,7 +11,7 @@ public final class TestStreams {
   /** A stream of one shard that was created at that time. */
   public static KinesisStream created(StreamName name, long nowMillis) {
     StreamDefinition.Builder stream = StreamDefinition.newBuilder().setId(7);
-    new Lineage(stream, 1, nowMillis).addFirstShards(1);
+    new Lineage(stream, List.of(1), nowMillis).addFirstShards(1);
     return new KinesisStream(
         new ResourceDefinition(name.key(), 1, KinesisStream.attributes(stream.build())));
   }

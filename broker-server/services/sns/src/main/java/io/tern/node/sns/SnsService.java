@@ -25,6 +25,7 @@ import io.tern.node.topics.TopicTenant;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
+import io.tern.state.Attributed;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.SubscriptionId;
@@ -147,9 +148,11 @@ public final class SnsService implements Service {
     return List.of(new ResourceType<>(TYPE, this::list));
   }
 
-  private List<Resource.Plain> list(Caller caller) {
+  private List<Resource.WithTraffic> list(Caller caller) {
     return mirror.topics().list(caller.region(), caller.account(), "", Integer.MAX_VALUE).stream()
-        .map(topic -> new Resource.Plain(Arn.of(topic.name()), topic.tags()))
+        .map(topic ->
+            new Resource.WithTraffic(
+                Arn.of(topic.name()), topic.tags(), Attributed.Source.of(topic.topic())))
         .toList();
   }
 

@@ -18,6 +18,7 @@ import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Arn;
+import io.tern.state.Attributed;
 import io.tern.state.Bytes;
 import java.util.List;
 import java.util.Objects;
@@ -66,9 +67,13 @@ public final class SqsService implements Service {
     return List.of(new ResourceType<>(TYPE, this::list));
   }
 
-  private List<Resource.Plain> list(Caller caller) {
+  private List<Resource.WithTraffic> list(Caller caller) {
     return node.mirror().ofAccount(caller.account()).values().stream()
-        .map(queue -> new Resource.Plain(Arn.of(caller.region(), queue.name()), queue.tags()))
+        .map(queue ->
+            new Resource.WithTraffic(
+                Arn.of(caller.region(), queue.name()),
+                queue.tags(),
+                Attributed.Source.of(queue.queue())))
         .toList();
   }
 

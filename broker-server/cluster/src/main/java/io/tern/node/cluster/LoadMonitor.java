@@ -1,0 +1,57 @@
+package io.tern.node.cluster;
+
+import io.tern.state.Logic;
+import io.tern.state.PartitionId;
+import io.tern.state.Reply;
+import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.catalogue.BusyPartitions;
+import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.state.placement.LoadHistory;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the load of partitions for the {@link Controller}, and records the busy ones. */
+final class LoadMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(LoadMonitor.class);
+
+  private final Controller.Ports ports;
+  private final LoadHistory history = new LoadHistory();
+  private CompletableFuture<?> recording = CompletableFuture.completedFuture(null);
+
+  LoadMonitor(Controller.Ports ports) {
+    this.ports = ports;
+  }
+
+  /** Takes the newest loads, and returns the weights to plan with. Never waits. */
+  SortedMap<PartitionId, Long> round(SortedMap<PartitionId, Long> loads) {
+    history.measured(loads, TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos()));
+    if (recording.isDone() && Logic.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
+      record(BusyPartitions.attributes(history.busy()));
+    }
+    return history.weights();
+  }
+
+  /** After a failure the next round finds the same difference. */
+  private void record(SortedMap<String, String> busy) {
+    Optional<ResourceDefinition> known = ports.mirror().resource(BusyPartitions.KEY);
+    if (!busy.equals(known.map(ResourceDefinition::attributes).orElseGet(TreeMap::new))) {
+
+      long revision = known.map(ResourceDefinition::revision).orElse(0L);
+      recording =
+          ports
+              .sender()
+              .send(PartitionId.CATALOGUE, new PutResource(BusyPartitions.KEY, revision, busy))
+              .thenAccept(reply -> {
+                if (reply instanceof Reply.Done) {
+                  LOG.info(
+                      "busy partitions changed partitions={}", String.join(",", busy.keySet()));
+                }
+              });
+    }
+  }
+}

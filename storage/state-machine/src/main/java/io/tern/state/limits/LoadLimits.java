@@ -1,0 +1,27 @@
+package io.tern.state.limits;
+
+/** How the load of partitions is measured, and when the controller acts on it. */
+public final class LoadLimits {
+  /** A partition's traffic is the mean over this time. */
+  public static final long WINDOW_MILLIS = 5_000;
+
+  /** Applying this many bytes costs about as much as one command. */
+  public static final int BYTES_PER_COMMAND = 4_096;
+
+  /** The sources of traffic that a replica counts in one window. */
+  public static final int COUNTED_SOURCES = 256;
+
+  /** The sources that it reports. */
+  public static final int SHOWN_SOURCES = 3;
+
+  /** Below this load, in commands a second, a partition is placed by count alone. */
+  public static final long LEAST_LOAD = 100;
+
+  /** A higher load counts once it has lasted this long. */
+  public static final long RISE_MILLIS = 60_000;
+
+  /** A lower load counts later, so that a recurring peak moves nothing back and forth. */
+  public static final long FALL_MILLIS = 600_000;
+
+  private LoadLimits() {}
+}
