@@ -32,15 +32,15 @@ async function confirm(page, id, item) {
 
 test("the busiest partitions name their queues", async ({ page, open }) => {
   const name = unique("busy");
-  const { QueueUrl } = await sqs("CreateQueue", { QueueName: name });
+  const { QueueUrl } = await sqs.createQueue({ QueueName: name });
   await open("#/cluster");
   const Entries = Array.from({ length: 10 }, (_, i) => ({ Id: `m${i}`, MessageBody: "load" }));
   await until(async () => {
-    await sqs("SendMessageBatch", { QueueUrl, Entries });
+    await sqs.sendMessageBatch({ QueueUrl, Entries });
     return page.getByRole("table", { name: "Busiest partitions" }).getByText(`queue ${name}`).isVisible();
   });
   await pictures(page, "cluster-busy");
-  await sqs("DeleteQueue", { QueueUrl });
+  await sqs.deleteQueue({ QueueUrl });
 });
 
 test("the map shows all nodes and changes settings", async ({ page, open, tolerate }) => {

@@ -81,7 +81,6 @@ public final class StatsApi {
   }
 
   public void addTo(OperationHandlers table) {
-
     table.add("ListQueueFigures", ListQueueFiguresRequest.class, this::list);
     table.add("GetSeries", GetSeriesRequest.class, this::series);
     table.add(

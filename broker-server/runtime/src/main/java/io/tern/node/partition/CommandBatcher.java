@@ -145,7 +145,6 @@ public final class CommandBatcher implements AutoCloseable {
    * @throws IllegalArgumentException when they are more than an entry holds
    */
   public CompletableFuture<List<Reply>> submitAll(List<Command> commands) {
-
     if (commands.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }

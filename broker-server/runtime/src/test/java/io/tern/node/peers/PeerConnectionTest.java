@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What a call comes to when the node it is for is gone. */
@@ -96,6 +97,34 @@ class PeerConnectionTest {
       } finally {
         peers.close();
       }
+    }
+  }
+
+  @Test
+  void theSilenceOfAFormerLeaderCountsTowardsTheWaitForIt() throws Exception {
+    AtomicLong millis = new AtomicLong();
+    WallClock clock =
+        new WallClock() {
+          @Override
+          public long wallMillis() {
+            return millis.get();
+          }
+
+          @Override
+          public long monotonicNanos() {
+            return TimeUnit.MILLISECONDS.toNanos(millis.get());
+          }
+        };
+    try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
+        PeerClient peers = new PeerClient(clock)) {
+      peers.know("n2", "127.0.0.1:" + silent.getLocalPort());
+      var _ = peers.call("n2", new PartitionId(1), _ -> {});
+      List<Long> waits = new ArrayList<>();
+      for (long silence : List.of(0L, 300L, 5_000L)) {
+        millis.set(silence);
+        peers.endCallsToOthers(new PartitionId(1), "n3", (_, wait) -> waits.add(wait));
+      }
+      assertThat(waits).containsExactly(1_000L, 700L, 200L);
     }
   }
 
