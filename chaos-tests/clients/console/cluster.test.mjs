@@ -58,7 +58,7 @@ test("the map shows all nodes and changes settings", async ({ page, open, tolera
   }
   await pictures(page, `cluster-of-${nodes.length}`);
   await page.getByRole("button", { name: "Settings" }).press("Enter");
-  await page.getByLabel("Partitions").fill("5000");
+  await page.getByRole("spinbutton", { name: "Partitions" }).fill("5000");
   tolerate(/status of 400/);
   await page.keyboard.press("Enter");
   await page.getByRole("alert").getByText("Add nodes first").waitFor();
