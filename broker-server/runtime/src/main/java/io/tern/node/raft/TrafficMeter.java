@@ -110,6 +110,7 @@ final class TrafficMeter {
             .setBytesPerSecond(bytes * 1_000 / millis)
             .setLoad((commands + bytes / LoadLimits.BYTES_PER_COMMAND) * 1_000 / millis);
     sources.entrySet().stream()
+        .filter(each -> 100 * each.getValue() >= sampledWork)
         .sorted(Map.Entry.<Source, Long>comparingByValue().reversed())
         .limit(LoadLimits.SHOWN_SOURCES)
         .forEach(each ->
