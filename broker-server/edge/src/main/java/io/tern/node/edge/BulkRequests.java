@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Handles the large writes of one event loop on a thread of their own. Each takes milliseconds, for
  * which the small requests of queues would otherwise wait. {@link BodyBudget} limits their number.
  */
-record BulkRequests(RequestHandler handler, WireCodec codec, Executor thread)
+record BulkRequests(RequestHandler handler, WireCodec codec, ThreadPoolExecutor thread)
     implements Exchange.Handler {
   private static final int IDLE_SECONDS = 60;
 
@@ -57,8 +57,11 @@ record BulkRequests(RequestHandler handler, WireCodec codec, Executor thread)
       Exchange.Answer answer) {
     if (request.body().length > ConnectionLimits.SMALL_REQUEST_BYTES
         && codec.protocolOf(request).writesBulk(request)) {
-      thread.execute(
-          () -> handler.handle(request, origin, baseUrl, thread, gone, new OnLoop(answer, home)));
+      Runnable task =
+          () -> handler.handle(request, origin, baseUrl, thread, gone, new OnLoop(answer, home));
+      thread.execute(task);
+      // The budget no longer counts the body of a client that has gone.
+      var _ = gone.thenRun(() -> thread.remove(task));
     } else {
       handler.handle(request, origin, baseUrl, home, gone, answer);
     }
