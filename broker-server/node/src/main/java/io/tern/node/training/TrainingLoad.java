@@ -1,15 +1,14 @@
 package io.tern.node.training;
 
+import io.tern.client.ClusterTrust;
 import io.tern.client.TernClient;
 import io.tern.command.bench.MessageCycle;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
-import io.tern.node.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /**
  * Load on nodes whose JVM records profiles. It comes from a process of its own: in theirs, the
@@ -127,15 +126,10 @@ public final class TrainingLoad {
     }
   }
 
-  private static void trust(Path authority) throws IOException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
-    trusted.setCertificateEntry(
-        "authority", new PemFile("the authority", authority).certificates().getFirst());
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(trusted);
+  private static void trust(Path authority) throws GeneralSecurityException {
+    TrustManager trust = ClusterTrust.trusting(ClusterTrust.read(authority));
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
+    context.init(null, new TrustManager[] {trust}, null);
     SSLContext.setDefault(context);
   }
 
