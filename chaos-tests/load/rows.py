@@ -44,7 +44,7 @@ class Row:
         if self.needs_cluster or self.stream_megabytes or (self.restarts and not self.perf_test):
             return server.kind == "tern" and not server.closing and (len(server.nodes) > 1 or not self.needs_cluster)
         if self.at and server.closing and len(server.nodes) > 1:
-            return False  # it does not tell strangers who leads
+            return False  # finding the queue's partition takes unsigned calls
         if server.kind == "rabbitmq":
             return bool(self.perf_test)
         if self.by_client:
