@@ -28,7 +28,7 @@ public record HeapBudget(long heapBytes) {
   }
 
   /** Buffers of the log, and entries of it kept in memory, of all partitions. */
-  public long logBytes() {
+  private long logBytes() {
     return Math.clamp(heapBytes / 4, LEAST_LOG_BYTES, MOST_LOG_BYTES);
   }
 

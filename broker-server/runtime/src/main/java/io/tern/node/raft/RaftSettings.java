@@ -1,6 +1,5 @@
 package io.tern.node.raft;
 
-import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TernConfig;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
@@ -11,8 +10,6 @@ import java.nio.file.Path;
  * takes it.
  *
  * @param data the node's data folder; below it lie {@code raft/} and {@code partitions/<n>/}
- * @param logMemoryBytes what all partitions of this node together may use for log buffers and for
- *     entries kept in memory
  * @param electionMinMillis a follower that heard nothing for so long at least stands for election
  * @param electionMaxMillis and for so long at most
  * @param firstElectionMinMillis the same before the first election after a start
@@ -25,7 +22,6 @@ import java.nio.file.Path;
  */
 public record RaftSettings(
     Path data,
-    long logMemoryBytes,
     int electionMinMillis,
     int electionMaxMillis,
     int firstElectionMinMillis,
@@ -72,7 +68,6 @@ public record RaftSettings(
   /** For peers on this machine. */
   public RaftSettings(
       Path data,
-      long logMemoryBytes,
       int electionMinMillis,
       int electionMaxMillis,
       int firstElectionMinMillis,
@@ -81,7 +76,6 @@ public record RaftSettings(
       long snapshotIntervalMillis) {
     this(
         data,
-        logMemoryBytes,
         electionMinMillis,
         electionMaxMillis,
         firstElectionMinMillis,
@@ -100,25 +94,23 @@ public record RaftSettings(
             : clustered(config.dataDirectory());
     return settings
         .withSnapshotLogBytes(config.snapshotLogBytes())
-        .with(
-            HeapBudget.ofThisNode().logBytes(), config.peerHost(), config.electionTimeoutMillis());
+        .with(config.peerHost(), config.electionTimeoutMillis());
   }
 
   /** A node alone: its first election need not wait for anybody. */
   public static RaftSettings single(Path data) {
-    return new RaftSettings(data, 256 * MEBIBYTE, 500, 1_000, 10, 20, 64 * MEBIBYTE, 600_000);
+    return new RaftSettings(data, 500, 1_000, 10, 20, 64 * MEBIBYTE, 600_000);
   }
 
   /** One of several nodes. */
   public static RaftSettings clustered(Path data) {
-    return new RaftSettings(data, 256 * MEBIBYTE, 500, 1_000, 500, 1_000, 64 * MEBIBYTE, 600_000);
+    return new RaftSettings(data, 500, 1_000, 500, 1_000, 64 * MEBIBYTE, 600_000);
   }
 
   /** The same with another amount of log between checkpoints. */
   public RaftSettings withSnapshotLogBytes(long bytes) {
     return new RaftSettings(
         data,
-        logMemoryBytes,
         electionMinMillis,
         electionMaxMillis,
         firstElectionMinMillis,
@@ -129,11 +121,10 @@ public record RaftSettings(
         electionTimeoutMillis);
   }
 
-  /** The same with another share of the heap, another address and another election timeout. */
-  private RaftSettings with(long logBytes, String address, int timeoutMillis) {
+  /** The same with another address and another election timeout. */
+  private RaftSettings with(String address, int timeoutMillis) {
     return new RaftSettings(
         data,
-        logBytes,
         electionMinMillis,
         electionMaxMillis,
         firstElectionMinMillis,
@@ -151,7 +142,7 @@ public record RaftSettings(
         "Limits.ENTRY_BYTES, which Ratis must be able to append");
     long least = (2L * APPEND_BYTES + (CACHED_SEGMENTS + 1) * SEGMENT_BYTES) * partitions;
     check(
-        least <= Math.max(logMemoryBytes, MOST_LOG_BYTES),
+        least <= MOST_LOG_BYTES,
         "memory for the log: " + partitions + " partitions need " + least + " bytes");
   }
 

@@ -44,13 +44,6 @@ class CatalogueCommitsTest {
   private static RaftSettings withoutHeartbeats(RaftSettings usual) {
     int firstMillis = usual.data().endsWith("n0") ? 500 : DAY_MILLIS;
     return new RaftSettings(
-        usual.data(),
-        256 << 20,
-        DAY_MILLIS,
-        DAY_MILLIS + 1,
-        firstMillis,
-        firstMillis + 1,
-        64 << 20,
-        600_000);
+        usual.data(), DAY_MILLIS, DAY_MILLIS + 1, firstMillis, firstMillis + 1, 64 << 20, 600_000);
   }
 }

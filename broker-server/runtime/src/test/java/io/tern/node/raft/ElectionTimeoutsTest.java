@@ -81,15 +81,6 @@ class ElectionTimeoutsTest {
   private static RaftSettings patient(RaftSettings usual) {
     int timeoutMillis = usual.data().endsWith("n0") ? 500 : DAY_MILLIS;
     return new RaftSettings(
-        usual.data(),
-        256 << 20,
-        500,
-        1_000,
-        500,
-        1_000,
-        64 << 20,
-        600_000,
-        usual.host(),
-        timeoutMillis);
+        usual.data(), 500, 1_000, 500, 1_000, 64 << 20, 600_000, usual.host(), timeoutMillis);
   }
 }

@@ -36,13 +36,6 @@ class ElectionTriggerTest {
     return usual.data().endsWith("n0")
         ? usual
         : new RaftSettings(
-            usual.data(),
-            256 << 20,
-            400,
-            DAY_MILLIS,
-            DAY_MILLIS - 1,
-            DAY_MILLIS,
-            64 << 20,
-            600_000);
+            usual.data(), 400, DAY_MILLIS, DAY_MILLIS - 1, DAY_MILLIS, 64 << 20, 600_000);
   }
 }

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LogRecoveryTest {
   private static final int ACKNOWLEDGED = 60;
 
-  /** Memory that leaves the least to each segment. */
-  private static final long SMALL_SEGMENTS = 16 << 20;
-
   private static final LogRecovery DOCTOR = new LogRecovery(RaftSettings.APPEND_BYTES);
 
   @TempDir static Path original;
@@ -73,8 +70,7 @@ class LogRecoveryTest {
     return new TestCluster(
         folder,
         1,
-        settings ->
-            new RaftSettings(settings.data(), SMALL_SEGMENTS, 150, 300, 10, 20, 64 << 20, 600_000),
+        settings -> new RaftSettings(settings.data(), 150, 300, 10, 20, 64 << 20, 600_000),
         MachineFactory::real);
   }
 

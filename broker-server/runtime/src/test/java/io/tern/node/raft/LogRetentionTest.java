@@ -16,7 +16,7 @@ class LogRetentionTest {
 
   @Test
   void aFollowerThatMissedLittleGetsTheLogEvenFromANewLeader() throws Exception {
-    try (TestCluster cluster = TestCluster.withSmallSegments(folder, 3, 1L << 30).startAll()) {
+    try (TestCluster cluster = TestCluster.withSnapshotsEvery(folder, 3, 1L << 30).startAll()) {
       cluster.write(TestNode::installQueue);
       cluster.writeMegabytes(36);
       cluster.untilEqual();
@@ -45,7 +45,7 @@ class LogRetentionTest {
 
   @Test
   void aReaderFindsTheEntriesThatItNeedsUntilItHasPassedThem() throws Exception {
-    try (TestCluster cluster = TestCluster.withSmallSegments(folder, 1, 1L << 30).startAll()) {
+    try (TestCluster cluster = TestCluster.withSnapshotsEvery(folder, 1, 1L << 30).startAll()) {
       cluster.write(TestNode::installQueue);
       TestNode node = cluster.leader();
       long first = node.applied() + 1;
@@ -68,7 +68,7 @@ class LogRetentionTest {
 
   @Test
   void oneTransferIsEnoughThoughTheLeaderTakesCheckpointsMeanwhile() throws Exception {
-    try (TestCluster cluster = TestCluster.withSmallSegments(folder, 3, 1L << 30).startAll()) {
+    try (TestCluster cluster = TestCluster.withSnapshotsEvery(folder, 3, 1L << 30).startAll()) {
       cluster.write(TestNode::installQueue);
       cluster.untilEqual();
       cluster.checkpointAll();

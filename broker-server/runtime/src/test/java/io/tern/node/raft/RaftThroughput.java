@@ -78,7 +78,6 @@ final class RaftThroughput implements TermListener {
     RaftSettings settings =
         new RaftSettings(
             data,
-            base.logMemoryBytes(),
             base.electionMinMillis(),
             base.electionMaxMillis(),
             peers.size() == 1 ? 10 : firstMillis,

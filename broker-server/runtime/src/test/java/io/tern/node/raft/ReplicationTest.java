@@ -274,7 +274,7 @@ class ReplicationTest {
   }
 
   private TestCluster cluster(int nodes, long snapshotLogBytes) {
-    return TestCluster.withSmallSegments(folder, nodes, snapshotLogBytes);
+    return TestCluster.withSnapshotsEvery(folder, nodes, snapshotLogBytes);
   }
 
   private static void fill(TestCluster cluster, int messages, int bytes) throws Exception {

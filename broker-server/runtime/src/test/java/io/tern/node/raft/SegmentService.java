@@ -43,7 +43,7 @@ final class SegmentService
 
   static TestCluster start(Path folder, int nodes) throws Exception {
     TestCluster cluster =
-        TestCluster.withSmallSegments(
+        TestCluster.withSnapshotsEvery(
                 folder, nodes, 1L << 30, MachineFactory.withServices(List.of(STORAGE)))
             .startAll();
     cluster.write(TestNode::installQueue);

@@ -73,27 +73,15 @@ final class TestCluster implements AutoCloseable {
     return new TestCluster(root, nodes, UnaryOperator.identity(), MachineFactory::real);
   }
 
-  /** With log files of 4 MiB, the smallest there are: only whole files are purged. */
-  static TestCluster withSmallSegments(Path root, int nodes, long snapshotLogBytes) {
-    return withSmallSegments(root, nodes, snapshotLogBytes, MachineFactory::real);
+  /** Only whole log files of 4 MiB are purged, however often snapshots are taken. */
+  static TestCluster withSnapshotsEvery(Path root, int nodes, long snapshotLogBytes) {
+    return withSnapshotsEvery(root, nodes, snapshotLogBytes, MachineFactory::real);
   }
 
-  static TestCluster withSmallSegments(
+  static TestCluster withSnapshotsEvery(
       Path root, int nodes, long snapshotLogBytes, MachineFactory machines) {
     return new TestCluster(
-        root,
-        nodes,
-        settings ->
-            new RaftSettings(
-                settings.data(),
-                16 << 20,
-                settings.electionMinMillis(),
-                settings.electionMaxMillis(),
-                settings.firstElectionMinMillis(),
-                settings.firstElectionMaxMillis(),
-                snapshotLogBytes,
-                600_000),
-        machines);
+        root, nodes, settings -> settings.withSnapshotLogBytes(snapshotLogBytes), machines);
   }
 
   static List<Peer> peers(int nodes) {

@@ -69,7 +69,7 @@ final class TestNode implements AutoCloseable, TermListener {
     RaftSettings base =
         peers.size() == 1
             ? RaftSettings.single(data)
-            : new RaftSettings(data, 256 << 20, 400, 800, 50, 300, 64 << 20, 600_000);
+            : new RaftSettings(data, 400, 800, 50, 300, 64 << 20, 600_000);
     this.machine = machines.make(PARTITION, null);
     this.settings = settings.apply(base);
     this.ports =
