@@ -27,6 +27,11 @@ if [ -z "$(find "$target/sqsload" -newer "$0" 2>/dev/null)" ] ||
     fail "the load generator cannot be built; it needs the headers of OpenSSL (libssl-dev)"
 fi
 
+if [ "${1:-}" = full_index ]; then
+  shift
+  PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/full_index.py" "$@"
+fi
+
 # The one that uses the Java client. Its class path is the node's, without the logging: that would go to its output.
 libraries=$here/../../broker-server/node/target/lib
 [ -d "$libraries" ] || fail "build first, or use: make bench"

@@ -63,7 +63,7 @@ class Tern(Server):
 
     def longest_pause_seconds(self) -> float:
         """Of the garbage collector of any node, in about the last two minutes."""
-        return max(samples("".join(self.pages("/metrics")), "jvm_gc_pause_seconds_max"), default=0)
+        return max(samples("".join(self.pages("/metrics")), "jvm_gc_(?:pause|concurrent_phase_time)_seconds_max"), default=0)
 
     def create_queue(self, name: str) -> int:
         """Returns its partition: the one whose log has grown most after some sends."""
