@@ -1,11 +1,15 @@
 package io.tern.chaos.run;
 
+import static org.awaitility.Awaitility.await;
+
 import io.tern.chaos.container.ClusterOptions;
 import io.tern.chaos.container.ContainerCluster;
+import io.tern.chaos.container.ContainerNode;
 import io.tern.chaos.container.Machine;
 import io.tern.chaos.nemesis.Fault;
 import io.tern.chaos.nemesis.Nemeses;
 import io.tern.chaos.nemesis.Nemesis;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +48,7 @@ public final class RecoveryMain {
     List<Long> gaps = new ArrayList<>();
     Random chance = new Random(times);
     for (int i = 0; i < times; i++) {
+      awaitSettled(cluster);
       long before = System.nanoTime();
       probes.awaitAllSince(before);
       long quiet = System.nanoTime();
@@ -66,5 +71,19 @@ public final class RecoveryMain {
         gaps.get(times / 2),
         gaps.get(Math.min(times - 1, times * 95 / 100)),
         gaps.getLast());
+  }
+
+  /** Every node leads some queues again, and no earlier fault still prolongs its timeouts. */
+  private static void awaitSettled(ContainerCluster cluster) {
+    await("leaders are balanced and election timeouts are the configured ones")
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() ->
+            cluster.notSpread().isEmpty()
+                && cluster.nodes().stream().allMatch(RecoveryMain::hasConfiguredTimeout));
+  }
+
+  private static boolean hasConfiguredTimeout(ContainerNode node) {
+    return node.said("election timeout raised") <= node.said("election timeout lowered");
   }
 }
