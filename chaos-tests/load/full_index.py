@@ -63,7 +63,7 @@ def measure(server: Tern, seconds: int, rate: int) -> int:
         load = pool.submit(loads.run, row("full-index", f"{EVERYDAY} --rate {rate}"), server, "load", seconds, 0)
         try:
             while concurrent.futures.wait([load], LONGEST_STEP_SECONDS).not_done:
-                index.top_up()  # sends are remembered for five minutes only
+                index.top_up()  # deduplication ids leave the index after five minutes
                 pauses.append(server.longest_pause_seconds())
             elections = server.elections() - when_full
         finally:
