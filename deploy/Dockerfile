@@ -26,8 +26,7 @@ EXPOSE 9324 9325 9326 9327 9328
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=6s --start-period=60s --retries=3 \
   CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx16m", "-cp", "/opt/tern/tern.jar", "io.tern.node.HealthCheck"]
-# The heap grows to its share of the memory from here: of a small container the JVM would begin with next to nothing.
-ENTRYPOINT ["java", "@/opt/tern/jvm.options", "-Xms128m", "-XX:AOTCache=/opt/tern/tern.aot", "-jar", "/opt/tern/tern.jar"]
+ENTRYPOINT ["java", "@/opt/tern/jvm.options", "-XX:AOTCache=/opt/tern/tern.aot", "-jar", "/opt/tern/tern.jar"]
 CMD ["serve", "--host", "0.0.0.0", "--data", "/data"]
 # Last, because they change with every build.
 ARG VERSION=0.1.0

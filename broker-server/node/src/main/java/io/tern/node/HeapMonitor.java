@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Says when what the last full collection left behind nearly fills the heap. What the indexes hold
- * is counted; this is for whatever nobody counts. While the heap is full it asks for another
- * collection now and then, for else nothing would tell that it is full no more.
+ * Reports when live data nearly fills the heap. The indexes are counted; this is for whatever
+ * nobody counts. G1's usual collections leave garbage behind, so a full collection confirms the
+ * report, and is repeated now and then until the heap has room again.
  */
 final class HeapMonitor {
   private static final double FULL = 0.85;
@@ -59,15 +60,19 @@ final class HeapMonitor {
   }
 
   void look() {
-    old.map(MemoryPoolMXBean::getCollectionUsage).ifPresent(this::look);
+    old.ifPresent(pool -> look(pool::getCollectionUsage));
   }
 
-  void look(MemoryUsage afterCollection) {
-    boolean isFull = afterCollection.getUsed() > FULL * afterCollection.getMax();
-    full.accept(isFull);
-    if (isFull && nanos.getAsLong() - collectedNanos > BETWEEN_NANOS) {
-      collectedNanos = nanos.getAsLong();
+  void look(Supplier<MemoryUsage> afterCollection) {
+    if (isFull(afterCollection.get()) && nanos.getAsLong() - collectedNanos > BETWEEN_NANOS) {
       collect.run();
+      collectedNanos = nanos.getAsLong();
     }
+    full.accept(isFull(afterCollection.get()));
+  }
+
+  /** Before its first collection, a pool may not know its maximum. */
+  private static boolean isFull(MemoryUsage usage) {
+    return usage.getMax() > 0 && usage.getUsed() > FULL * usage.getMax();
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** What a node makes of a heap that a full collection left nearly full. */
@@ -34,7 +35,15 @@ class HeapMonitorTest {
     assertThat(told).containsExactly(false, true, true, true, false);
   }
 
-  private static MemoryUsage left(long used) {
-    return new MemoryUsage(0, used, 100, 100);
+  @Test
+  void garbageDoesNotMakeTheHeapFull() {
+    watch.look(() -> left(collections.get() == 0 ? 90 : 40).get());
+
+    assertThat(collections).hasValue(1);
+    assertThat(told).containsExactly(false);
+  }
+
+  private static Supplier<MemoryUsage> left(long used) {
+    return () -> new MemoryUsage(0, used, 100, 100);
   }
 }

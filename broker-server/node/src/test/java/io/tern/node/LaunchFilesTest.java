@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Java is started with also holds where a JVM lacks some of it. */
@@ -22,5 +23,27 @@ class LaunchFilesTest {
     assertThat(text.indexOf("-XX:+IgnoreUnrecognizedVMOptions"))
         .isNotNegative()
         .isLessThan(text.indexOf("-XX:+UseTransparentHugePages"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-XX:ActiveProcessorCount=1, G1",
+    "-XX:MaxRAM=128m, G1",
+    "-Xmx64m, G1",
+    "-XX:+UseParallelGC, Parallel",
+    "-XX:+UseSerialGC, Serial"
+  })
+  void theCollectorIsG1UnlessTheUserNamesAnother(String flag, String collector)
+      throws IOException, InterruptedException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process jvm =
+        new ProcessBuilder(java, "@src/main/launch/jvm.options", flag, "-Xlog:gc", "-version")
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(jvm.inputReader().readAllAsString())
+        .contains("Using " + collector)
+        .doesNotContainIgnoringCase("warning");
+    assertThat(jvm.waitFor()).isZero();
   }
 }
