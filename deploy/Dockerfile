@@ -25,7 +25,7 @@ EXPOSE 9324 9325 9326 9327 9328
 # SIGTERM lets running requests end; see docs/restarts.md.
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=6s --start-period=60s --retries=3 \
-  CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx16m", "-cp", "/opt/tern/tern.jar", "io.tern.node.HealthCheck"]
+  CMD ["java", "-XX:+NeverActAsServerClassMachine", "-XX:TieredStopAtLevel=1", "-Xmx16m", "-cp", "/opt/tern/tern.jar", "io.tern.node.HealthCheck"]
 ENTRYPOINT ["java", "@/opt/tern/jvm.options", "-XX:AOTCache=/opt/tern/tern.aot", "-jar", "/opt/tern/tern.jar"]
 CMD ["serve", "--host", "0.0.0.0", "--data", "/data"]
 # Last, because they change with every build.

@@ -8,7 +8,7 @@ folder=${1:?the folder to fill}
 cd "$(dirname "$0")/../.."
 node=broker-server/node
 mkdir -p "$folder/$node/src/main/launch" "$folder/deploy/image"
-deploy/local/with-jdk.sh java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC deploy/package/packer/Packer.java "$folder" image
+deploy/local/with-jdk.sh java -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine deploy/package/packer/Packer.java "$folder" image
 mv "$folder/image" "$folder/$node/target"
 for legal in licences LICENSE README.txt; do mv "$folder/$node/target/$legal" "$folder/$node/target/lib"; done
 install -m 644 $node/src/main/launch/*.options "$folder/$node/src/main/launch"

@@ -7,7 +7,7 @@ target=$(cd "$here/../../broker-server/node/target" && pwd)
 cache=$target/tern-command.aot
 # The flags of deploy/local/tern: an archive is of no use under others.
 netty=io.grpc.netty.shaded.io.netty
-flags=(-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -XX:+UseTransparentHugePages
+flags=(-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -Xmx256m -XX:+UseTransparentHugePages
   -Djdk.reflect.useNativeAccessorOnly=true --sun-misc-unsafe-memory-access=allow
   "-D$netty.transport.noNative=true" "-D$netty.jfr.enabled=false" -Dpicocli.disable.closures=true)
 # The settings of the user's own node are not for this one.

@@ -82,7 +82,7 @@ trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 
 say "Laying out the files of: $*"
-"$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g $here/packer/Packer.java "$work" "$@"
+"$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -Xmx1g $here/packer/Packer.java "$work" "$@"
 for kind; do
   file=$(file_of "$kind")
   say "Making $dist/$file"

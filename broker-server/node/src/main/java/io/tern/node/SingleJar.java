@@ -32,14 +32,6 @@ public final class SingleJar {
   private static final Set<String> FLAG_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-  private static final Set<String> COLLECTORS =
-      Set.of(
-          "-XX:+UseSerialGC",
-          "-XX:+UseParallelGC",
-          "-XX:+UseG1GC",
-          "-XX:+UseZGC",
-          "-XX:+UseShenandoahGC");
-
   private SingleJar() {}
 
   /** Without a word of the command it serves. Returns only if the JVM cannot be started. */
@@ -58,12 +50,9 @@ public final class SingleJar {
     if (words.getFirst().equals(SERVE) && isTestMode(words)) {
       line.addAll(flags("test-mode.options"));
     }
-    List<String> given = ManagementFactory.getRuntimeMXBean().getInputArguments();
-    if (given.stream().anyMatch(COLLECTORS::contains)) {
-      line.removeAll(COLLECTORS);
-    }
+
     line.add("-Dtern.welcome=" + (arguments.length == 0));
-    line.addAll(given);
+    line.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     line.add("--enable-native-access=ALL-UNNAMED");
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     line.addAll(words);

@@ -27,17 +27,20 @@ class LaunchFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-XX:ActiveProcessorCount=1, G1",
-    "-XX:MaxRAM=128m, G1",
-    "-Xmx64m, G1",
-    "-XX:+UseParallelGC, Parallel",
-    "-XX:+UseSerialGC, Serial"
+    "jvm, -XX:ActiveProcessorCount=1, G1",
+    "jvm, -XX:MaxRAM=128m, G1",
+    "jvm, -Xmx64m, G1",
+    "jvm, -XX:+UseParallelGC, Parallel",
+    "jvm, -XX:+UseSerialGC, Serial",
+    "command, -XX:ActiveProcessorCount=8, Serial",
+    "command, -XX:+UseParallelGC, Parallel"
   })
-  void theCollectorIsG1UnlessTheUserNamesAnother(String flag, String collector)
+  void theUserCanNameAnotherCollector(String file, String flag, String collector)
       throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Process jvm =
-        new ProcessBuilder(java, "@src/main/launch/jvm.options", flag, "-Xlog:gc", "-version")
+        new ProcessBuilder(
+                java, "@src/main/launch/" + file + ".options", flag, "-Xlog:gc", "-version")
             .redirectErrorStream(true)
             .start();
 
