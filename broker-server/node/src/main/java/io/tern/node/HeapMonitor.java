@@ -51,6 +51,7 @@ final class HeapMonitor {
         });
     HeapMonitor heap = new HeapMonitor(memory::heapIsFull, System::gc, clock::monotonicNanos);
     PeriodicTask.start(timer, "watching the heap", LOOK_MILLIS, heap::look);
+    HeapShrinker.start(memory, timer);
   }
 
   HeapMonitor(Consumer<Boolean> full, Runnable collect, LongSupplier nanos) {
