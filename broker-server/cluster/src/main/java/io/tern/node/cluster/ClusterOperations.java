@@ -152,13 +152,15 @@ public final class ClusterOperations {
         .build();
   }
 
+  /** Ends when this node knows the change too, so that the next description shows it. */
   private CompletableFuture<Void> ask(Command command) {
     return sender
         .send(PartitionId.CATALOGUE, command)
-        .thenAccept(reply -> {
+        .thenCompose(reply -> {
           if (reply instanceof Reply.Rejected rejected) {
             throw new TernException(rejected.code(), rejected.detail());
           }
+          return caughtUp.get();
         });
   }
 
