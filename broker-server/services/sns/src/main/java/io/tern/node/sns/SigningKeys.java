@@ -5,6 +5,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
+import io.tern.node.raft.RaftFailure;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -112,7 +113,7 @@ final class SigningKeys implements Tenant {
               if (failure != null) {
                 LOG.info(
                     "could not add a key for signing SNS notifications reason={}",
-                    failure.toString());
+                    RaftFailure.causeOf(failure).getMessage());
               }
             });
   }
