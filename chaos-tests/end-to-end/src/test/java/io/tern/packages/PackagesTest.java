@@ -309,7 +309,8 @@ class PackagesTest {
       for (String launcher : List.of("tern-*/bin/tern", "java -jar " + Dist.JAR)) {
         for (String command :
             List.of("nodes", "backup", "restore", "restore --until=2026-03-01T14:00Z", "rescue")) {
-          String line = "%s cluster %s --help".formatted(launcher, command);
+          // Docker carries the two streams separately, and may join them within a line.
+          String line = "%s cluster %s --help 2>&1".formatted(launcher, command);
           boolean replaysLogs = command.equals("rescue") || command.contains("--until");
           String flags = laptop.run("JDK_JAVA_OPTIONS=-XX:+PrintCommandLineFlags " + line);
           // The jar's first JVM prints a line too.
