@@ -17,6 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SignatureV4 {
   private static final String HOST = "host";
+
+  /** The JavaScript SDK signs this instead of the host when it speaks HTTP/2. */
+  private static final String AUTHORITY = ":authority";
+
   private static final String TARGET = "x-amz-target";
   private static final String LENGTH = "content-length";
   private static final String BODY_DIGEST = "x-amz-content-sha256";
@@ -59,7 +63,10 @@ public final class SignatureV4 {
                 path,
                 query,
                 names,
-                name -> name.equals(HOST) ? CanonicalRequest.value(host) : value(request, name),
+                name ->
+                    name.equals(HOST) || name.equals(AUTHORITY)
+                        ? CanonicalRequest.value(host)
+                        : value(request, name),
                 bodyDigest);
         byte[] signature = claim.scope().digits(key.key(), claim.moment(), canonical);
         boolean isRight = MessageDigest.isEqual(signature, given);
@@ -86,7 +93,7 @@ public final class SignatureV4 {
 
   /** What is not signed could be exchanged on the way: the server, the time and the operation. */
   private static void requireSigned(WireRequest request, SignatureClaim claim, HeaderNames signed) {
-    if (!signed.has(HOST)) {
+    if (!signed.has(HOST) && !signed.has(AUTHORITY)) {
       throw Refusals.mismatch(
           "'Host' or ':authority' must be a 'SignedHeader' in the AWS Authorization.");
     }
