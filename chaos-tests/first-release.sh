@@ -12,8 +12,10 @@ flock 9
 if [ ! -e "$folder/built" ]; then
   git archive "$commit" | tar -x -C "$folder"
   cp .mvn/jvm.config "$folder/.mvn"
+  # Later releases need the jars of their tests, even if those are empty.
+  case $commit in 90938bb5 | 2b34d369) skip=-Dmaven.test.skip ;; *) skip=-Dtern.quick ;; esac
   (cd "$folder" && "$root/deploy/local/progress.sh" --log "$folder/build.log" "$root/mvnw" -T 1C -P'!gates' \
-    -Dspotless.check.skip -Dmaven.test.skip package -pl broker-server/node -am)
+    -Dspotless.check.skip "$skip" package -pl broker-server/node -am)
   touch "$folder/built"
 fi
 echo "$folder/broker-server/node/target/tern.jar"

@@ -30,6 +30,18 @@ async function confirm(page, id, item) {
   await button.press("Enter");
 }
 
+test("an upgrade that waits names its features, and a finding its fix", async ({ page, open }) => {
+  await page.route(/GetClusterMap/, async (route) => {
+    const json = await api("GetClusterMap");
+    Object.assign(json.cluster, { pendingLogic: 22, pendingFeatures: ["stream clock", "message trace"] });
+    await route.fulfill({ json });
+  });
+  await open("#/cluster");
+  await page.getByText(/tern cluster finalize.*stream clock, message trace/).waitFor();
+  await card(page, "Production checklist").getByText("Give all nodes a master key").waitFor();
+  await pictures(page, "checklist");
+});
+
 test("the busiest partitions name their queues", async ({ page, open }) => {
   const name = unique("busy");
   const { QueueUrl } = await sqs.createQueue({ QueueName: name });

@@ -233,8 +233,8 @@ test("the access page lists users, keys and denied requests, and checks a permis
 
   await tab("Cluster");
   assert.match(
-    await page.getByRole("region", { name: "Security" }).textContent(),
-    /AuthenticationRequiredTLS for clientsNot requiredEncryption at restOff/,
+    await page.getByRole("region", { name: "Production checklist" }).textContent(),
+    /Authentication is required.*stored unencrypted.*--master-key-file/,
   );
   await open(`#/queues/${name}`, all[0]);
   await row(`Producer root test 127.0.0.1 aws-sdk-js.* ${all[0].id} 1`);
@@ -375,6 +375,6 @@ test("a node with --tls-admin needs no proxy", {
   const answer = await open("#/cluster", admin);
   assert.equal(answer.headers()["cross-origin-opener-policy"], "same-origin");
   await signIn(page, OWNER);
-  await page.getByText("Next certificate expiry").waitFor();
-  assert.match(await page.getByRole("region", { name: "Security" }).textContent(), /TLS for clientsRequired/);
+  await page.getByText("The next certificate expires in").waitFor();
+  assert.match(await page.getByRole("region", { name: "Production checklist" }).textContent(), /Clients must use TLS/);
 });

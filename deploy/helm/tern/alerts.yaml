@@ -189,3 +189,9 @@
   labels: {severity: warning}
   annotations:
     summary: A certificate of {{ or $labels.pod $labels.instance }} expires within a week. After that, new connections fail.
+- alert: TernZoneHoldsMajority
+  expr: max(tern_majority_zones{NODES}) > 0
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: One zone holds a majority of some partition's replicas, so its loss would stop queues.

@@ -27,7 +27,6 @@ import {
   percent,
   plural,
   s,
-  session,
   useMay,
   usePoll,
   visible
@@ -180,6 +179,14 @@ function Backups({ status }) {
   ] }) });
 }
 
+// src/screens/cluster/checklist.tsx
+function Checklist({ checks }) {
+  return a(Card, { title: "Production checklist", children: a(Facts, { children: checks.map(({ name, passed, detail, fix }) => a(Fact, { label: name, children: [
+    a(Status, { severity: passed ? "WELL" : "LOOK", children: a(Text, { children: detail }) }),
+    fix && a("p", { class: "muted", children: fix })
+  ] }, name)) }) });
+}
+
 // src/screens/cluster/log-readers.tsx
 var BEHIND_MILLIS = 6e4;
 function LogReaders({ readers }) {
@@ -323,18 +330,6 @@ function Replicas({ cluster, members }) {
   return a("div", { class: "cluster-map", children: a(Card, { flush: !0, title: "Replicas", about: members.length > 1 && a(Text, { children: about }), children: a(Table, { label: "Replicas", columns, rows: cluster.partitions, rowKey: (row) => row.number }) }) });
 }
 
-// src/screens/cluster/security.tsx
-var CERTIFICATE_MILLIS = 7 * 864e5;
-function Security({ members, encrypted }) {
-  let reporting = members.filter((node) => node.httpPort), plain = reporting.filter((node) => !node.tls).map((node) => node.id), expiry = Math.min(...reporting.map((node) => node.certificateExpiryMillis || Number.POSITIVE_INFINITY)), level = (good) => good ? "WELL" : "LOOK";
-  return a(Card, { title: "Security", children: a(Facts, { children: [
-    a(Fact, { label: "Authentication", children: a(Status, { severity: level(session.closed), children: session.closed ? "Required" : "Not required: anyone who can reach the cluster has full access" }) }),
-    a(Fact, { label: "TLS for clients", children: a(Status, { severity: level(plain.length === 0), children: plain.length === 0 ? "Required" : `Not required${plain.length < reporting.length ? ` on ${plain.join(", ")}` : ""}` }) }),
-    Number.isFinite(expiry) && a(Fact, { label: "Next certificate expiry", children: a(Status, { severity: level(expiry - Date.now() > CERTIFICATE_MILLIS), children: a(Time, { millis: expiry }) }) }),
-    a(Fact, { label: "Encryption at rest", children: a(Status, { severity: level(encrypted), children: encrypted ? "On" : "Off: the cluster has no master key" }) })
-  ] }) });
-}
-
 // src/screens/cluster/cluster.lazy.tsx
 var RIGHTS = {
   drain: "tern:DrainNode",
@@ -364,6 +359,13 @@ function Cluster() {
       actions: cluster && maySet && a(Button, { onClick: () => setOpen("settings"), children: "Settings" }),
       children: [
         a(Loaded, { poll, children: () => cluster && a($, { children: [
+          cluster.pendingLogic > 0 && a(Notice, { children: [
+            "The upgrade waits for ",
+            a("code", { children: "tern cluster finalize" }),
+            ". Until then you can roll back, and these features are off: ",
+            cluster.pendingFeatures.join(", "),
+            "."
+          ] }),
           a("div", { class: "cluster-nodes", children: members.map((node) => a(
             NodeCard,
             {
@@ -379,7 +381,7 @@ function Cluster() {
           a(Busiest, { cluster }),
           a(Backups, { status: cluster.backups }),
           a(LogReaders, { readers: cluster.logReaders }),
-          a(Security, { members, encrypted: !!poll.data?.encrypted })
+          a(Checklist, { checks: poll.data?.checks ?? [] })
         ] }) }),
         cluster && open === "settings" && a(SettingsDialog, { cluster, zones, may, onClose: close }),
         cluster && typeof open == "object" && a(NodeDialog, { act: open.act, node: open.node, cluster, onClose: close })

@@ -427,7 +427,7 @@ function useCell(source) {
 // target/protos.ts
 var SHAPES = {
   GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1] },
-  GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1] },
+  GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
   ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0], readMillis: [0] },
   GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"] },
   ListDeniedRequestsResult: { requests: [[], "DeniedRequest"] },
@@ -469,8 +469,9 @@ var SHAPES = {
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
   Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""] },
-  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"] },
-  NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1], certificateExpiryMillis: [0] },
+  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"], pendingLogic: [0], pendingFeatures: [[]], majorityZones: [[]] },
+  NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1], certificateExpiryMillis: [0], memoryBytes: [0], nodeTls: [!1], clockDifferenceMillis: [0] },
+  ProductionCheck: { name: [""], passed: [!1], detail: [""], fix: [""] },
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
   BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], publishedId: [""], topicArn: [""] },

@@ -7,10 +7,10 @@ import { usePoll } from "../../poll";
 import { useMay } from "../../session";
 import { type NodeAct, NodeDialog, SettingsDialog } from "./acts";
 import { Backups } from "./backups";
+import { Checklist } from "./checklist";
 import { LogReaders } from "./log-readers";
 import { NodeCard } from "./node";
 import { Busiest, Replicas } from "./replicas";
-import { Security } from "./security";
 import { type Member, membersOf } from "./standing";
 
 const RIGHTS = {
@@ -53,6 +53,12 @@ export function Cluster() {
         {() =>
           cluster && (
             <>
+              {cluster.pendingLogic > 0 && (
+                <Notice>
+                  The upgrade waits for <code>tern cluster finalize</code>. Until then you can roll back, and these
+                  features are off: {cluster.pendingFeatures.join(", ")}.
+                </Notice>
+              )}
               <div class="cluster-nodes">
                 {members.map((node) => (
                   <NodeCard
@@ -74,7 +80,7 @@ export function Cluster() {
               <Busiest cluster={cluster} />
               <Backups status={cluster.backups} />
               <LogReaders readers={cluster.logReaders} />
-              <Security members={members} encrypted={!!poll.data?.encrypted} />
+              <Checklist checks={poll.data?.checks ?? []} />
             </>
           )
         }

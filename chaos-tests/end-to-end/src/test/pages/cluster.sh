@@ -39,5 +39,10 @@ run back-up incremental-backups
 run backup-sets verify-backups
 says 'is intact'
 page docs/cli.md
+block tern-cluster-check >check.sh
+bash check.sh >output || [ $? = 1 ]
+says 'Every partition survives'
+run tern-cluster-finalize
+says 'nothing to finalize'
 run tern-cluster-drain
 wait "${process[n2]}"

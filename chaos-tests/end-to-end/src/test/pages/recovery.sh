@@ -47,7 +47,7 @@ block tern-cluster-rescue | cmp - rescue.sh
 on n1 rescue.sh
 page docs/disaster-recovery.md
 says 'partition 1: last entry at'
-rm -r n1/* n2/* n3/*
+rm -r n2/* n3/*
 block rescue-a-cluster-from-one-node.2 >restore.sh
 for each in n1 n2 n3; do on $each restore.sh; done
 start_all

@@ -16,11 +16,13 @@ import io.tern.command.access.SuggestPolicy;
 import io.tern.command.bench.BenchCommand;
 import io.tern.command.cluster.AddNode;
 import io.tern.command.cluster.ChangeSettings;
+import io.tern.command.cluster.CheckCluster;
 import io.tern.command.cluster.ClusterNodes;
 import io.tern.command.cluster.ClusterPartitions;
 import io.tern.command.cluster.ClusterStatus;
 import io.tern.command.cluster.DrainNode;
 import io.tern.command.cluster.EncryptionStatus;
+import io.tern.command.cluster.FinalizeUpgrade;
 import io.tern.command.cluster.RemoveNode;
 import io.tern.command.cluster.RotateDataKey;
 import io.tern.command.cluster.ShowLogReaders;
@@ -153,11 +155,13 @@ public final class TernCommands {
   private Branch cluster(List<Branch.Leaf> others) {
     List<Branch.Leaf> leaves = new ArrayList<>();
     leaves.add(Branch.Leaf.of("status", () -> new ClusterStatus(console)));
+    leaves.add(Branch.Leaf.of("check", () -> new CheckCluster(console)));
     leaves.add(Branch.Leaf.of("nodes", () -> new ClusterNodes(console)));
     leaves.add(Branch.Leaf.of("partitions", () -> new ClusterPartitions(console)));
     leaves.add(Branch.Leaf.of("add", () -> new AddNode(console)));
     leaves.add(Branch.Leaf.of("remove", () -> new RemoveNode(console)));
     leaves.add(Branch.Leaf.of("drain", () -> new DrainNode(console)));
+    leaves.add(Branch.Leaf.of("finalize", () -> new FinalizeUpgrade(console)));
     leaves.add(Branch.Leaf.of("settings", () -> new ChangeSettings(console)));
     leaves.add(Branch.Leaf.of("log-readers", () -> new ShowLogReaders(console)));
     leaves.addAll(others);

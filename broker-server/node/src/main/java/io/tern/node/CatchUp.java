@@ -95,6 +95,14 @@ final class CatchUp {
             });
   }
 
+  /** Whether it waits for no others. Without the catalogue, it may not know who has access. */
+  boolean waitsOnlyFor(List<PartitionId> these) {
+    return done.isDone()
+        || (notRebuilt.get().isEmpty()
+            && these.containsAll(behind)
+            && !behind.contains(PartitionId.CATALOGUE));
+  }
+
   /** What the node still waits for. */
   Optional<String> problem() {
     return done.isDone()

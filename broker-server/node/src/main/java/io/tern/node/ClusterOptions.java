@@ -72,6 +72,17 @@ final class ClusterOptions {
               + " (default: ${DEFAULT-VALUE}).")
   private int electionTimeoutMillis = ElectionLimits.DEFAULT_TIMEOUT_MILLIS;
 
+  @CommandLine.Option(
+      names = "--manual-finalize",
+      description =
+          "Keeps an upgraded cluster at its logic level, so that you can roll back, until you run"
+              + " 'tern cluster finalize'. Set it on all nodes.")
+  private boolean manualFinalize;
+
+  boolean isFinalizedManually() {
+    return manualFinalize;
+  }
+
   /**
    * @throws IllegalArgumentException when the option is out of range
    */

@@ -1,14 +1,15 @@
 package io.tern.node;
 
+import io.tern.node.cluster.NodeReachability;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages.Health;
 import io.tern.node.raft.RaftNode;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Whether the node can serve, and if not, why, in one line. Kept by {@link TernNode}. */
 final class NodeHealth {
@@ -39,7 +40,7 @@ final class NodeHealth {
     stopping = true;
   }
 
-  Health now(RaftNode raft, CatchUp catchUp) {
+  Health now(RaftNode raft, CatchUp catchUp, NodeReachability others) {
     if (stopping) {
       return new Health(false, "stopping");
     }
@@ -50,13 +51,17 @@ final class NodeHealth {
       String why = raft.isHealing(PartitionId.CATALOGUE) ? "is being healed" : "has no leader yet";
       return new Health(false, "starting: the catalogue " + why);
     }
-    for (PartitionId partition : raft.partitions()) {
-      if (isLeaderless(
-          partition,
-          raft.knownLeader(partition).filter(leader -> !leader.isEmpty()).orElse(null))) {
-        String why = raft.isHealing(partition) ? " is being healed" : " has no leader";
-        return new Health(false, "partition " + partition.number() + why);
-      }
+    List<PartitionId> down =
+        raft.partitions().stream()
+            .filter(each -> isLeaderless(each, hasLeader(raft, each)))
+            .toList();
+    if (!down.isEmpty()) {
+      String why = raft.isHealing(down.getFirst()) ? " is being healed" : " has no leader";
+      boolean servesTheRest =
+          raft.partitions().stream().anyMatch(each -> hasLeader(raft, each))
+              && catchUp.waitsOnlyFor(down)
+              && down.stream().allMatch(each -> isNoBetterElsewhere(each, raft, others));
+      return new Health(false, "partition " + down.getFirst().number() + why, servesTheRest);
     }
     return catchUp
         .problem()
@@ -68,13 +73,25 @@ final class NodeHealth {
    * A change of leader takes a moment, and requests wait for it: whoever sends nothing to nodes
    * that are not ready would find no node at all then.
    */
-  private boolean isLeaderless(PartitionId partition, @Nullable String leader) {
-    if (leader != null) {
+  private boolean isLeaderless(PartitionId partition, boolean hasLeader) {
+    if (hasLeader) {
       leaderlessNanos.remove(partition);
       return false;
     }
     long now = clock.monotonicNanos();
     Long since = leaderlessNanos.putIfAbsent(partition, now);
     return since != null && now - since >= TimeUnit.MILLISECONDS.toNanos(Limits.ROUTE_MILLIS);
+  }
+
+  private static boolean hasLeader(RaftNode raft, PartitionId partition) {
+    return raft.knownLeader(partition).filter(leader -> !leader.isEmpty()).isPresent();
+  }
+
+  /** A node with a damaged replica stays unready, so that the last good copy cannot be evicted. */
+  private static boolean isNoBetterElsewhere(
+      PartitionId partition, RaftNode raft, NodeReachability others) {
+    return raft.isHealing(partition)
+        ? others.isIntactOnNoOther(partition)
+        : others.isLedByNoOther(partition);
   }
 }

@@ -131,7 +131,7 @@ final class NodeMembers {
             refused);
     this.operations = operations(raft, mirror, router, clock);
     this.logs = NodeLogs.of(raft, mirror, router, clock);
-    this.controllers = () -> new ControllerTask(mirror, config.members(), work, router, clock);
+    this.controllers = () -> new ControllerTask(mirror, config, work, router, clock);
   }
 
   private static ClusterOperations operations(

@@ -98,13 +98,15 @@ public final class NodeStats implements AutoCloseable {
             signs,
             () -> node(config, health.get()),
             router::leading,
-            () -> Optional.ofNullable(callers));
+            () -> Optional.ofNullable(callers),
+            clock);
   }
 
   private NodeFigures node(TernConfig config, HealthPages.Health health) {
     return vitals.last().toBuilder()
         .setHttpPort(config.listen().port())
         .setTls(config.security().tls().isRequired())
+        .setNodeTls(config.security().tls().isRequiredOfNodes())
         .setReady(health.ready())
         .setReason(health.ready() ? "" : health.reason())
         .setVersion(Version.NUMBER)
@@ -169,6 +171,7 @@ public final class NodeStats implements AutoCloseable {
 
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
+    metrics.gauge(MeterName.MAJORITY_ZONES, () -> mirror.cluster().majorityZones().size());
     metrics.gauge(MeterName.PARTITIONS_LED, () -> router.leading().size());
     metrics.gauge(MeterName.DISK_FREE, () -> data.toFile().getUsableSpace());
     metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());

@@ -4,6 +4,7 @@ import io.tern.command.ServeWord;
 import io.tern.definitions.Definitions;
 import io.tern.disk.DiskFault;
 import io.tern.disk.StorageFailure;
+import io.tern.node.backup.RestoreOptions;
 import io.tern.node.config.AccessConfig;
 import io.tern.node.config.CorsOrigins;
 import io.tern.node.config.DnsCacheSettings;
@@ -122,6 +123,8 @@ final class ServeCommand implements Callable<Integer> {
   @CommandLine.Mixin private TestModeOptions testMode = new TestModeOptions();
 
   @CommandLine.Mixin private ClusterOptions cluster = new ClusterOptions();
+
+  @CommandLine.Mixin private RestoreOptions restore = new RestoreOptions();
 
   @CommandLine.Option(
       names = "--partitions",
@@ -300,7 +303,10 @@ final class ServeCommand implements Callable<Integer> {
           new Security(accessConfig, tls.config(), masterKey.config()),
           cluster.electionTimeoutMillis(),
           streams.config(),
-          testMode.isOn());
+          testMode.isOn(),
+          new TernConfig.Lifecycle(
+              restore.filling(data, nodeId, Services::machines),
+              cluster.isFinalizedManually() && !testMode.isOn()));
     } catch (IllegalArgumentException mistake) {
       throw mistake(mistake);
     }

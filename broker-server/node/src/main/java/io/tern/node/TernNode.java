@@ -342,7 +342,7 @@ public final class TernNode {
   }
 
   private HealthPages.Health health() {
-    return nodeHealth.now(raft, catchUp);
+    return nodeHealth.now(raft, catchUp, members.reach());
   }
 
   private CompletableFuture<Void> catalogueBarrier() {

@@ -22,6 +22,7 @@ final class OptionsPage {
           Map.entry("testMode", "Test mode"),
           Map.entry("definitions", "Definitions"),
           Map.entry("cluster", "Cluster"),
+          Map.entry("restore", "Restore at the first start"),
           Map.entry("stop", "Stopping"),
           Map.entry("tracing", "Tracing"),
           Map.entry("signing", "Signing notifications"),

@@ -32,6 +32,7 @@ class MonitoringTest {
           "TernBackupOverdue",
           "TernLogArchiveBehind",
           "TernLogArchiveGap",
+          "TernZoneHoldsMajority",
           "TernDiskFillsUp",
           "TernMemoryFillsUp",
           "TernStreamQuotaFillsUp",

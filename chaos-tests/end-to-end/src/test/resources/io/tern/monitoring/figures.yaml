@@ -338,3 +338,16 @@ tests:
           - exp_labels: {severity: warning, region: r, account: "0", stream: stuck}
             exp_annotations:
               summary: A change of stream stuck is not finishing. Writes to shards that it replaces may fail.
+  - interval: 1m
+    input_series:
+      - series: tern_majority_zones{job="tern",instance="n1"}
+        values: 1x20
+    alert_rule_test:
+      - alertname: TernZoneHoldsMajority
+        eval_time: 9m
+      - alertname: TernZoneHoldsMajority
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: One zone holds a majority of some partition's replicas, so its loss would stop queues.

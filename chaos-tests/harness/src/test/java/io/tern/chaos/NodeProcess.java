@@ -94,8 +94,13 @@ public final class NodeProcess {
   }
 
   public boolean isReady() {
+    return passes("/health/ready");
+  }
+
+  /** Whether that health check of the admin port succeeds. */
+  public boolean passes(String path) {
     try {
-      return get("/health/ready").statusCode() == 200;
+      return get(path).statusCode() == 200;
     } catch (UncheckedIOException notListening) {
       return false;
     }

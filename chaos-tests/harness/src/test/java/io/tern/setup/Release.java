@@ -9,7 +9,8 @@ import java.util.Map;
 /** The released commits that tests of upgrades and rollbacks start from. */
 public enum Release {
   FIRST("90938bb5"),
-  SECOND("2b34d369");
+  SECOND("2b34d369"),
+  THIRD("c0cdcc6d");
 
   private final String commit;
 

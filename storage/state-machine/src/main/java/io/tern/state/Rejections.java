@@ -25,7 +25,8 @@ public final class Rejections {
         ErrorCode.SERVICE_UNAVAILABLE,
         "This needs logic level "
             + needed.level()
-            + ", which the cluster reaches when every node supports it.");
+            + ", which the cluster reaches when every node supports it."
+            + " With --manual-finalize, also run \"tern cluster finalize\".");
   }
 
   /** The command was sent to a machine of another kind, which is our own mistake. */

@@ -3,6 +3,7 @@ package io.tern.command.access;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.UnattendedOption;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.Declaration;
@@ -48,6 +49,8 @@ public final class ApplyAccess implements Callable<Integer> {
 
   @CommandLine.Mixin private ForceOption force = new ForceOption();
 
+  @CommandLine.Mixin private UnattendedOption unattended = new UnattendedOption();
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public ApplyAccess(Console console) {
@@ -56,6 +59,10 @@ public final class ApplyAccess implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    return unattended.run(console, this::attempt);
+  }
+
+  private int attempt() throws IOException {
     if (!Files.isRegularFile(file)) {
       throw CommandFailure.refused("there is no file " + file);
     }

@@ -28,11 +28,7 @@ final class ClusterView {
 
   /** How the cluster is, in a few lines. */
   Answer status(BusiestPartitions busiest) {
-    List<Node> members =
-        cluster.getNodesList().stream()
-            .filter(node -> node.getState() != NodeState.LOST)
-            .filter(node -> node.getState() != NodeState.REMOVED)
-            .toList();
+    List<Node> members = members();
     long reachable = members.stream().filter(Node::getReachable).count();
     long led = cluster.getPartitionsList().stream().filter(ClusterView::isLed).count();
     List<Replica> replicas =
@@ -44,8 +40,8 @@ final class ClusterView {
     long nodes = members.size();
     long partitions = cluster.getPartitionsCount();
     boolean healthy = reachable == nodes && led == partitions && healing == 0 && silent == 0;
-    List<String> lines =
-        Table.pairs(
+    List<List<String>> pairs =
+        new ArrayList<>(
             List.of(
                 List.of(
                     "state", healthy ? "healthy" : led == partitions ? "degraded" : "in part down"),
@@ -59,9 +55,10 @@ final class ClusterView {
                 List.of("queues", Long.toString(queues)),
                 List.of("backup", newestBackup().orElse("none recorded")),
                 List.of("asked", cluster.getNodeId() + ", tern " + cluster.getVersion())));
+    pairs.addAll(notices());
     return new Answer(
-        Stream.concat(lines.stream(), busiest.lines().stream()).toList(),
-        backupFields()
+        Stream.concat(Table.pairs(pairs).stream(), busiest.lines().stream()).toList(),
+        upkeepFields()
             .with("healthy", healthy)
             .with("nodes", nodes)
             .with("reachableNodes", reachable)
@@ -78,9 +75,39 @@ final class ClusterView {
             .with("version", cluster.getVersion()));
   }
 
-  private Value.Fields backupFields() {
+  private List<List<String>> notices() {
+    List<List<String>> pairs = new ArrayList<>();
+    for (String zone : cluster.getMajorityZonesList()) {
+      pairs.add(
+          List.of(
+              "warning",
+              "zone " + zone + " holds a majority of replicas, so its loss would stop queues"));
+    }
+    if (cluster.getPendingLogic() > 0) {
+      pairs.add(
+          List.of(
+              "upgrade",
+              "level %d waits for \"tern cluster finalize\": %s"
+                  .formatted(
+                      cluster.getPendingLogic(),
+                      String.join(", ", cluster.getPendingFeaturesList()))));
+    }
+    return pairs;
+  }
+
+  private List<Node> members() {
+    return cluster.getNodesList().stream()
+        .filter(node -> node.getState() != NodeState.LOST)
+        .filter(node -> node.getState() != NodeState.REMOVED)
+        .toList();
+  }
+
+  private Value.Fields upkeepFields() {
     String id = cluster.getBackups().getClusterId();
     return Value.fields()
+        .with("pendingLogic", cluster.getPendingLogic())
+        .with("pendingFeatures", Value.texts(cluster.getPendingFeaturesList()))
+        .with("majorityZones", Value.texts(cluster.getMajorityZonesList()))
         .withIf(!id.isEmpty(), "clusterId", id)
         .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""));
   }

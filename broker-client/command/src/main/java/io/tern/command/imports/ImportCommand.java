@@ -6,6 +6,7 @@ import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.UnattendedOption;
 import io.tern.definitions.Account;
 import io.tern.definitions.ConfigurationFile;
 import io.tern.definitions.ExportedFile;
@@ -83,6 +84,8 @@ public final class ImportCommand implements Callable<Integer> {
               + " NAME-LogicalId instead of LogicalId.")
   private String stackName = "";
 
+  @CommandLine.Mixin private UnattendedOption unattended = new UnattendedOption();
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public ImportCommand(Console console) {
@@ -91,6 +94,10 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    return unattended.run(console, this::attempt);
+  }
+
+  private int attempt() throws IOException {
     if (server.isGiven() == (file != null)) {
       throw CommandFailure.usage("give either a FILE or --from URL");
     }

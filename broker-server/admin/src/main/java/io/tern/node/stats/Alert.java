@@ -111,6 +111,14 @@ enum Alert {
               "A file with records of a stream is damaged on {node}.",
               "Search the node's log for \"needs a repair\", and check its disk. The repair needs another replica."),
           new AlertRule(
+              "TernZoneHoldsMajority",
+              MeterName.MAJORITY_ZONES,
+              0,
+              10,
+              "cluster",
+              "One zone holds a majority of some partition's replicas, so its loss would stop queues.",
+              "Spread the nodes evenly over three zones."),
+          new AlertRule(
               "TernResourceFailing",
               MeterName.RESOURCE_FAILING,
               0,
@@ -149,6 +157,10 @@ enum Alert {
   /** As Prometheus calls it. */
   String text() {
     return text;
+  }
+
+  String advice() {
+    return advice;
   }
 
   Condition.Builder about(String about, String sentence) {

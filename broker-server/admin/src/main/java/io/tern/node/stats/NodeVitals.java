@@ -1,8 +1,10 @@
 package io.tern.node.stats;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.Sample;
 import io.tern.proto.console.NodeFigures;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,9 @@ public final class NodeVitals {
         NodeFigures.newBuilder()
             .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
             .setHeapMaxBytes(runtime.maxMemory())
+            .setMemoryBytes(
+                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                    .getTotalMemorySize())
             .setIndexBytes((long) Sample.values(samples, MeterName.INDEX_BYTES).sum())
             .setIndexLimitBytes((long) Sample.values(samples, MeterName.INDEX_LIMIT).sum())
             .setConnections((int) Sample.values(samples, MeterName.CONNECTIONS).sum())

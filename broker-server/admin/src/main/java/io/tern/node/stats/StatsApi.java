@@ -117,16 +117,18 @@ public final class StatsApi {
             shared()
                 .surveys
                 .recent()
-                .thenApplyAsync(
-                    survey ->
-                        names.addedTo(
-                            map(survey).whole().toBuilder().setEncrypted(isEncrypted()).build(),
-                            caller),
-                    thread));
+                .thenApplyAsync(survey -> names.addedTo(checkedMap(survey), caller), thread));
   }
 
   private boolean isEncrypted() {
     return ports.directory().keyring().seals();
+  }
+
+  private GetClusterMapResult checkedMap(StatsSnapshot survey) {
+    GetClusterMapResult.Builder map = map(survey).whole().toBuilder().setEncrypted(isEncrypted());
+    return map.addAllChecks(
+            new Checklist(map.build(), ports.authorizer().isClosed(), survey.wallMillis()).checks())
+        .build();
   }
 
   private CompletableFuture<ListDeniedRequestsResult> denied(CallerView viewer) {

@@ -92,8 +92,21 @@ final class StatsCollector {
         node.report().orElse(Optional::empty).orElse(NodeReport.getDefaultInstance()).getReading();
     ReportQuestion question =
         ReportQuestion.newBuilder().setKnownReading(known.getId()).setMostParts(mostParts).build();
+    long askedMillis = ports.clock().wallMillis();
     return this.<NodeReport>call(peer, (stub, answer) -> stub.report(question, answer))
+        .thenApply(told -> withClockDifference(told, askedMillis))
         .thenApply(told -> told.hasReading() ? told : told.toBuilder().setReading(known).build());
+  }
+
+  /** A right clock shows a time between question and answer, however long they took. */
+  private NodeReport withClockDifference(NodeReport report, long askedMillis) {
+    long told = report.getWallMillis();
+    long millis = Math.max(askedMillis - told, told - ports.clock().wallMillis());
+    return told == 0 || millis <= 0
+        ? report
+        : report.toBuilder()
+            .setNode(report.getNode().toBuilder().setClockDifferenceMillis(millis))
+            .build();
   }
 
   private StatsSnapshot gathered() {

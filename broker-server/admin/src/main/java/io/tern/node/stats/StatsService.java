@@ -1,6 +1,7 @@
 package io.tern.node.stats;
 
 import io.grpc.stub.StreamObserver;
+import io.tern.node.config.WallClock;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.proto.console.NodeFigures;
 import io.tern.proto.readings.NodeReport;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
 public final class StatsService extends ReadingsGrpc.ReadingsImplBase {
   private final LeaderStats led;
   private final NodeAlerts signs;
+  private final WallClock clock;
   private final Supplier<NodeFigures> node;
   private final Supplier<List<LeaderTerm>> terms;
   private final Supplier<Optional<Callers>> callers;
@@ -32,7 +34,9 @@ public final class StatsService extends ReadingsGrpc.ReadingsImplBase {
       NodeAlerts signs,
       Supplier<NodeFigures> node,
       Supplier<List<LeaderTerm>> terms,
-      Supplier<Optional<Callers>> callers) {
+      Supplier<Optional<Callers>> callers,
+      WallClock clock) {
+    this.clock = clock;
     this.callers = callers;
     this.led = led;
     this.signs = signs;
@@ -42,7 +46,7 @@ public final class StatsService extends ReadingsGrpc.ReadingsImplBase {
 
   @Override
   public void report(ReportQuestion question, StreamObserver<NodeReport> answer) {
-    NodeReport.Builder report = ownReport().toBuilder();
+    NodeReport.Builder report = ownReport().toBuilder().setWallMillis(clock.wallMillis());
     if (report.getReading().getId() == question.getKnownReading()) {
       report.clearReading();
     } else {

@@ -87,6 +87,7 @@ final class BackupJob implements BackupSource {
    */
   private static boolean isAboutToRise(DescribeClusterResult cluster) {
     return !Logic.CLUSTER_IDENTITY.in(cluster.getLogic())
+        && cluster.getPendingLogic() == 0
         && cluster.getNodesList().stream()
             .allMatch(node ->
                 node.getReachable()

@@ -94,6 +94,10 @@ final class PointInTime {
                 last.run().store().show(last.objects().getLast().text())));
   }
 
+  long untilMillis() {
+    return untilMillis;
+  }
+
   /** The backup that the replay begins with. */
   BackupStore backup() {
     return backup;

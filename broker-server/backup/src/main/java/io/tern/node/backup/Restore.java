@@ -2,6 +2,7 @@ package io.tern.node.backup;
 
 import io.tern.command.output.ProgressBar;
 import io.tern.disk.DamagedCheckpoint;
+import io.tern.disk.Folders;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.disk.StorageFailure;
@@ -9,6 +10,7 @@ import io.tern.disk.UnreadableBytes;
 import io.tern.node.cluster.BackupRecord;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
+import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.RestoredReplica;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
@@ -24,16 +26,18 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node's data folder from a backup, partition by partition. Every byte is compared with its
- * digest before it is used. Used by {@link RestoreCommand}.
+ * digest before it is used. Used by {@link RestoreCommand} and {@link RestoreOptions}.
  */
 final class Restore {
   private static final long MEBIBYTE = 1024 * 1024;
@@ -62,11 +66,42 @@ final class Restore {
     this.progress = progress;
   }
 
+  /**
+   * Finds the backup in a location, and checks its manifest.
+   *
+   * @param untilMillis null for the newest backup, without the log archive
+   */
+  static Restore of(
+      BackupStore location,
+      @Nullable Long untilMillis,
+      MachineFactory machines,
+      ProgressBar progress)
+      throws IOException {
+    PointInTime later =
+        untilMillis == null ? null : PointInTime.find(location, untilMillis, machines);
+    BackupStore backup =
+        later == null ? BackupSet.resolve(location, Long.MAX_VALUE) : later.backup();
+    var _ = ManifestFile.read(backup);
+    return new Restore(backup, later, progress);
+  }
+
+  /** There is no "latest" and no age: on each node they would mean another time. */
+  static @Nullable Long millis(String option, @Nullable String time) {
+    try {
+      return time == null ? null : OffsetDateTime.parse(time).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException mistake) {
+      throw new CommandFailure(
+          Exit.USAGE,
+          option
+              + " must be a time with its zone, such as 2026-03-01T14:00:00Z;"
+              + " \"tern cluster backup PLACE --verify\" shows which times the archive covers",
+          mistake);
+    }
+  }
+
   /** Leaves nothing behind when it fails. */
   Result into(Path data, String nodeId) throws IOException {
-    BackupManifest manifest = ManifestFile.read(place);
-    allBytes = BackupRun.bytes(manifest);
-    NodeFolder.restore(data, nodeId, () -> fill(data, nodeId, manifest));
+    NodeFolder.restore(data, nodeId, () -> fill(data, nodeId));
     return result;
   }
 
@@ -75,9 +110,10 @@ final class Restore {
     return access;
   }
 
-  private NodeFolder.Restored fill(Path data, String nodeId, BackupManifest manifest)
-      throws IOException {
-    Path incoming = data.resolve("restoring");
+  NodeFolder.Restored fill(Path data, String nodeId) throws IOException {
+    BackupManifest manifest = ManifestFile.read(place);
+    allBytes = BackupRun.bytes(manifest);
+    Path incoming = data.resolve(NodeFolder.DOWNLOADS);
     Bytes keyring = Bytes.EMPTY;
     try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL)) {
       PrivateFolders.create(incoming);
@@ -94,12 +130,17 @@ final class Restore {
             RestoredReplica.make(data, nodeId, id, checkpoints.get(number), rocks, this::keeps);
         keyring = id.isCatalogue() ? found : keyring;
       }
-      delete(incoming);
+      Folders.delete(incoming);
       result = new Result(checkpoints.size(), state.markMillis());
-      return new NodeFolder.Restored(keyring, access.mode().text(), checkpoints.size() - 1);
+      String origin =
+          "the backup %s as of %s"
+              .formatted(
+                  UUID.nameUUIDFromBytes(manifest.toByteArray()),
+                  Instant.ofEpochMilli(later == null ? state.markMillis() : later.untilMillis()));
+      return new NodeFolder.Restored(keyring, access.mode().text(), checkpoints.size() - 1, origin);
     } catch (IOException | RuntimeException failure) {
-      for (String made : List.of("restoring", "partitions", "raft")) {
-        delete(data.resolve(made));
+      for (String made : List.of(NodeFolder.DOWNLOADS, "partitions", "raft")) {
+        Folders.delete(data.resolve(made));
       }
       throw inOneLine(failure);
     } finally {
@@ -166,16 +207,5 @@ final class Restore {
   private void advance(long bytes) {
     doneBytes += bytes;
     progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (Files.notExists(folder)) {
-      return;
-    }
-    try (Stream<Path> tree = Files.walk(folder)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

@@ -6,15 +6,12 @@ import io.tern.command.output.OutputOption;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.node.config.NodeFolder;
+import io.tern.node.config.StoppedFolders;
 import io.tern.node.encryption.DecryptedKeyring;
 import io.tern.node.raft.MachineFactory;
-import io.tern.support.CommandFailure;
-import io.tern.support.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -48,7 +45,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @CommandLine.Option(
       names = "--data",
       required = true,
-      description = "The data directory of the new node. It must be empty.")
+      description =
+          "The data directory of the new node. It must be empty, except with --set-aside.")
   private Path data = Path.of("");
 
   @CommandLine.Option(
@@ -65,6 +63,13 @@ public final class RestoreCommand implements Callable<Integer> {
               + " log archive. Give every node the same time.")
   private @Nullable String until;
 
+  @CommandLine.Option(
+      names = "--set-aside",
+      description =
+          "First moves the data that the directory holds into a new subdirectory, old-data-NUMBER."
+              + " Delete that when the new cluster works.")
+  private boolean setsAside;
+
   @CommandLine.Mixin private BucketOptions bucket = new BucketOptions();
 
   @CommandLine.Mixin private OutputOption output = new OutputOption();
@@ -76,11 +81,16 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    BackupStore location = bucket.store(place);
-    PointInTime later = until == null ? null : PointInTime.find(location, millis(until), machines);
-    BackupStore backup =
-        later == null ? BackupSet.resolve(location, Long.MAX_VALUE) : later.backup();
-    Restore restore = new Restore(backup, later, ProgressBar.on(console));
+    Restore restore =
+        Restore.of(
+            bucket.store(place),
+            Restore.millis("--until", until),
+            machines,
+            ProgressBar.on(console));
+    if (setsAside) {
+      StoppedFolders.setAside(data)
+          .ifPresent(old -> console.err().println("tern: the old data is now in " + old));
+    }
     Restore.Result restored = restore.into(data.toAbsolutePath(), nodeId);
     String mark = Instant.ofEpochMilli(restored.markMillis()).toString();
     String masterKey = DecryptedKeyring.parse(NodeFolder.keyringOf(data)).getMasterKey();
@@ -103,18 +113,5 @@ public final class RestoreCommand implements Callable<Integer> {
         .andLine(restore.access().summary())
         .print(output.format(), console.out());
     return 0;
-  }
-
-  /** There is no "latest" and no age: on each node they would mean another time. */
-  private static long millis(String time) {
-    try {
-      return OffsetDateTime.parse(time).toInstant().toEpochMilli();
-    } catch (DateTimeException | ArithmeticException mistake) {
-      throw new CommandFailure(
-          Exit.USAGE,
-          "--until must be a time with its zone, such as 2026-03-01T14:00:00Z;"
-              + " \"tern cluster backup PLACE --verify\" shows which times the archive covers",
-          mistake);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.node.catalogue;
 
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.LogicGate;
 import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -8,8 +9,15 @@ import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.placement.PlacementLimits;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * What a node's replica of the catalogue says about nodes and placements at one moment. Read by
@@ -31,6 +39,29 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
       all.add(new PartitionId(number));
     }
     return all;
+  }
+
+  /** The highest logic level that all nodes support, given the voters that no placement records. */
+  public int supportedLogic(Set<PeerId> unrecorded) {
+    Set<PeerId> voters = new TreeSet<>(unrecorded);
+    membership.placements().forEach(placement -> voters.addAll(placement.replicas()));
+    return LogicGate.proposable(membership, voters);
+  }
+
+  /** If there are several zones, those that hold a majority of a replicated partition. */
+  public SortedSet<String> majorityZones() {
+    Map<PeerId, String> zones = new HashMap<>();
+    membership.nodes().stream()
+        .filter(node -> !node.state().isGone())
+        .forEach(node -> zones.put(node.peer(), node.zone()));
+    SortedSet<String> found = new TreeSet<>();
+    for (Placement placement : membership.placements()) {
+      List<String> held =
+          placement.replicas().stream().map(zones::get).filter(Objects::nonNull).toList();
+      int half = Math.max(1, placement.replicas().size() / 2);
+      held.stream().filter(zone -> Collections.frequency(held, zone) > half).forEach(found::add);
+    }
+    return Set.copyOf(zones.values()).size() > 1 ? found : new TreeSet<>();
   }
 
   /** Whether the node is gone for good and holds nothing; not one that was never heard of. */

@@ -8,6 +8,7 @@ import io.tern.proto.cluster.AddPartitionsRequest;
 import io.tern.proto.cluster.AddPartitionsResult;
 import io.tern.proto.cluster.ChangeSettingsRequest;
 import io.tern.proto.cluster.ChangeSettingsResult;
+import io.tern.proto.cluster.FinalizeUpgradeResult;
 import io.tern.proto.cluster.RemoveNodeRequest;
 import io.tern.proto.cluster.RemoveNodeResult;
 import io.tern.protocols.TernException;
@@ -23,7 +24,9 @@ import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.placement.PlacementLimits;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -131,6 +134,46 @@ public final class ClusterOperations {
               .thenApply(
                   _ -> ChangeSettingsResult.newBuilder().setSettings(settings(next)).build());
         });
+  }
+
+  /** Raises the catalogue's level; the controller then raises those of the data partitions. */
+  public CompletableFuture<FinalizeUpgradeResult> finalizeUpgrade() {
+    return caughtUp
+        .get()
+        .thenCompose(_ -> {
+          KnownCluster known = cluster.get();
+          requireUpgraded(known);
+          int level = Math.max(known.logic(), known.supportedLogic(Set.of()));
+          FinalizeUpgradeResult result =
+              FinalizeUpgradeResult.newBuilder()
+                  .setPreviousLogic(known.logic())
+                  .setLogic(level)
+                  .build();
+          return level == known.logic()
+              ? CompletableFuture.completedFuture(result)
+              : ask(new Command.AdvanceLogic(level)).thenApply(_ -> result);
+        });
+  }
+
+  private static void requireUpgraded(KnownCluster known) {
+    if (!FirstMembers.areRecorded(known)) {
+      throw new TernException(ErrorCode.SERVICE_UNAVAILABLE, "The cluster is still forming.");
+    }
+    List<NodeDefinition> nodes =
+        known.membership().nodes().stream()
+            .filter(node -> node.state() != NodeState.LOST && !known.hasLeft(node.peer()))
+            .toList();
+    int newest = nodes.stream().mapToInt(NodeDefinition::knownLogic).max().orElse(0);
+    List<String> older =
+        nodes.stream()
+            .filter(node -> node.knownLogic() < newest)
+            .map(NodeDefinition::name)
+            .toList();
+    if (!older.isEmpty()) {
+      throw refused(
+          "These nodes do not support logic level %d yet: %s. Upgrade or remove them first."
+              .formatted(newest, String.join(", ", older)));
+    }
   }
 
   /** A zone without nodes would silently mean anywhere. */

@@ -8,6 +8,7 @@ import io.tern.proto.cluster.BackupStatus;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.LogReader;
 import io.tern.proto.messaging.LocateResult;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -15,6 +16,7 @@ import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.support.Version;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The cluster as the catalogue and its nodes say, for operators and for clients that look for
@@ -134,7 +137,17 @@ public final class ClusterReport {
             .setSettings(ClusterOperations.settings(cluster.membership().settings()))
             .setBackups(sources.backups().get())
             .addAllLogReaders(sources.logReaders().get())
+            .addAllMajorityZones(cluster.majorityZones())
             .addAllPartitions(partitions.all());
+    int supported = cluster.supportedLogic(Set.of());
+    if (LogicLevels.isHeld(cluster, config.lifecycle().manualFinalize())
+        && supported > cluster.logic()) {
+      result.setPendingLogic(supported);
+      Stream.of(Logic.values())
+          .filter(gate -> gate.in(supported) && !gate.in(cluster.logic()))
+          .forEach(gate ->
+              result.addPendingFeatures(gate.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
+    }
     shown(cluster)
         .forEach((peer, node) ->
             result.addNodes(

@@ -52,7 +52,8 @@ final class Controller {
       List<Member> configured,
       ReplicaWork work,
       CommandSender sender,
-      WallClock clock) {}
+      WallClock clock,
+      boolean manualFinalize) {}
 
   /**
    * A controller at the begin of its term.
@@ -64,7 +65,7 @@ final class Controller {
     this.loads = new LoadMonitor(ports);
     this.watch = new NodeMonitor(ports.work(), ports.clock());
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
-    this.levels = new LogicLevels(ports.sender());
+    this.levels = new LogicLevels(ports.sender(), ports.manualFinalize());
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
     this.leftovers = new RemovedNodeCleanup(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);

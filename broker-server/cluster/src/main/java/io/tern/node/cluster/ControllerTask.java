@@ -1,12 +1,11 @@
 package io.tern.node.cluster;
 
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.config.Member;
+import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.LeaderTask;
 import io.tern.state.limits.ClusterLimits;
-import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -32,24 +31,26 @@ public final class ControllerTask implements LeaderTask {
    * Begins the rounds.
    *
    * @param mirror the catalogue as this node knows it
-   * @param configured the nodes that this one was started with
    * @param sender the way to the partitions, the catalogue too
    */
   public ControllerTask(
       CatalogueMirror mirror,
-      List<Member> configured,
+      TernConfig config,
       ReplicaWork work,
       CommandSender sender,
       WallClock clock) {
     this.controller =
-        new Controller(new Controller.Ports(mirror, configured, work, sender, clock), this::again);
+        new Controller(
+            new Controller.Ports(
+                mirror, config.members(), work, sender, clock, config.lifecycle().manualFinalize()),
+            this::again);
     var _ =
         thread.scheduleWithFixedDelay(
             this::round,
             ClusterLimits.LOOK_MILLIS,
             ClusterLimits.LOOK_MILLIS,
             TimeUnit.MILLISECONDS);
-    if (configured.size() == 1) {
+    if (config.members().size() == 1) {
       raiseLevelsSoon(QUICK_ROUNDS);
     }
   }

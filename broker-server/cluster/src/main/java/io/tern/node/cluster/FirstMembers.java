@@ -89,7 +89,7 @@ final class FirstMembers {
           && cluster.membership().node(peer) == null
           && silent >= ClusterLimits.UNHEARD_NODE_MILLIS) {
         LOG.info("node registered on its behalf node={} silent={}", member.id(), silent);
-        told.add(onBehalf(peer, member, cluster.named(member.id()).isPresent()));
+        told.add(onBehalf(peer, member, cluster.logic(), cluster.named(member.id()).isPresent()));
       }
     }
     if (told.isEmpty() && Logic.MOVING_REPLICAS.in(cluster.logic())) {
@@ -107,18 +107,19 @@ final class FirstMembers {
   }
 
   /**
-   * As one that knows no gate.
+   * As one that knows no higher level than the cluster has, which after a restore is above 0.
    *
    * @param replaced the node came back with an empty disk: the name is that of another peer, and
    *     this one is gone for good
    */
-  private CompletableFuture<Reply> onBehalf(PeerId peer, Member member, boolean replaced) {
-    RegisterNode asked = Registration.of(peer, member, 0);
+  private CompletableFuture<Reply> onBehalf(
+      PeerId peer, Member member, int logic, boolean replaced) {
+    RegisterNode asked = Registration.of(peer, member, logic);
     if (!replaced) {
       return sender.send(PartitionId.CATALOGUE, asked);
     }
     RegisterNode renamed =
-        new RegisterNode(peer, member.id() + "-lost", asked.zone(), asked.addresses(), 0);
+        new RegisterNode(peer, member.id() + "-lost", asked.zone(), asked.addresses(), logic);
     return sender
         .send(PartitionId.CATALOGUE, renamed)
         .thenCompose(

@@ -6,12 +6,10 @@ import io.tern.state.Command.AdvanceLogic;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
-import io.tern.state.catalogue.LogicGate;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -26,10 +24,12 @@ final class LogicLevels {
   private static final int AT_ONCE = 8;
 
   private final CommandSender sender;
+  private final boolean manualFinalize;
   private final Map<PartitionId, Integer> known = new ConcurrentHashMap<>();
   private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
 
-  LogicLevels(CommandSender sender) {
+  LogicLevels(CommandSender sender, boolean manualFinalize) {
+    this.manualFinalize = manualFinalize;
     this.sender = sender;
   }
 
@@ -42,10 +42,15 @@ final class LogicLevels {
     if (!raising.isDone()) {
       return;
     }
-    TreeSet<PeerId> voters = new TreeSet<>(unrecorded);
-    cluster.membership().placements().forEach(placement -> voters.addAll(placement.replicas()));
-    int level = LogicGate.proposable(cluster.membership(), voters);
+    int level = isHeld(cluster, manualFinalize) ? 0 : cluster.supportedLogic(unrecorded);
     raising = level > cluster.logic() ? raise(PartitionId.CATALOGUE, level) : follow(cluster);
+  }
+
+  /**
+   * A new cluster has level 0 and no version to return to, so it does not wait for the operator.
+   */
+  static boolean isHeld(KnownCluster cluster, boolean manualFinalize) {
+    return manualFinalize && cluster.logic() > 0;
   }
 
   /** Whether every partition has the newest level that this version knows. */

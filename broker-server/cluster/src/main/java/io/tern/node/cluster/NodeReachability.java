@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Shows in the metrics how many nodes there are and how many of them answer this one. Each node
@@ -83,6 +84,27 @@ public final class NodeReachability {
     return Optional.ofNullable(heard.get(peer))
         .filter(NodeMonitor.Heard::answers)
         .map(NodeMonitor.Heard::replicas);
+  }
+
+  /** Whether the other nodes were asked, and none has led that partition at the last look. */
+  public boolean isLedByNoOther(PartitionId partition) {
+    return (reached() > 1 || known() == 1)
+        && roles(partition).noneMatch(ReplicaStatus.Role.LEADER::equals);
+  }
+
+  /** Whether all nodes answered the last look, and no other had an intact replica. */
+  public boolean isIntactOnNoOther(PartitionId partition) {
+    return known() > 0
+        && reached() == known()
+        && roles(partition).allMatch(ReplicaStatus.Role.HEALING::equals);
+  }
+
+  private Stream<ReplicaStatus.Role> roles(PartitionId partition) {
+    return heard.values().stream()
+        .filter(NodeMonitor.Heard::answers)
+        .flatMap(node -> node.replicas().stream())
+        .filter(replica -> replica.partition().equals(partition))
+        .map(ReplicaStatus::role);
   }
 
   /** For how long no look has found an answer of that node. */

@@ -20,6 +20,14 @@ public final class GreetingService extends AdmissionGrpc.AdmissionImplBase {
 
   /** Of a node that knows the members it begins with. */
   public GreetingService(TernConfig config, NodeFolder folder, Supplier<List<KnownPeer>> peers) {
+    this(config, folder, peers, () -> "");
+  }
+
+  GreetingService(
+      TernConfig config,
+      NodeFolder folder,
+      Supplier<List<KnownPeer>> peers,
+      Supplier<String> origin) {
     this(
         folder,
         () ->
@@ -27,6 +35,7 @@ public final class GreetingService extends AdmissionGrpc.AdmissionImplBase {
                 .setMember(config.self().text())
                 .addAllFirstMembers(config.members().stream().map(Member::text).toList())
                 .addAllPeers(peers.get())
+                .setOrigin(origin.get())
                 .setWithMasterKey(config.security().masterKey().isGiven())
                 .build());
   }

@@ -29,7 +29,7 @@ final class Greetings implements AutoCloseable {
   private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final String node;
-  private final String disk;
+  private final NodeFolder folder;
   private final PeerClient peers;
   private final WallClock clock;
   private final Consumer<String> waiting;
@@ -51,7 +51,7 @@ final class Greetings implements AutoCloseable {
       WallClock clock)
       throws IOException {
     this.node = config.nodeId();
-    this.disk = folder.disk();
+    this.folder = folder;
     this.peers = peers;
     this.clock = clock;
     this.waiting = waiting;
@@ -66,7 +66,7 @@ final class Greetings implements AutoCloseable {
     for (String other : others) {
       var _ =
           peers
-              .greet(other, node, disk)
+              .greet(other, node, folder.disk())
               .whenComplete((answer, failure) -> {
                 if (failure == null) {
                   answers.put(other, answer);

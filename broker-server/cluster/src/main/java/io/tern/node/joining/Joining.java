@@ -37,12 +37,14 @@ public final class Joining {
   private final TernConfig config;
   private final NodeFolder folder;
   private final WallClock clock;
+  private final FirstData data;
 
   private Joining(TernConfig config, NodeFolder folder, Keys keys, WallClock clock) {
     this.keys = keys;
     this.config = config;
     this.folder = folder;
     this.clock = clock;
+    this.data = new FirstData(config, folder, keys);
   }
 
   /**
@@ -63,16 +65,17 @@ public final class Joining {
 
   private Enrolment find(Consumer<String> waiting) throws IOException {
     if (config.members().size() == 1) {
+      data.prepare(waiting);
       return founder(Map.of(config.nodeId(), folder.disk()));
     }
-    GreetingService answers = new GreetingService(config, folder, List::of);
+    GreetingService answers = new GreetingService(config, folder, List::of, data::origin);
     try (Greetings greetings =
         new Greetings(config, folder, answers, PeerClient.of(config, clock), waiting, clock)) {
-      return ask(greetings);
+      return ask(greetings, waiting);
     }
   }
 
-  private Enrolment ask(Greetings greetings) throws IOException {
+  private Enrolment ask(Greetings greetings, Consumer<String> waiting) throws IOException {
     Set<String> others = new TreeSet<>(config.members().stream().map(Member::id).toList());
     others.remove(config.nodeId());
     while (true) {
@@ -80,14 +83,22 @@ public final class Joining {
       keys.adopt(
           answers.values().stream().map(each -> Bytes.of(each.getKeyring().toByteArray())).toList(),
           folder);
+      boolean isNew = answers.values().stream().noneMatch(GreetAnswer::getBelongs);
       switch (JoiningVerdict.of(config.nodeId(), folder.disk(), others, answers)) {
-        case JoiningVerdict.Founder _ when differInKeys(answers.values()) ->
+        case JoiningVerdict.Founder _ when isNew && differInKeys(answers.values()) ->
             greetings.pause("only some of the nodes of this new cluster have a master key");
+        case JoiningVerdict.Founder _ when isNew && !data.isPrepared() -> data.prepare(waiting);
+        case JoiningVerdict.Founder _ when isNew && data.difference(answers).isPresent() ->
+            greetings.pause(data.difference(answers).orElseThrow());
         case JoiningVerdict.Founder founder -> {
           LOG.info("this node is creating a new cluster with {}", others);
           return founder(founder.disks());
         }
+        case JoiningVerdict.Newcomer _ when data.hasRestored() ->
+            throw new IOException(
+                "a cluster started without this node while it was restoring; start it again to join");
         case JoiningVerdict.Newcomer _ -> {
+          data.discard();
           String peer = config.nodeId() + "-" + folder.disk();
           LOG.info("the cluster exists: this node joins it as peer={}", peer);
           return new Enrolment(peer, Map.of(), 0);
@@ -100,8 +111,7 @@ public final class Joining {
   /** A founder without a master key could lead first, and would store the cluster's key plain. */
   private boolean differInKeys(Collection<GreetAnswer> answers) {
     boolean own = config.security().masterKey().isGiven();
-    return answers.stream().noneMatch(GreetAnswer::getBelongs)
-        && answers.stream().anyMatch(each -> each.getWithMasterKey() != own);
+    return answers.stream().anyMatch(each -> each.getWithMasterKey() != own);
   }
 
   private Enrolment founder(Map<String, String> disks) throws IOException {
@@ -114,6 +124,7 @@ public final class Joining {
               + config.dataPartitions()
               + "; more can be added when there are more nodes");
     }
-    return new Enrolment(config.nodeId(), disks, config.dataPartitions());
+    return new Enrolment(
+        config.nodeId(), disks, folder.unconfirmedPartitions().orElse(config.dataPartitions()));
   }
 }

@@ -87,7 +87,7 @@ final class World implements WallClock, CommandSender {
 
   private Controller begin() {
     return new Controller(
-        new Controller.Ports(mirror, first, replicas, this, this), () -> again = true);
+        new Controller.Ports(mirror, first, replicas, this, this, false), () -> again = true);
   }
 
   /** The node registers as a real one does; another peer under its name has an empty disk. */

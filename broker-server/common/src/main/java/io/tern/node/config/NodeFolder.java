@@ -1,17 +1,21 @@
 package io.tern.node.config;
 
+import static io.tern.node.config.NodeFiles.CONTENTS;
+import static io.tern.node.config.NodeFiles.MARKS;
+import static io.tern.node.config.NodeFiles.channel;
+import static io.tern.node.config.NodeFiles.force;
+import static io.tern.node.config.NodeFiles.hasPartitions;
+import static io.tern.node.config.NodeFiles.lock;
+import static io.tern.node.config.NodeFiles.protect;
+import static io.tern.node.config.NodeFiles.read;
+import static io.tern.node.config.NodeFiles.write;
+
 import io.tern.state.Bytes;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -22,8 +26,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The node's data folder: locked while the node runs, and marked with whose it is, so that no other
@@ -31,7 +33,9 @@ import org.slf4j.LoggerFactory;
  * cluster it belongs, and as which peer.
  */
 public final class NodeFolder implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFolder.class);
+  /** Where a restore keeps what it has not put into place yet. */
+  public static final String DOWNLOADS = "restoring";
+
   private static final String FORMAT = "1";
   private static final String PARTITIONS = "data-partitions";
   private static final String PEER = "peer";
@@ -41,15 +45,14 @@ public final class NodeFolder implements AutoCloseable {
   private static final String ACCESS = "access";
   private static final String BACKUP_ACCESS = "backup-access";
   private static final String KEYRING = "keyring";
+
+  /** While a starting node restores: nothing in the folder has been served or has voted yet. */
+  private static final String UNCONFIRMED = "unconfirmed-restore";
+
   private static final int DISK_NAME_BYTES = 4;
 
   /** Instead of a format, while a restore fills the folder. */
   private static final String UNFINISHED = "unfinished-restore";
-
-  static final String MARKS = "node.properties";
-
-  /** The folders that hold messages and secrets. */
-  private static final List<String> CONTENTS = List.of("partitions", "raft");
 
   private final FileChannel channel;
   private final FileLock lock;
@@ -95,32 +98,15 @@ public final class NodeFolder implements AutoCloseable {
       write(folder, marks);
     }
     Properties marks = checked(read(folder.resolve(MARKS)), config);
+    if (marks.containsKey(UNCONFIRMED)) {
+      marks.remove(KEYRING);
+    }
     if (marks.remove(BACKUP_ACCESS) instanceof String ofBackup) {
       marks.setProperty(ACCESS, config.security().access().startAfterRestore(ofBackup));
       write(folder, marks);
     }
     protect(folder);
     return new NodeFolder(channel, lock, folder, marks);
-  }
-
-  /** An older version, a copy or a volume driver may have left the contents open to others. */
-  private static void protect(Path folder) throws IOException {
-    for (String name : CONTENTS) {
-      Path inner = folder.resolve(name);
-      if (Files.notExists(inner)) {
-        PrivateFolders.create(inner);
-        force(folder);
-      }
-      boolean wasExposed = PrivateFolders.isExposed(folder, inner);
-      boolean isRestricted = PrivateFolders.restrict(inner);
-      if (wasExposed) {
-        LOG.warn(
-            isRestricted
-                ? "other users of this machine could read {}; its mode is now 0700"
-                : "other users of this machine can read {}, and this node cannot change its mode",
-            inner);
-      }
-    }
   }
 
   /**
@@ -157,6 +143,35 @@ public final class NodeFolder implements AutoCloseable {
     }
   }
 
+  /** Fills the folder of a node that belongs to no cluster yet; {@link #belong} confirms it. */
+  public Restored restoreUnconfirmed(Filling filling, TernConfig config) throws IOException {
+    if (enrolment().isPresent() || hasPartitions(folder)) {
+      throw new IOException("the data directory " + folder + " already holds data");
+    }
+    marks.setProperty(UNCONFIRMED, "0");
+    write(folder, marks);
+    Restored restored = filling.fill();
+    marks.setProperty(ACCESS, config.security().access().startAfterRestore(restored.access()));
+    marks.setProperty(UNCONFIRMED, Integer.toString(restored.dataPartitions()));
+    write(folder, marks);
+    return restored;
+  }
+
+  /** The data partitions of such a restore; 0 if it was interrupted. */
+  public Optional<Integer> unconfirmedPartitions() {
+    return Optional.ofNullable(marks.getProperty(UNCONFIRMED)).map(Integer::parseInt);
+  }
+
+  /** Deletes such a restore. The disk gets a new name first, so that nobody counts on its data. */
+  public void discardUnconfirmed(TernConfig config) throws IOException {
+    marks.putAll(fresh(FORMAT, config.nodeId()));
+    write(folder, marks);
+    NodeFiles.empty(folder);
+    marks.setProperty(ACCESS, config.security().access().start());
+    marks.remove(UNCONFIRMED);
+    write(folder, marks);
+  }
+
   /** Puts the data into its place, durably, or removes what it made. */
   @FunctionalInterface
   public interface Filling {
@@ -168,23 +183,9 @@ public final class NodeFolder implements AutoCloseable {
    *
    * @param keyring that the data is encrypted with; no bytes for none
    * @param access the access mode that the cluster had
+   * @param origin names the backup and the time; equal for nodes with equal data
    */
-  public record Restored(Bytes keyring, String access, int dataPartitions) {}
-
-  private static FileChannel channel(Path folder) throws IOException {
-    PrivateFolders.create(folder);
-    return FileChannel.open(
-        folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-  }
-
-  private static FileLock lock(Path folder, FileChannel channel) throws IOException {
-    FileLock lock = channel.tryLock();
-    if (lock == null) {
-      channel.close();
-      throw new IOException("another process uses the data directory " + folder);
-    }
-    return lock;
-  }
+  public record Restored(Bytes keyring, String access, int dataPartitions, String origin) {}
 
   /** The name of this disk; another one after it was emptied. */
   public String disk() {
@@ -214,7 +215,9 @@ public final class NodeFolder implements AutoCloseable {
   public static Bytes keyringOf(Path folder) throws IOException {
     Path file = folder.resolve(MARKS);
     try {
-      return Files.exists(file) ? keyringIn(read(file)) : Bytes.EMPTY;
+      Properties marks = Files.exists(file) ? read(file) : new Properties();
+      // The next attempt may restore another backup, with other keys.
+      return marks.containsKey(UNCONFIRMED) ? Bytes.EMPTY : keyringIn(marks);
     } catch (IllegalArgumentException damaged) {
       throw new IOException("node.properties of the data directory is damaged", damaged);
     }
@@ -276,6 +279,7 @@ public final class NodeFolder implements AutoCloseable {
       }
       force(partitions);
     }
+    marks.remove(UNCONFIRMED);
     marks.setProperty(PEER, enrolment.peer());
     marks.setProperty(
         FOUNDERS,
@@ -336,50 +340,5 @@ public final class NodeFolder implements AutoCloseable {
     properties.setProperty("node", nodeId);
     properties.setProperty(DISK, HexFormat.of().formatHex(name));
     return properties;
-  }
-
-  static Properties read(Path marks) throws IOException {
-    Properties read = new Properties();
-    try (Reader reader = Files.newBufferedReader(marks)) {
-      read.load(reader);
-    }
-    return read;
-  }
-
-  private static void write(Path folder, Properties properties) throws IOException {
-    StringWriter text = new StringWriter();
-    properties.store(text, null);
-    Path fresh = folder.resolve("node.properties.new");
-    try (FileChannel file =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.ISO_8859_1));
-      while (bytes.hasRemaining()) {
-        var _ = file.write(bytes);
-      }
-      file.force(true);
-    }
-    Files.move(fresh, folder.resolve(MARKS), StandardCopyOption.ATOMIC_MOVE);
-    force(folder);
-  }
-
-  private static void force(Path folder) throws IOException {
-    try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-      directory.force(true);
-    }
-  }
-
-  /** Whether any file of a partition is there. */
-  private static boolean hasPartitions(Path folder) throws IOException {
-    Path partitions = folder.resolve("partitions");
-    if (Files.notExists(partitions)) {
-      return false;
-    }
-    try (Stream<Path> files = Files.walk(partitions)) {
-      return files.anyMatch(Files::isRegularFile);
-    }
   }
 }

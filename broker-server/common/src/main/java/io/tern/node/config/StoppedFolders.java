@@ -3,26 +3,55 @@ package io.tern.node.config;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
-/** Checks the data directories of stopped nodes before a command reads them. */
+/** Checks and moves the data directories of stopped nodes, for the commands that work on them. */
 public final class StoppedFolders {
   private StoppedFolders() {}
 
+  /** Moves a stopped node's data into a new subdirectory, which it returns; empty without data. */
+  public static Optional<Path> setAside(Path folder) throws IOException {
+    try (FileChannel channel = NodeFiles.channel(folder);
+        FileLock _ = NodeFiles.lock(folder, channel)) {
+      // The properties go first, so that no node starts from what an interruption leaves.
+      List<Path> present =
+          Stream.concat(
+                  Stream.of(NodeFiles.MARKS, NodeFolder.DOWNLOADS),
+                  NodeFiles.CONTENTS.reversed().stream())
+              .map(folder::resolve)
+              .filter(Files::exists)
+              .toList();
+      if (present.isEmpty()) {
+        return Optional.empty();
+      }
+      Path aside = Files.createTempDirectory(folder, "old-data-");
+      for (Path each : present) {
+        Files.move(each, aside.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+      }
+      NodeFiles.force(aside);
+      NodeFiles.force(folder);
+      return Optional.of(aside);
+    }
+  }
+
   /** Keeps a node from starting in its folder until the result is closed. Changes nothing there. */
   public static Closeable keepStopped(Path folder) throws IOException {
-    if (!Files.exists(folder.resolve(NodeFolder.MARKS))) {
+    if (!Files.exists(folder.resolve(NodeFiles.MARKS))) {
       throw new IOException(
-          folder + " is not the data directory of a node: it has no " + NodeFolder.MARKS);
+          folder + " is not the data directory of a node: it has no " + NodeFiles.MARKS);
     }
     Path file = folder.resolve("lock");
     FileChannel channel =
-        FileChannel.open(Files.exists(file) ? file : folder.resolve(NodeFolder.MARKS));
+        FileChannel.open(Files.exists(file) ? file : folder.resolve(NodeFiles.MARKS));
     if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
       channel.close();
       throw new IOException("a node still uses the data directory " + folder + "; stop it first");
@@ -37,7 +66,7 @@ public final class StoppedFolders {
   public static void requireOneCluster(List<Path> folders) throws IOException {
     List<Founder> seen = new ArrayList<>();
     for (Path folder : folders) {
-      Properties marks = NodeFolder.read(folder.resolve(NodeFolder.MARKS));
+      Properties marks = NodeFiles.read(folder.resolve(NodeFiles.MARKS));
       Founder founder =
           new Founder(folder, marks.getProperty("node", ""), NodeFolder.founders(marks));
       if (!founder.disks().containsKey(founder.node())) {

@@ -36,7 +36,16 @@ public record TernConfig(
     Security security,
     int electionTimeoutMillis,
     StreamStorage streams,
-    boolean testMode) {
+    boolean testMode,
+    Lifecycle lifecycle) {
+
+  /**
+   * How the cluster begins, and how it is upgraded.
+   *
+   * @param restore fills a new cluster from a backup; null to begin empty
+   * @param manualFinalize whether a higher logic level waits for the operator
+   */
+  public record Lifecycle(NodeFolder.@Nullable Filling restore, boolean manualFinalize) {}
 
   /** With the default election timeout and storage for streams, and not in test mode. */
   public TernConfig(
@@ -65,7 +74,8 @@ public record TernConfig(
         security,
         ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
         StreamStorage.DEFAULT,
-        false);
+        false,
+        new Lifecycle(null, false));
   }
 
   /**
@@ -122,7 +132,8 @@ public record TernConfig(
         security,
         electionTimeoutMillis,
         streams,
-        testMode);
+        testMode,
+        lifecycle);
   }
 
   /**

@@ -26,6 +26,10 @@ public record TlsConfig(
     return clients != null && !clients.takesPlain();
   }
 
+  public boolean isRequiredOfNodes() {
+    return nodes != null && !nodes.takesPlain();
+  }
+
   /** What links to this node begin with. While clients move to TLS, some cannot follow it yet. */
   public String scheme() {
     return isRequired() ? "https://" : "http://";

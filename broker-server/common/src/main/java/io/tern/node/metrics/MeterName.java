@@ -38,6 +38,7 @@ public enum MeterName implements MetricName {
   PARTITIONS_LED("tern_partitions_led", "Partitions this node leads"),
   LEADERSHIPS("tern_leaderships", "Times this node became a partition's leader"),
   NODES_KNOWN("tern_nodes_known", "Nodes in the cluster, excluding removed nodes"),
+  MAJORITY_ZONES("tern_majority_zones", "Zones that hold a majority of some partition's replicas"),
   NODES_REACHED("tern_nodes_reached", "Nodes that this node can reach, including itself"),
   REPLICAS_DIFFERING(
       "tern_replicas_differing",

@@ -146,7 +146,7 @@ class ConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"open", "log", "closed"})
   void aRestoreNeverOpensAClusterFurther(String ofBackup, @TempDir Path folder) throws IOException {
-    NodeFolder.restore(folder, "n1", () -> new NodeFolder.Restored(Bytes.EMPTY, ofBackup, 1));
+    NodeFolder.restore(folder, "n1", () -> new NodeFolder.Restored(Bytes.EMPTY, ofBackup, 1, ""));
     try (NodeFolder first = NodeFolder.open(config(folder, "n1", 1))) {
       assertThat(first.access()).isEqualTo(ofBackup);
       first.rememberAccess("open");

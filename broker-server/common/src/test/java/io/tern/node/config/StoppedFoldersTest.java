@@ -18,7 +18,7 @@ class StoppedFoldersTest {
 
   private Path folder(String node, String founders) throws IOException {
     Path folder = Files.createTempDirectory(parent, node);
-    Files.writeString(folder.resolve(NodeFolder.MARKS), "node=" + node + "\nfounders=" + founders);
+    Files.writeString(folder.resolve(NodeFiles.MARKS), "node=" + node + "\nfounders=" + founders);
     return folder;
   }
 

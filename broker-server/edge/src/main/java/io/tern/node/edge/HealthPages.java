@@ -12,8 +12,13 @@ public final class HealthPages {
    *
    * @param ready true when it can serve requests
    * @param reason one line for people
+   * @param degraded not ready, but only because of partitions that no node can serve
    */
-  public record Health(boolean ready, String reason) {}
+  public record Health(boolean ready, String reason, boolean degraded) {
+    public Health(boolean ready, String reason) {
+      this(ready, reason, false);
+    }
+  }
 
   private final Supplier<Health> node;
 
@@ -35,7 +40,9 @@ public final class HealthPages {
     // AWS Query requests may use any path, and they always have a query.
     if (path.equals("/health/ready") || (path.equals("/health") && request.query() == null)) {
       Health health = node.get();
-      send(request, health.ready() ? 200 : 503, health.reason());
+      boolean passes =
+          health.ready() || (health.degraded() && "degraded=ok".equals(request.query()));
+      send(request, passes ? 200 : 503, health.reason());
       return true;
     }
     return false;

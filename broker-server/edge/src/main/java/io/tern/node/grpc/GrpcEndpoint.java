@@ -286,6 +286,11 @@ public final class GrpcEndpoint {
     add(service, ClusterGrpc.getAddNodeMethod(), unary, (_, _, r) -> changes.addNode(r));
     add(
         service,
+        ClusterGrpc.getFinalizeUpgradeMethod(),
+        unary,
+        (_, _, _) -> changes.finalizeUpgrade());
+    add(
+        service,
         ClusterGrpc.getAddPartitionsMethod(),
         unary,
         (_, _, request) -> changes.addPartitions(request));

@@ -118,6 +118,7 @@ class AlertTest {
     "LOG_READER_BEHIND, 61, 0, 300, TernLogArchiveBehind",
     "LOG_READER_BEHIND, 60, 0, 300, ''",
     "LOG_READER_GAPS, 1, 0, 0, TernLogArchiveGap",
+    "MAJORITY_ZONES, 1, 0, 600, TernZoneHoldsMajority",
     "ACCESS_MODE, 1, 0, 0, TernOpen",
     "ACCESS_MODE, 2, 0, 0, ''",
     "DROPPED, 1, 0, 595, TernNotificationsLost",

@@ -1,0 +1,94 @@
+package io.tern.node.joining;
+
+import io.tern.node.config.NodeFolder;
+import io.tern.node.config.TernConfig;
+import io.tern.proto.peer.GreetAnswer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the founders of a cluster begin with: nothing, or a backup. Raft takes their first state to
+ * be equal, so {@link Joining} founds a cluster only when all of them report the same origin.
+ */
+final class FirstData {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstData.class);
+  private static final String NOT_YET = "a restore that has not finished";
+
+  private final TernConfig config;
+  private final NodeFolder folder;
+  private final Joining.Keys keys;
+  private volatile String origin;
+  private boolean isPrepared;
+
+  FirstData(TernConfig config, NodeFolder folder, Joining.Keys keys) {
+    this.config = config;
+    this.folder = folder;
+    this.keys = keys;
+    boolean isEmpty =
+        config.lifecycle().restore() == null && folder.unconfirmedPartitions().isEmpty();
+    this.origin = isEmpty ? "" : NOT_YET;
+    this.isPrepared = isEmpty;
+  }
+
+  String origin() {
+    return origin;
+  }
+
+  /** If so, this process holds the keys of the backup. */
+  boolean hasRestored() {
+    return isPrepared && !origin.isEmpty();
+  }
+
+  boolean isPrepared() {
+    return isPrepared;
+  }
+
+  /**
+   * Restores, once it is known that no cluster exists. The options may have changed since an
+   * earlier attempt.
+   */
+  void prepare(Consumer<String> waiting) throws IOException {
+    discard();
+    NodeFolder.Filling backup = config.lifecycle().restore();
+    if (backup == null) {
+      origin = "";
+    } else {
+      LOG.info("restoring the backup of --restore-from");
+      waiting.accept("restoring a backup");
+      NodeFolder.Restored restored = folder.restoreUnconfirmed(backup, config);
+      keys.adopt(List.of(restored.keyring()), folder);
+      LOG.info("restored {}", restored.origin());
+      origin = restored.origin();
+    }
+    isPrepared = true;
+  }
+
+  /** Deletes a restore with which no cluster was founded. */
+  void discard() throws IOException {
+    if (folder.unconfirmedPartitions().isPresent()) {
+      LOG.info("deleting an earlier restore, with which no cluster has started");
+      folder.discardUnconfirmed(config);
+    }
+  }
+
+  /** Why these new nodes cannot found a cluster with this one yet. */
+  Optional<String> difference(Map<String, GreetAnswer> answers) {
+    return new TreeMap<>(answers)
+        .entrySet().stream()
+            .filter(each -> !each.getValue().getOrigin().equals(origin))
+            .map(each ->
+                "a new cluster needs the same data on all nodes, but %s has %s, and this node has %s"
+                    .formatted(each.getKey(), text(each.getValue().getOrigin()), text(origin)))
+            .findFirst();
+  }
+
+  private static String text(String origin) {
+    return origin.isEmpty() ? "no --restore-from" : origin;
+  }
+}

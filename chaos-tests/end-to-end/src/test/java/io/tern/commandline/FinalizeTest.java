@@ -1,0 +1,88 @@
+package io.tern.commandline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeProcess;
+import io.tern.chaos.TernCluster;
+import io.tern.example.NewCheckpoints;
+import io.tern.setup.Release;
+import io.tern.state.Logic;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** With {@code --manual-finalize}, all nodes can run the new version and still go back. */
+@Tag("upgrade")
+class FinalizeTest {
+  private static final Duration WITHIN = Duration.ofMinutes(2);
+  private static final int OLD_LEVEL = 18;
+
+  private final Map<NodeProcess, List<String>> usualLines = new HashMap<>();
+
+  @Test
+  void theLevelWaitsForTheOperator() {
+    ClusterSpec spec =
+        ClusterSpec.ofNodes("finalize", 3)
+            .partitions(1)
+            .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
+            .leavesAtOnce();
+    try (TernCluster cluster =
+        TernCluster.startAfter(
+            spec,
+            all -> all.nodes().forEach(node -> choose(node, Release.THIRD::insteadOfTheBuild)))) {
+      Tern tern = Tern.inProcess(cluster.grpcTargets().getFirst());
+      await().atMost(WITHIN).until(() -> status(tern).get("logic").asInt() == OLD_LEVEL);
+      tern.run("queue", "create", "kept").done();
+      restart(cluster.nodes().subList(0, 2), line -> line);
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(
+              () -> assertThat(tern.run("cluster", "finalize").err()).contains("yet: n3."));
+      restart(List.of(cluster.node(2)), line -> line);
+      awaitPending(tern);
+      tern.run("queue", "send", "kept", "upgraded").done();
+      NewCheckpoints.force(cluster, cluster.nodes());
+
+      restart(cluster.nodes(), Release.THIRD::insteadOfTheBuild);
+      assertThat(tern.run("queue", "peek", "kept").done().out()).contains("upgraded");
+
+      restart(cluster.nodes(), line -> line);
+      awaitPending(tern);
+      assertThat(tern.run("cluster", "finalize").done().out()).contains("rose from " + OLD_LEVEL);
+      assertThat(status(tern).get("pendingFeatures")).isEmpty();
+      assertThat(status(tern).get("logic").asInt()).isEqualTo(Logic.newest());
+    }
+  }
+
+  private static void awaitPending(Tern tern) {
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(() ->
+            assertThat(tern.run("cluster", "status").out())
+                .contains("tern cluster finalize", "message trace"));
+  }
+
+  private static JsonNode status(Tern tern) {
+    return tern.run("cluster", "status", "--output=json").json();
+  }
+
+  private void restart(List<NodeProcess> nodes, UnaryOperator<List<String>> version) {
+    for (NodeProcess node : nodes) {
+      var _ = node.stop();
+      choose(node, version);
+      node.startIn(Map.of("TERN_MANUAL_FINALIZE", "true"));
+      node.awaitReady();
+    }
+  }
+
+  private void choose(NodeProcess node, UnaryOperator<List<String>> version) {
+    node.reconfigure(line -> version.apply(usualLines.computeIfAbsent(node, _ -> line)));
+  }
+}
