@@ -188,6 +188,11 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
+  annotations:
+    tern/warnings: |-
+      Without lookup, no master key is generated, so data is not encrypted. Set encryption.secret, or encryption.makeSecret to false.
+      Without lookup, no certificate is generated, so nodes use no TLS. Set tls.nodesSecret or tls.certManager.enabled, or tls.nodes to none.
+      Without lookup, no certificate is generated, so clients use no TLS. Set tls.clientsSecret or tls.certManager.enabled, or tls.clients to none.
   labels:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
@@ -286,7 +291,7 @@ spec:
         readinessProbe:
           failureThreshold: 2
           httpGet:
-            path: /health/ready
+            path: /health/ready?degraded=ok
             port: admin
             scheme: HTTP
           periodSeconds: 2

@@ -2,19 +2,26 @@
 # To change something that has no value here, use "patches" at the end of this file.
 
 # The number of Tern nodes (pods). Each partition has three replicas, so you need at least three nodes to survive the loss
-# of one.
+# of one. 0 stops all nodes and keeps their volumes.
 replicas: 3
+
+# Refuse what is otherwise a warning: a memory limit that is too low for the heap, and, with tools that only render the
+# chart, a generated root key, or encryption or TLS that is missing without being turned off explicitly.
+strict: false
 
 image:
   repository: tern
   # Defaults to the chart's appVersion.
   tag: ""
+  # Pins the image, as sha256:... It takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
   # The names of image pull Secrets.
   pullSecrets: []
 
 # The JVM heap size. A node needs about 1.5 GiB of memory in addition, for RocksDB, buffers and the Raft log.
-heap: 1g
+# If it is empty, the heap is half of the memory limit or the limit minus 2 GiB, whichever is less, from 1g to 30g.
+heap: ""
 resources:
   requests:
     cpu: 500m
@@ -80,8 +87,8 @@ access:
   declared: {}
   # Secrets to mount for the declared access keys. Refer to them as secretFile: /etc/tern/keys/SECRET/KEY
   secrets: []
-  # "helm upgrade" runs the Job again if one of those Secrets has changed. Argo CD and "helm template" cannot detect such a
-  # change, so with them, change this value whenever you change a Secret.
+  # Every "helm upgrade" runs the Jobs again. With Argo CD and "helm template", change this value whenever you change one of
+  # those Secrets or of definitionSecrets.
   secretsVersion: ""
 
 # Encryption at rest of messages and secrets, on disks and in backups. If you lose the master key, you lose the data, so
@@ -123,6 +130,9 @@ tls:
 service:
   type: ClusterIP
   annotations: {}
+  # What proxies and meshes should speak to each port, such as {http: kubernetes.io/h2c, grpc: kubernetes.io/h2c}. The port
+  # named http also carries TLS, so use {http: tls, grpc: tls} if a mesh would take it for plain HTTP.
+  appProtocol: {}
 
 # The web console is on the admin port, which you can reach with "kubectl port-forward". Configure it under "options", with
 # console (off, metrics, read-only or read-write), console-host and cluster-name.
@@ -149,7 +159,8 @@ prometheusRule:
   labels: {}
 
 # Queues, topics and streams that a Job creates, and updates when you change them here. Attributes have the same names as
-# in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams and mappings work as in a definitions file.
+# in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams, mappings, webhooks, tables, remotes and
+# links work as in a definitions file.
 #   queues:
 #     orders: {attributes: {VisibilityTimeout: 60}, deadLetters: {queue: failed, maxReceives: 5}, tags: {team: tea}}
 #     failed: {}
@@ -161,6 +172,8 @@ definitions:
   queues: {}
   topics: {}
   streams: {}
+# Secrets to mount for those definitions. Refer to them as tokenFile: /etc/tern/keys/SECRET/KEY
+definitionSecrets: []
 
 # A CronJob that backs the cluster up, and deletes old backups. Set either bucket or claim.
 backup:
@@ -192,17 +205,44 @@ backup:
   # An existing PersistentVolumeClaim. The backups go into a directory that is named after the release.
   claim: ""
   # Also run a pod that archives the logs there, for point-in-time restores. A claim must then be ReadWriteMany.
+  # If you turn it off or change the destination, remove the old reader with "tern cluster log-readers --remove".
   archiveLog: false
 
+# Fills a new cluster from a backup; see docs/kubernetes-recovery.md. Nodes that have data or join a cluster ignore it.
+# A restore and a rescue use the region, credentials and claim under "backup", even if backups are not enabled.
+restore:
+  # The URL of a backup or backup set, or its directory in backup.claim, such as /backups/tern
+  from: ""
+  # A time that the log archive covers, such as "2026-03-01T14:00:00Z". Without it, the newest backup is restored.
+  until: ""
+
+# While replicas is 0, a Job turns the volume of one surviving node into a backup. It does not change the volume.
+rescue:
+  # The name of its pod, such as tern-0.
+  node: ""
+  # An unused location, in the form of restore.from.
+  to: ""
+  # Keep damaged files of stream records instead of failing.
+  keepDamaged: false
+
+# Labels for all objects and pods.
+commonLabels: {}
+# For all pods.
+podAnnotations: {}
 nodeSelector: {}
 tolerations: []
+priorityClassName: ""
+# If set, it takes the place of the user and group 10001. On OpenShift, use {runAsNonRoot: true}.
+podSecurityContext: {}
+# For the pods of nodes.
+affinity: {}
 
 # The DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local
 
 # Patches that are merged into the chart's objects. Lists of named items are merged by name, and other lists are replaced.
 #   statefulSet:
-#     spec: {template: {spec: {priorityClassName: important}}}
+#     spec: {template: {spec: {runtimeClassName: gvisor}}}
 patches: {}
 # Additional Kubernetes objects, which are installed unchanged.
 extraObjects: []

@@ -1,4 +1,5 @@
 # TLS on every port, with certificates that cert-manager renews. Users and roles are declared in the values.
+strict: true
 tls:
   clients: required
   admin: true

@@ -1,4 +1,18 @@
 # For production: pods must be spread over zones, alerts are enabled, and only selected namespaces can connect.
+# Create the four Secrets first; see "GitOps" in docs/kubernetes.md.
+strict: true
+access:
+  rootSecret: tern-root
+  audiences: [tern]
+encryption:
+  secret: tern-master-key
+tls:
+  nodes: require
+  nodesSecret: tern-nodes-tls
+  clients: required
+  clientsSecret: tern-clients-tls
+# After an upgrade you can roll back until you run "tern cluster finalize".
+options: {manual-finalize: true}
 replicas: 3
 heap: 4g
 resources:
@@ -15,6 +29,4 @@ networkPolicy:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
 serviceMonitor: {enabled: true}
 prometheusRule: {enabled: true}
-patches:
-  statefulSet:
-    spec: {template: {spec: {priorityClassName: important}}}
+priorityClassName: important

@@ -1,5 +1,6 @@
 # HTTPS for clients outside Kubernetes, terminated by an Ingress. The Secret must have the type kubernetes.io/tls.
 # A long poll takes up to 20 seconds, which is within the default timeout of most Ingress controllers.
+# Kinesis clients that need HTTP/2, and gRPC clients, cannot use this Ingress; see passthrough.yaml.
 options:
   base-url: https://queues.example.org
   # Take the client's address and protocol from the X-Forwarded headers, for policies and the audit log.

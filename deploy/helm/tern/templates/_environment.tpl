@@ -22,7 +22,7 @@
 {{- range $option, $value := .Values.options }}
 - name: {{ include "tern.variable" $option }}
   {{- /* Numbers of YAML are floating; large ones would be written as 6.7e+07. */}}
-  value: {{ ternary ($value | int64) $value (kindIs "float64" $value) | toString | quote }}
+  value: {{ ternary ($value | int64) $value (and (kindIs "float64" $value) (eq (floor $value) (float64 $value))) | toString | quote }}
 {{- end }}
 {{- range $option, $source := .Values.secretOptions }}
 - name: {{ include "tern.variable" $option }}

@@ -9,21 +9,25 @@ A Job that gives a file to the command "tern", as the account's owner. It takes 
   secrets    names of Secrets that become folders in /etc/tern/keys; may be missing
   versions   a text that changes with the content of the Secrets that the Job reads; may be missing
 
-No hook: kubectl and other tools can apply it as well. A Job cannot be changed, so another content or pod gives it
+No hook: kubectl and other tools can apply it as well. A Job cannot be changed, so each upgrade, content or pod gives it
 another name.
 */}}
 {{- define "tern.job" -}}
 {{- $patch := get .root.Values.patches (printf "%sJob" .name) | toYaml -}}
-{{- $hash := printf "%s %s %s%s" (include "tern.jobPod" .) .text $patch (.versions | default "") | sha256sum | trunc 8 -}}
+{{- $hash := printf "%d %s %s %s%s" .root.Release.Revision (include "tern.jobPod" .) .text $patch (.versions | default "") | sha256sum | trunc 8 -}}
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ include "tern.name" .root }}-{{ .name }}-{{ $hash }}
   {{- include "tern.metadata" .root | nindent 2 }}
 spec:
-  # It fails until a node is ready.
-  backoffLimit: 20
-  activeDeadlineSeconds: 1800
+  # It may fail until the nodes have their new version and options, and have restored their data.
+  backoffLimit: {{ (.root.Values.restore).from | empty | ternary 20 200 }}
+  activeDeadlineSeconds: {{ (.root.Values.restore).from | empty | ternary 1800 86400 }}
+  {{- if semverCompare ">=1.26-0" .root.Capabilities.KubeVersion.Version }}
+  podFailurePolicy:
+    rules: [{action: FailJob, onExitCodes: {containerName: {{ .container }}, operator: In, values: [2]}}]
+  {{- end }}
   {{- if not (include "tern.knowsKinds" .root) }}
   # Helm and Argo CD remove the Job of earlier values. kubectl does not, and would not run it again when those values return.
   ttlSecondsAfterFinished: 300
@@ -36,15 +40,7 @@ spec:
 {{- define "tern.commandPod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-{{ include "tern.podConfinement" . }}
-{{- with .Values.nodeSelector }}
-nodeSelector:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.tolerations }}
-tolerations:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
+{{ include "tern.podSettings" . }}
 {{- end -}}
 
 {{/* The options with which that command reaches the nodes. With TLS, its pod needs the volume ca. */}}
@@ -60,12 +56,9 @@ tolerations:
 {{- define "tern.jobPod" -}}
 {{- $root := .root -}}
 {{- $tls := include "tern.clientsCaSecret" $root -}}
-metadata:
-  labels:
-    {{- include "tern.releaseLabels" $root | nindent 4 }}
-    app.kubernetes.io/component: {{ .name }}
+{{ include "tern.podMetadata" (list $root .name) }}
 spec:
-  restartPolicy: OnFailure
+  restartPolicy: {{ semverCompare ">=1.26-0" $root.Capabilities.KubeVersion.Version | ternary "Never" "OnFailure" }}
   {{- include "tern.commandPod" $root | nindent 2 }}
   containers:
     - name: {{ .container }}
@@ -75,6 +68,8 @@ spec:
         - /etc/tern/{{ .name }}/{{ .name }}.yaml
         {{- include "tern.commandEndpoint" $root | nindent 8 }}
       env:
+        # As a variable, because older images would refuse the option.
+        - {name: TERN_UNATTENDED, value: "true"}
         {{- range $name, $key := merge (dict "AWS_ACCESS_KEY_ID" "access-key" "AWS_SECRET_ACCESS_KEY" "secret-key") (.variables | default dict) }}
         {{- include "tern.fromRoot" (list $root $name $key) | nindent 8 }}
         {{- end }}

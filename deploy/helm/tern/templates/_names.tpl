@@ -19,16 +19,36 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/component: node
 {{- end -}}
 
+{{/* With the user's labels, which selectors must not have: a selector cannot be changed. */}}
+{{- define "tern.labels" -}}
+{{ include "tern.releaseLabels" . }}
+{{- with .Values.commonLabels }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* It takes the root and the pod's component. */}}
+{{- define "tern.podMetadata" -}}
+metadata:
+  labels:
+    {{- include "tern.labels" (first .) | nindent 4 }}
+    app.kubernetes.io/component: {{ last . }}
+  {{- with (first .).Values.podAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
+{{- end -}}
+
 {{- define "tern.metadata" -}}
 namespace: {{ .Release.Namespace }}
 labels:
-  {{- include "tern.releaseLabels" . | nindent 2 }}
+  {{- include "tern.labels" . | nindent 2 }}
   app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
   app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}
 
 {{- define "tern.image" -}}
-image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- $tagged := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) -}}
+image: {{ list $tagged .Values.image.digest | compact | join "@" | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end -}}
 
@@ -41,15 +61,16 @@ securityContext:
     drop: [ALL]
 {{- end -}}
 
-{{- define "tern.podConfinement" -}}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile:
-    type: RuntimeDefault
+{{/* What the specs of all pods have in common. */}}
+{{- define "tern.podSettings" -}}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- $given := .Values.podSecurityContext | default (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) -}}
+securityContext: {{ mergeOverwrite $context $given | toJson }}
+{{- range $key, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
+{{- with $value }}
+{{ $key }}: {{ toJson . }}
+{{- end }}
+{{- end }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}

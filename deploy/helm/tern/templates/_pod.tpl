@@ -7,14 +7,9 @@ automountServiceAccountToken: true
 # Else Kubernetes sets variables such as TERN_PORT for our own Service, and the node takes them for options.
 enableServiceLinks: false
 terminationGracePeriodSeconds: {{ add 10 (int .Values.stop.withinSeconds) }}
-{{ include "tern.podConfinement" . }}
-{{- with .Values.nodeSelector }}
-nodeSelector:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .Values.tolerations }}
-tolerations:
-  {{- toYaml . | nindent 2 }}
+{{ include "tern.podSettings" . }}
+{{- with .Values.affinity }}
+affinity: {{ toJson . }}
 {{- end }}
 topologySpreadConstraints:
   {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
@@ -47,6 +42,9 @@ volumes:
   {{- range $folder, $secret := include "tern.nodeSecrets" . | fromYaml }}
   - {name: {{ $folder }}, secret: {secretName: {{ $secret | quote }}}}
   {{- end }}
+  {{- with (.Values.restore).from }}
+  {{- include "tern.storeVolumes" (dict "root" $ "place" . "restore" true) | nindent 2 }}
+  {{- end }}
   {{- with include "tern.secretFiles" . }}
   - name: secrets
     projected:
@@ -59,33 +57,36 @@ volumes:
 {{- $scheme := (.Values.tls).admin | empty | ternary "HTTP" "HTTPS" -}}
 - name: tern
   {{- include "tern.image" . | nindent 2 }}
-  {{- include "tern.java" .Values.heap | nindent 2 }}
+  {{- include "tern.java" (include "tern.heap" .) | nindent 2 }}
   args: [serve]
   env:
     {{- include "tern.environment" . | nindent 4 }}
+  {{- with (.Values.restore).from }}
+    {{- include "tern.restoreEnvironment" $ | nindent 4 }}
+    {{- include "tern.storeEnvironment" (dict "root" $ "place" . "restore" true) | nindent 2 }}
+  {{- end }}
   ports:
     - {name: http, containerPort: 9324}
     - {name: admin, containerPort: 9325}
     - {name: peer, containerPort: 9326}
     - {name: raft, containerPort: 9327}
     - {name: grpc, containerPort: 9328}
-  # An hour: a node may read all its data before it answers, or wait for the others of a new cluster. To be
+  # An hour, or a day for a restore: a node may read all its data before it answers, or wait for the others of a new cluster. To be
   # killed meanwhile would only make it begin again.
   startupProbe:
     httpGet: {path: /health/live, port: admin, scheme: {{ $scheme }}}
     periodSeconds: 2
     timeoutSeconds: 2
-    failureThreshold: 1800
+    failureThreshold: {{ (.Values.restore).from | empty | ternary 1800 43200 }}
   # Only whether the process answers. Without a majority it does, and a restart would not bring one back.
   livenessProbe:
     httpGet: {path: /health/live, port: admin, scheme: {{ $scheme }}}
     periodSeconds: 10
     timeoutSeconds: 5
     failureThreshold: 6
-  # Whether it serves, its replicas have caught up, and each partition has a leader. So a rolling update waits with
-  # the next node.
+  # Whether it serves and its replicas have caught up, so that a rolling update waits with the next node.
   readinessProbe:
-    httpGet: {path: /health/ready, port: admin, scheme: {{ $scheme }}}
+    httpGet: {path: "/health/ready?degraded=ok", port: admin, scheme: {{ $scheme }}}
     periodSeconds: 2
     timeoutSeconds: 2
     failureThreshold: 2
@@ -101,6 +102,9 @@ volumes:
     - {name: root, mountPath: /etc/tern/root, readOnly: true}
     {{- range $folder, $_ := include "tern.nodeSecrets" . | fromYaml }}
     - {name: {{ $folder }}, mountPath: /etc/tern/{{ $folder }}, readOnly: true}
+    {{- end }}
+    {{- with (.Values.restore).from }}
+    {{- include "tern.storeMounts" (dict "root" $ "place" . "restore" true) | nindent 4 }}
     {{- end }}
     {{- if include "tern.secretFiles" . }}
     - {name: secrets, mountPath: /etc/tern/secrets, readOnly: true}

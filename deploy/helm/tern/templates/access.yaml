@@ -3,7 +3,9 @@
 {{ end -}}
 {{- if or (include "tern.hasRoot" .) (.Values.access).declared -}}
 {{- include "tern.object" (list . "accessFile" "tern.accessFile") }}
+{{- if .Values.replicas }}
 {{ include "tern.object" (list . "accessJob" "tern.accessJob") -}}
+{{- end -}}
 {{- end -}}
 
 {{/* The names of the keys stay, so that a tool which makes this anew only changes their secrets. */}}

@@ -16,6 +16,9 @@ metadata:
   {{- include "tern.metadata" . | nindent 2 }}
 spec:
   schedule: {{ $backup.schedule | default "17 3 * * *" | quote }}
+  {{- if not .Values.replicas }}
+  suspend: true
+  {{- end }}
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
@@ -45,11 +48,8 @@ A pod that runs "tern cluster backup" on the release's backup set, with the root
 {{- if and $backup.roleArn (empty $backup.serviceAccount) -}}
 {{- fail "backup.roleArn needs backup.serviceAccount, the ServiceAccount that the role trusts" -}}
 {{- end -}}
-{{- $files := or $backup.credentialsSecret $backup.caSecret $backup.roleArn -}}
-metadata:
-  labels:
-    {{- include "tern.releaseLabels" $root | nindent 4 }}
-    app.kubernetes.io/component: {{ .name }}
+{{- $store := dict "root" $root "place" ($backup.bucket | default (printf "/backups/%s" (include "tern.name" $root))) -}}
+{{ include "tern.podMetadata" (list $root .name) }}
 spec:
   restartPolicy: {{ .restart }}
   {{- with $backup.serviceAccount }}
@@ -67,64 +67,24 @@ spec:
       args:
         - cluster
         - backup
-        - {{ $backup.bucket | default (printf "/backups/%s" (include "tern.name" $root)) | quote }}
+        - {{ quote $store.place }}
         {{- toYaml .options | nindent 8 }}
-        {{- if $backup.credentialsSecret }}
-        - --bucket-credentials-file=/etc/tern/bucket/credentials
-        {{- end }}
-        {{- if $backup.caSecret }}
-        - --bucket-ca=/etc/tern/bucket/ca.crt
-        {{- end }}
+        {{- include "tern.storeOptions" $store | nindent 8 }}
         {{- include "tern.commandEndpoint" $root | nindent 8 }}
       env:
         {{- include "tern.fromRoot" (list $root "TERN_ROOT_ACCESS_KEY" "access-key") | nindent 8 }}
         {{- include "tern.fromRoot" (list $root "TERN_ROOT_SECRET_KEY" "secret-key") | nindent 8 }}
-        {{- if $backup.bucket }}
-        - {name: AWS_REGION, value: {{ $backup.region | default "us-east-1" | quote }}}
-        {{- end }}
-        {{- with $backup.roleArn }}
-        - {name: AWS_ROLE_ARN, value: {{ . | quote }}}
-        - {name: AWS_WEB_IDENTITY_TOKEN_FILE, value: /etc/tern/bucket/token}
-        {{- end }}
-        {{- with $backup.stsEndpoint }}
-        - {name: AWS_ENDPOINT_URL_STS, value: {{ . | quote }}}
-        {{- end }}
-        {{- if and $backup.bucket $backup.secret }}
-      envFrom:
-        - secretRef: {name: {{ $backup.secret | quote }}}
-        {{- end }}
+        {{- include "tern.storeEnvironment" $store | nindent 6 }}
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
-        {{- if $files }}
-        - {name: bucket, mountPath: /etc/tern/bucket}
-        {{- end }}
-        {{- if $backup.claim }}
-        - {name: backups, mountPath: /backups}
-        {{- end }}
+        {{- include "tern.storeMounts" $store | nindent 8 }}
         {{- if $tls }}
         - {name: ca, mountPath: /etc/tern/ca}
         {{- end }}
   volumes:
     - name: tmp
       emptyDir: {}
-    {{- if $files }}
-    - name: bucket
-      projected:
-        sources:
-          {{- with $backup.credentialsSecret }}
-          - secret: {name: {{ . | quote }}, items: [{key: credentials, path: credentials}]}
-          {{- end }}
-          {{- with $backup.caSecret }}
-          - secret: {name: {{ . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
-          {{- end }}
-          {{- if $backup.roleArn }}
-          - serviceAccountToken: {audience: sts.amazonaws.com, path: token}
-          {{- end }}
-    {{- end }}
-    {{- with $backup.claim }}
-    - name: backups
-      persistentVolumeClaim: {claimName: {{ . | quote }}}
-    {{- end }}
+    {{- include "tern.storeVolumes" $store | nindent 4 }}
     {{- if $tls }}
     - name: ca
       secret: {secretName: {{ $tls }}, items: [{key: ca.crt, path: ca.crt}]}

@@ -2,7 +2,7 @@
 {{- include "tern.object" (list . "consoleService" "tern.consoleService") -}}
 {{- end -}}
 
-{{/* No node is ready while a partition has no leader, and then the console is needed most. */}}
+{{/* The console is needed most when no node is ready. */}}
 {{- define "tern.consoleService" -}}
 apiVersion: v1
 kind: Service

@@ -1,6 +1,8 @@
-{{- if or .Values.definitions.queues .Values.definitions.topics .Values.definitions.streams .Values.definitions.deliveryStreams .Values.definitions.mappings -}}
+{{- if values .Values.definitions | compact -}}
 {{- include "tern.object" (list . "definitionsFile" "tern.definitionsFile") }}
+{{- if .Values.replicas }}
 {{ include "tern.object" (list . "definitionsJob" "tern.definitionsJob") -}}
+{{- end -}}
 {{- end -}}
 
 {{- define "tern.definitions" -}}
@@ -21,5 +23,10 @@ data:
 {{- end -}}
 
 {{- define "tern.definitionsJob" -}}
-{{- include "tern.job" (dict "root" . "name" "definitions" "text" (include "tern.definitions" .) "container" "import" "command" (list "import")) -}}
+{{- $job := dict "root" . "name" "definitions" "text" (include "tern.definitions" .) "container" "import" "command" (list "import") -}}
+{{- with .Values.definitionSecrets -}}
+{{- $_ := set $job "secrets" . -}}
+{{- $_ := set $job "versions" (print (include "tern.secretVersions" (list $ .)) (($.Values.access).secretsVersion | default "")) -}}
+{{- end -}}
+{{- include "tern.job" $job -}}
 {{- end -}}

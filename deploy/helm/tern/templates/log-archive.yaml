@@ -12,7 +12,7 @@ metadata:
   name: {{ include "tern.name" . }}-log-archive
   {{- include "tern.metadata" . | nindent 2 }}
 spec:
-  replicas: 1
+  replicas: {{ min 1 .Values.replicas }}
   # One process writes to an archive. The nodes retain the log while it is replaced.
   strategy: {type: Recreate}
   selector:

@@ -19,7 +19,7 @@ kind: ClusterRole
 metadata:
   name: {{ .Release.Namespace }}-{{ include "tern.name" . }}-zones
   labels:
-    {{- include "tern.releaseLabels" . | nindent 4 }}
+    {{- include "tern.labels" . | nindent 4 }}
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -32,7 +32,7 @@ kind: ClusterRoleBinding
 metadata:
   name: {{ .Release.Namespace }}-{{ include "tern.name" . }}-zones
   labels:
-    {{- include "tern.releaseLabels" . | nindent 4 }}
+    {{- include "tern.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole

@@ -1,4 +1,7 @@
 {{- if and (include "tern.masterKeySecret" .) (not (.Values.encryption).secret) (not (include "tern.hasSecret" (list . "master-key"))) -}}
+{{- if (.Values.restore).from -}}
+{{- fail "restore.from needs the backup's master key: set encryption.secret, or encryption.makeSecret to false if the backup is not encrypted" -}}
+{{- end -}}
 {{- include "tern.object" (list . "masterKeySecret" "tern.masterKeyObject") -}}
 {{- end -}}
 

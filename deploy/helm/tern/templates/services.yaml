@@ -17,8 +17,8 @@ spec:
   selector:
     {{- include "tern.nodeLabels" . | nindent 4 }}
   ports:
-    - {name: http, port: 9324, targetPort: http}
-    - {name: grpc, port: 9328, targetPort: grpc}
+    - {name: http, port: 9324, targetPort: http{{ with (.Values.service.appProtocol).http }}, appProtocol: {{ quote . }}{{ end }}}
+    - {name: grpc, port: 9328, targetPort: grpc{{ with (.Values.service.appProtocol).grpc }}, appProtocol: {{ quote . }}{{ end }}}
 {{- end -}}
 
 {{/* The names of nodes. They need each other before they are ready. */}}

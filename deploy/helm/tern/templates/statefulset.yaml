@@ -4,6 +4,12 @@
 {{- if lt (int .Values.stop.withinSeconds) (add 10 (int .Values.stop.noticeSeconds) | int) -}}
 {{- fail "stop.withinSeconds must be at least 10 more than stop.noticeSeconds" -}}
 {{- end -}}
+{{- if and .Values.strict (include "tern.warnings" .) -}}
+{{- fail (print "strict:" (include "tern.warnings" .)) -}}
+{{- end -}}
+{{- if and (.Values.restore).until (not .Values.restore.from) -}}
+{{- fail "restore.until needs restore.from" -}}
+{{- end -}}
 {{- include "tern.object" (list . "statefulSet" "tern.statefulSet") -}}
 
 {{- define "tern.statefulSet" -}}
@@ -12,6 +18,10 @@ kind: StatefulSet
 metadata:
   name: {{ include "tern.name" . }}
   {{- include "tern.metadata" . | nindent 2 }}
+  {{- with include "tern.warnings" . }}
+  # Tools that only render the chart do not show its notes.
+  annotations: {tern/warnings: {{ trim . | quote }}}
+  {{- end }}
 spec:
   serviceName: {{ include "tern.name" . }}-nodes
   replicas: {{ .Values.replicas }}
@@ -27,9 +37,7 @@ spec:
     matchLabels:
       {{- include "tern.nodeLabels" . | nindent 6 }}
   template:
-    metadata:
-      labels:
-        {{- include "tern.nodeLabels" . | nindent 8 }}
+    {{- include "tern.podMetadata" (list . "node") | nindent 4 }}
     spec:
       {{- include "tern.pod" . | nindent 6 }}
   volumeClaimTemplates:

@@ -103,7 +103,8 @@ class RenderedTest {
     Path values =
         Files.writeString(
             scratch.resolve("old.yaml"),
-            "access: null\ntls: null\nencryption: null\nbackup: null\n");
+            "access: null\ntls: null\nencryption: null\nbackup: null\n"
+                + "restore: null\nrescue: null\npodSecurityContext: null\ncommonLabels: null\n");
     assertThat(Rendered.of(values)).isEqualTo(pods(3));
   }
 

@@ -22,6 +22,9 @@ class ValuesTest {
       Set.of(
           "patches.",
           "declared.",
+          "deliveryStreams",
+          "mappings",
+          "webhooks",
           "extraObjects",
           "annotations",
           "labels",

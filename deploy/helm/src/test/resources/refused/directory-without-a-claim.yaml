@@ -1,0 +1,2 @@
+# needs backup.claim
+restore: {from: /backups/tern}

@@ -1,2 +1,0 @@
-# replicas
-replicas: 0

@@ -1,0 +1,2 @@
+# both rescue.node and rescue.to
+rescue: {node: tern-0}

@@ -1,0 +1,3 @@
+# below the heap of 4g
+strict: true
+heap: 4g

@@ -1,0 +1,2 @@
+# data is not encrypted
+strict: true

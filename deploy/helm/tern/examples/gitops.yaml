@@ -1,0 +1,13 @@
+# For Argo CD and "helm template": authentication, encryption and TLS, with the same output every time.
+# Create the four Secrets first; see "GitOps" in docs/kubernetes.md.
+strict: true
+access:
+  rootSecret: tern-root
+  audiences: [tern]
+encryption:
+  secret: tern-master-key
+tls:
+  nodes: require
+  nodesSecret: tern-nodes-tls
+  clients: required
+  clientsSecret: tern-clients-tls

@@ -1,0 +1,23 @@
+{{/* Values that are probably mistakes, each after a line break. "strict" refuses them. */}}
+{{- define "tern.warnings" -}}
+{{- $heap := include "tern.heap" . -}}
+{{- with (.Values.resources.limits).memory -}}
+{{- if lt (sub (include "tern.mebibytes" .) (include "tern.mebibytes" (print (upper $heap) "i"))) 1536 }}
+The memory limit {{ . }} is below the heap of {{ $heap }} plus 1.5 GiB, so nodes may be killed. Raise resources.limits.memory, or lower heap.
+{{- end -}}
+{{- end -}}
+{{- if not (include "tern.seesCluster" .) -}}
+{{- if and (include "tern.hasRoot" .) (not (.Values.access).rootSecret) }}
+Without lookup, every rendering has another root key. Set access.rootSecret.
+{{- end -}}
+{{- $hasKey := or (include "tern.masterKeySecret" .) (hasKey .Values.options "master-key") (hasKey .Values.secretOptions "master-key") -}}
+{{- if and (not $hasKey) (dig "makeSecret" true (.Values.encryption | default dict)) }}
+Without lookup, no master key is generated, so data is not encrypted. Set encryption.secret, or encryption.makeSecret to false.
+{{- end -}}
+{{- range list "nodes" "clients" -}}
+{{- if and (eq (include (printf "tern.%sTls" .) $) "none") (ne (get ($.Values.tls | default dict) .) "none") }}
+Without lookup, no certificate is generated, so {{ . }} use no TLS. Set tls.{{ . }}Secret or tls.certManager.enabled, or tls.{{ . }} to none.
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
