@@ -9,7 +9,7 @@ serves() {
   tern queue peek orders | grep kept
 }
 back() {
-  kubectl scale statefulset/tern --replicas=0
+  helm upgrade tern deploy/helm/tern -f my-values.yaml --set replicas=0
   eventually versions
   helm upgrade tern deploy/helm/tern -f my-values.yaml
   serves tern:0.1.0{,,}

@@ -1,7 +1,8 @@
 # What the walks on Kubernetes share: the namespace that the pages print, which is removed at the end.
 [ -z "$(kubectl get namespace tern --ignore-not-found)" ] || { echo 'the namespace tern is in use'; exit 2; }
 kubectl config view --raw --flatten >config
-export KUBECONFIG=$PWD/config
+# Over WebSockets, kubectl exec sometimes discards output.
+export KUBECONFIG=$PWD/config KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false
 kubectl config set-context --current --namespace tern
 remove() {
   helm list --short | xargs -r helm uninstall

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Makes the nodes of a cluster with one data partition write a checkpoint of it. */
-final class NewCheckpoints {
+public final class NewCheckpoints {
   /** The cluster's {@code --snapshot-log-bytes}. */
-  static final int LOG_BYTES = 1 << 20;
+  public static final int LOG_BYTES = 1 << 20;
 
   private NewCheckpoints() {}
 
-  static void force(TernCluster cluster, List<NodeProcess> nodes) {
+  public static void force(TernCluster cluster, List<NodeProcess> nodes) {
     List<List<String>> before = nodes.stream().map(node -> names(cluster, node)).toList();
     try (SqsClient sqs = SdkClient.patient(cluster.endpoints().getFirst())) {
       String url = sqs.createQueue(r -> r.queueName("filler")).queueUrl();

@@ -131,9 +131,32 @@ class WalksTest {
     walk("kubernetes_neighbours");
   }
 
+  @Test
+  @Tag("kubernetes")
+  void ownKubernetesUpgrade() throws Exception {
+    assumeKubernetes();
+    walk("kubernetes_upgrade");
+  }
+
+  @Test
+  @Tag("kubernetes")
+  void ownKubernetesRecovery() throws Exception {
+    assumeKubernetes();
+    walk("kubernetes_recovery");
+  }
+
+  @Test
+  @Tag("kubernetes")
+  void ownKubernetesGitOps() throws Exception {
+    assumeKubernetes();
+    walk("kubernetes_gitops");
+  }
+
   /** Only when asked for, because they take the namespace that the pages print. */
   private static void assumeKubernetes() {
-    assumeTrue(Boolean.getBoolean("tern.pagesOnKubernetes"), "make kubernetes-pages runs it");
+    assumeTrue(
+        Boolean.getBoolean("tern.pagesOnKubernetes"),
+        "make kubernetes or kubernetes-pages runs it");
   }
 
   private void walk(String name) throws Exception {

@@ -23,7 +23,7 @@ class ScriptsTest {
     try (Terminal terminal = new Terminal(folder)) {
       assumeTrue(terminal.start("command -v shellcheck").status() == 0, "no shellcheck");
       terminal.run(
-          "cd \"$CHECKOUT\"; shellcheck -x -S warning mvnw .ci/run deploy/local/* chaos-tests/*.sh");
+          "cd \"$CHECKOUT\"; shellcheck -x -S warning mvnw .ci/run deploy/local/* chaos-tests/*.sh chaos-tests/kubernetes/*.sh");
     }
   }
 

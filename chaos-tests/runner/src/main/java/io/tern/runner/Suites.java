@@ -4,7 +4,10 @@ import java.util.List;
 
 /** The tags that decide when and how a test runs. CONTRIBUTING.md says what each suite covers. */
 public final class Suites {
-  /** Needs a Kubernetes cluster, which the tests cannot start; {@code test-all} leaves it out. */
+  /**
+   * Needs a Kubernetes cluster, which {@code make kubernetes} starts; {@code test-all} leaves it
+   * out.
+   */
   static final String KUBERNETES = "kubernetes";
 
   /** A test with one of these tags belongs to that suite, and any other to {@code make test}. */

@@ -1,0 +1,40 @@
+#!/bin/bash
+# Writes the images that the tests on Kubernetes use, without a registry, and prints their files.
+#   images.sh NAME...     current, aws, or the commit of a release
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/tern
+mkdir -p "$cache/images" target
+export TRAINING_SECONDS=${TRAINING_SECONDS:-0}
+
+# Debian's AWS CLI, under the name that the manual prints.
+aws_image() {
+  local store container tool
+  store=$(mktemp -d)
+  tool=(buildah --root "$store/root" --runroot "$store/run" --storage-driver vfs)
+  { find /usr/lib/python3* -name '*.so' -exec ldd /usr/bin/python3 {} + || true; } | grep -oP '\s\K/\S+' | sort -u |
+    tar -chf "$store/files.tar" --ignore-failed-read --hard-dereference -T - /usr/bin/{aws,python3} /usr/lib/python3* /etc/ssl/certs 2>/dev/null
+  container=$("${tool[@]}" from scratch)
+  "${tool[@]}" add -q "$container" "$store/files.tar" /
+  "${tool[@]}" config --entrypoint '["/usr/bin/aws"]' --env AWS_EC2_METADATA_DISABLED=true "$container"
+  "${tool[@]}" commit -q --rm "$container" "docker-archive:$1:amazon/aws-cli:latest"
+  rm -rf "$store"
+}
+
+for name; do
+  file=$cache/images/$name.tar
+  if [ "$name" = current ]; then
+    file=$PWD/target/kubernetes-image.tar
+    deploy/image/tar.sh "$file" tern:0.1.0
+  elif [ ! -e "$file" ]; then
+    rm -f "$file.new"
+    if [ "$name" = aws ]; then
+      aws_image "$file.new"
+    else
+      chaos-tests/first-release.sh "$name"
+      "$cache/releases/$name/deploy/image/tar.sh" "$file.new" "tern:$name"
+    fi
+    mv "$file.new" "$file"
+  fi >&2
+  echo "$file"
+done

@@ -1,0 +1,27 @@
+#!/bin/bash
+# Runs the tests on Kubernetes: on the cluster of KUBECONFIG if TERN_IMAGE is set too, and otherwise on one of its own.
+#   test.sh CLASSES [options of chaos-tests/test.sh]     an empty CLASSES means all
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+here=chaos-tests/kubernetes
+classes=$1
+shift
+anywhere=KubernetesTest,UpgradePoliciesTest,ClosedReleaseTest,NetworkPolicyTest
+if [ -n "${TERN_IMAGE:-}" ]; then
+  : "${KUBECONFIG:?IMAGE needs the cluster that can pull it; without IMAGE the tests start their own}"
+  exec chaos-tests/test.sh --no-setup "${classes:-$anywhere}" "$@"
+fi
+
+# Nothing can be downloaded inside the cluster's network.
+$here/cluster.sh install
+chaos-tests/clients/install.sh
+deploy/local/build.sh --tests
+images=$($here/images.sh current aws 90938bb5 c0cdcc6d)
+mapfile -t images <<<"$images"
+
+$here/cluster.sh up
+trap '$here/cluster.sh down' EXIT
+$here/cluster.sh load "${images[@]}"
+$here/cluster.sh tag docker.io/library/tern:0.1.0 docker.io/library/tern:0.2.0 registry.example.org/tern:0.1.0
+TERN_IMAGE=tern:0.1.0 TERN_FIRST_IMAGE=tern:90938bb5 $here/cluster.sh run \
+  chaos-tests/test.sh --no-setup "${classes:-WalksTest#ownKubernetes*,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"
