@@ -7,6 +7,8 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FileTrees;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -26,13 +28,16 @@ class RestoreAtStartTest {
   private final Tern offline = new Tern(Map.of());
 
   @Test
-  void aSingleNodeRestoresOnceAndOldDataCanBeSetAside() {
+  void aSingleNodeRestoresOnceAndOldDataCanBeSetAside() throws IOException {
     backUp("first");
     try (TernCluster cluster = TernCluster.prepare(spec(1))) {
       NodeProcess node = cluster.node(0);
       start(node, "missing");
       assertThat(node.awaitEnd()).isEqualTo(1);
       assertThat(node.log()).content().contains("missing").doesNotContain("\tat ");
+      node.start();
+      assertThat(node.awaitEnd()).isEqualTo(1);
+      assertThat(node.log()).content().contains("set --restore-from again");
       start(node, "first");
       client(node).run("queue", "send", "orders", "later").done();
       node.kill();
@@ -46,6 +51,7 @@ class RestoreAtStartTest {
           .run(restore)
           .failed(1, "another process uses the data directory " + cluster.dataOf(node));
       node.kill();
+      assertAFailureKeepsTheData(cluster.dataOf(node));
       Path aside =
           Path.of(offline.run(restore).err().replace("tern: the old data is now in", "").strip());
       node.start();
@@ -84,6 +90,17 @@ class RestoreAtStartTest {
       start(odd, "first");
       assertThat(messages(odd)).contains("first", "later").doesNotContain("second");
     }
+  }
+
+  private void assertAFailureKeepsTheData(Path data) throws IOException {
+    Path incomplete = Files.createDirectory(folder.resolve("incomplete"));
+    Files.copy(folder.resolve("first/tern-backup.txt"), incomplete.resolve("tern-backup.txt"));
+    assertThat(
+            offline
+                .run("cluster", "restore", incomplete.toString(), "--set-aside", "--data=" + data)
+                .exit())
+        .isEqualTo(1);
+    assertThat(data.resolve("node.properties")).exists();
   }
 
   private static ClusterSpec spec(int nodes) {

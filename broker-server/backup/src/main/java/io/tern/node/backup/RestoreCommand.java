@@ -87,11 +87,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Restore.millis("--until", until),
             machines,
             ProgressBar.on(console));
-    if (setsAside) {
-      StoppedFolders.setAside(data)
-          .ifPresent(old -> console.err().println("tern: the old data is now in " + old));
-    }
-    Restore.Result restored = restore.into(data.toAbsolutePath(), nodeId);
+    Restore.Result restored = run(restore);
     String mark = Instant.ofEpochMilli(restored.markMillis()).toString();
     String masterKey = DecryptedKeyring.parse(NodeFolder.keyringOf(data)).getMasterKey();
     String needs =
@@ -113,5 +109,22 @@ public final class RestoreCommand implements Callable<Integer> {
         .andLine(restore.access().summary())
         .print(output.format(), console.out());
     return 0;
+  }
+
+  /** A failure must not leave an empty directory, from which a node would start. */
+  private Restore.Result run(Restore restore) throws IOException {
+    Path aside = setsAside ? StoppedFolders.setAside(data).orElse(null) : null;
+    try {
+      Restore.Result result = restore.into(data.toAbsolutePath(), nodeId);
+      if (aside != null) {
+        console.err().println("tern: the old data is now in " + aside);
+      }
+      return result;
+    } catch (IOException | RuntimeException failure) {
+      if (aside != null) {
+        StoppedFolders.putBack(aside, data);
+      }
+      throw failure;
+    }
   }
 }

@@ -65,7 +65,9 @@ final class SetOwner {
     String cluster = source.identify().getBackups().getClusterId();
     if (cluster.isEmpty()) {
       throw CommandFailure.refused(
-          "the cluster has no ID yet; it needs logic level " + Logic.CLUSTER_IDENTITY.level());
+          "the cluster has no ID yet; it needs logic level "
+              + Logic.CLUSTER_IDENTITY.level()
+              + ", so upgrade all nodes and run \"tern cluster finalize\"");
     }
     Claim last = last();
     if (!last.cluster().equals(cluster)) {

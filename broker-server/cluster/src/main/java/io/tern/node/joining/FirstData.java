@@ -54,18 +54,22 @@ final class FirstData {
    * earlier attempt.
    */
   void prepare(Consumer<String> waiting) throws IOException {
-    discard();
+    if (isPrepared) {
+      return;
+    }
     NodeFolder.Filling backup = config.lifecycle().restore();
     if (backup == null) {
-      origin = "";
-    } else {
-      LOG.info("restoring the backup of --restore-from");
-      waiting.accept("restoring a backup");
-      NodeFolder.Restored restored = folder.restoreUnconfirmed(backup, config);
-      keys.adopt(List.of(restored.keyring()), folder);
-      LOG.info("restored {}", restored.origin());
-      origin = restored.origin();
+      throw new IOException(
+          "a restore into the data directory did not finish; set --restore-from again, or empty the"
+              + " directory to start without data");
     }
+    discard();
+    LOG.info("restoring the backup of --restore-from");
+    waiting.accept("restoring a backup");
+    NodeFolder.Restored restored = folder.restoreUnconfirmed(backup, config);
+    keys.adopt(List.of(restored.keyring()), folder);
+    LOG.info("restored {}", restored.origin());
+    origin = restored.origin();
     isPrepared = true;
   }
 

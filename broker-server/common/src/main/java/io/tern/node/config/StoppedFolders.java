@@ -22,25 +22,44 @@ public final class StoppedFolders {
   public static Optional<Path> setAside(Path folder) throws IOException {
     try (FileChannel channel = NodeFiles.channel(folder);
         FileLock _ = NodeFiles.lock(folder, channel)) {
-      // The properties go first, so that no node starts from what an interruption leaves.
-      List<Path> present =
-          Stream.concat(
-                  Stream.of(NodeFiles.MARKS, NodeFolder.DOWNLOADS),
-                  NodeFiles.CONTENTS.reversed().stream())
-              .map(folder::resolve)
-              .filter(Files::exists)
-              .toList();
+      List<Path> present = dataIn(folder);
       if (present.isEmpty()) {
         return Optional.empty();
       }
       Path aside = Files.createTempDirectory(folder, "old-data-");
-      for (Path each : present) {
-        Files.move(each, aside.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-      }
-      NodeFiles.force(aside);
-      NodeFiles.force(folder);
+      move(present, folder, aside);
       return Optional.of(aside);
     }
+  }
+
+  /** Undoes {@link #setAside}, unless the folder has data again. */
+  public static void putBack(Path aside, Path folder) throws IOException {
+    try (FileChannel channel = NodeFiles.channel(folder);
+        FileLock _ = NodeFiles.lock(folder, channel)) {
+      if (!dataIn(folder).isEmpty()) {
+        throw new IOException("the restore failed, and the old data remains in " + aside);
+      }
+      move(dataIn(aside).reversed(), aside, folder);
+      Files.delete(aside);
+    }
+  }
+
+  /** In this order, no node starts from what an interrupted move leaves. */
+  private static List<Path> dataIn(Path folder) {
+    return Stream.concat(
+            Stream.of(NodeFiles.MARKS, NodeFolder.DOWNLOADS),
+            NodeFiles.CONTENTS.reversed().stream())
+        .map(folder::resolve)
+        .filter(Files::exists)
+        .toList();
+  }
+
+  private static void move(List<Path> entries, Path from, Path to) throws IOException {
+    for (Path each : entries) {
+      Files.move(each, to.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    }
+    NodeFiles.force(to);
+    NodeFiles.force(from);
   }
 
   /** Keeps a node from starting in its folder until the result is closed. Changes nothing there. */
