@@ -7,6 +7,7 @@ start_load
 has_level() { tern cluster status --output json | jq ".logic $1" | grep -x true; }
 
 page docs/upgrades.md
+echo 'options: {manual-finalize: true}' >>my-values.yaml
 run keep-rollback-possible
 says 'waits for "tern cluster finalize": connector access'
 [ "$(nodes .spec.containers[0].image)" = "$(echo tern:0.2.0{,,})" ]
