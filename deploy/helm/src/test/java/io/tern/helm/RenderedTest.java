@@ -103,8 +103,16 @@ class RenderedTest {
     Path values =
         Files.writeString(
             scratch.resolve("old.yaml"),
-            "access: null\ntls: null\nencryption: null\nbackup: null\n"
-                + "restore: null\nrescue: null\npodSecurityContext: null\ncommonLabels: null\n");
+            """
+            access: null
+            tls: null
+            encryption: null
+            backup: null
+            restore: null
+            rescue: null
+            podSecurityContext: null
+            commonLabels: null
+            """);
     assertThat(Rendered.of(values)).isEqualTo(pods(3));
   }
 

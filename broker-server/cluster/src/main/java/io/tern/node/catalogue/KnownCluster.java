@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -49,12 +48,12 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
   }
 
   /** If there are several zones, those that hold a majority of a replicated partition. */
-  public SortedSet<String> majorityZones() {
+  public Set<String> majorityZones() {
     Map<PeerId, String> zones = new HashMap<>();
     membership.nodes().stream()
         .filter(node -> !node.state().isGone())
         .forEach(node -> zones.put(node.peer(), node.zone()));
-    SortedSet<String> found = new TreeSet<>();
+    Set<String> found = new TreeSet<>();
     for (Placement placement : membership.placements()) {
       List<String> held =
           placement.replicas().stream().map(zones::get).filter(Objects::nonNull).toList();
