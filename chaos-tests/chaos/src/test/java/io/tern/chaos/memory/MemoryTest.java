@@ -7,6 +7,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.commandline.Tern;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -49,6 +50,12 @@ class MemoryTest {
       assertThat(filling.refusals().retryable().keySet())
           .as("refused while the memory was full")
           .containsExactlyInAnyOrderElementsOf(filling.kinds());
+      Tern tern = new Tern(cluster.grpcTargets().getFirst());
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() ->
+              assertThat(tern.run("cluster", "check").out())
+                  .containsPattern("The heap of .* is nearly full"));
 
       cluster.nodes().forEach(NodeProcess::kill);
       cluster.nodes().forEach(NodeProcess::start);
