@@ -13,7 +13,7 @@ aws_image() {
   store=$(mktemp -d)
   tool=(buildah --root "$store/root" --runroot "$store/run" --storage-driver vfs)
   { find /usr/lib/python3* -name '*.so' -exec ldd /usr/bin/python3 {} + || true; } | grep -oP '\s\K/\S+' | sort -u |
-    tar -chf "$store/files.tar" --ignore-failed-read --hard-dereference -T - /usr/bin/{aws,python3} /usr/lib/python3* /etc/ssl/certs 2>/dev/null
+    tar -chf "$store/files.tar" --ignore-failed-read --hard-dereference -T - /usr/bin/{aws,python3} /usr/lib/python3* /usr/lib/*/ossl-modules /etc/ssl/certs 2>/dev/null
   container=$("${tool[@]}" from scratch)
   "${tool[@]}" add -q "$container" "$store/files.tar" /
   "${tool[@]}" config --entrypoint '["/usr/bin/aws"]' --env AWS_EC2_METADATA_DISABLED=true "$container"
