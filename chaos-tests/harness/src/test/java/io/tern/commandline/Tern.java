@@ -25,7 +25,7 @@ public final class Tern {
   private final long endsWithinSeconds;
   private final boolean inProcess;
 
-  Tern(String endpoint) {
+  public Tern(String endpoint) {
     this(Map.of("TERN_ENDPOINT", endpoint));
   }
 
