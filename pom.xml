@@ -52,6 +52,7 @@
     <commons-logging.version>1.3.5</commons-logging.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <event-ruler.version>2.1.0</event-ruler.version>
+    <quartz.version>2.5.2</quartz.version>
     <joda-time.version>2.15.1</joda-time.version>
     <duckdb.version>1.5.6.0</duckdb.version>
     <snappy-java.version>1.1.10.7</snappy-java.version>
@@ -220,6 +221,18 @@
         <groupId>software.amazon.event.ruler</groupId>
         <artifactId>event-ruler</artifactId>
         <version>${event-ruler.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.quartz-scheduler</groupId>
+        <artifactId>quartz</artifactId>
+        <version>${quartz.version}</version>
+        <!-- Only CronExpression is used, and it needs no other library. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -27,6 +27,9 @@
     <module>services/applications</module>
     <module>services/firehose</module>
     <module>services/lambda</module>
+    <module>services/timers</module>
+    <module>services/scheduler</module>
+    <module>services/events</module>
     <module>services/webhooks</module>
     <module>services/links</module>
     <module>admin</module>

@@ -13,7 +13,7 @@
     <!-- The client library has them too. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- What is made of src/main/proto/api. All else is for nodes alone, in the jar with the classifier internal. -->
-    <tern.public>%regex[io/tern/proto/(access|cloudwatch|cluster|console|dynamodb|firehose|iam|kinesis|lambda|links|messaging|sns|sqs|sts|trace|webhooks|wire)/.*]</tern.public>
+    <tern.public>%regex[io/tern/proto/(access|cloudwatch|cluster|console|dynamodb|events|firehose|iam|kinesis|lambda|links|messaging|scheduler|sns|sqs|sts|trace|webhooks|wire)/.*]</tern.public>
   </properties>
   <dependencies>
     <dependency>

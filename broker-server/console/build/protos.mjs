@@ -12,11 +12,13 @@ const SERVICES = [
   "sns.Sns",
   "kinesis.Kinesis",
   "trace.Trace",
+  "scheduler.Scheduler",
+  "events.Events",
 ];
 /** The types of these packages begin with its name. */
-const PREFIXED = ["sqs", "sns", "kinesis"];
+const PREFIXED = ["sqs", "sns", "kinesis", "scheduler", "events"];
 /** The operations of these are always called by their key, as kinesis.PutRecord. */
-const QUALIFIED = ["kinesis"];
+const QUALIFIED = ["kinesis", "scheduler", "events"];
 const ZEROS = { string: "", bytes: "", bool: false };
 
 const isMessage = (type) => type instanceof protobuf.Type;
@@ -75,7 +77,8 @@ export function writeTypes() {
     .filter((path) => /\.tsx?$/.test(path))
     .map((path) => readFileSync(`src/${path}`, "utf8"))
     .join();
-  const called = methods.filter(({ name }) => new RegExp(`[".]${name}"`).test(sources));
+  const before = ({ name }) => (QUALIFIED.includes(name) ? `${name}\\.` : '[".]');
+  const called = methods.filter(({ name, parent }) => new RegExp(`${before(parent.parent)}${name}"`).test(sources));
   const operations = called.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
     if (resolvedResponseType.name !== `${name}Result` && resolvedResponseType.fieldsArray.length)
       throw new Error(`${name} must answer with ${name}Result, or with nothing`);

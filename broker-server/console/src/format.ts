@@ -4,7 +4,8 @@ import { utc } from "./preferences";
 /** 18,204, never 18.2k. */
 export const count = (value: number) => String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ",");
 
-export const plural = (value: number, one: string, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`;
+export const plural = (value: number, one: string, many = one + (one.endsWith("s") ? "es" : "s")) =>
+  `${count(value)} ${value === 1 ? one : many}`;
 
 const short = (value: number) => (value < 10 ? String(Number(value.toFixed(1))) : count(value));
 

@@ -15,5 +15,10 @@
       <artifactId>tern-service-api</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-events</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

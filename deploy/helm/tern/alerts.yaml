@@ -50,6 +50,12 @@
   labels: {severity: warning}
   annotations:
     summary: Webhook {{ $labels.webhook }} has rejected requests that had the right token.
+- alert: TernSchedulesLate
+  expr: tern_timer_late_seconds{NODES} > 60
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Schedules are more than a minute late. After a restore they wait for "tern schedule resume".
 - alert: TernDiskFillsUp
   expr: tern_disk_free_bytes{NODES} / tern_disk_size_bytes{NODES} < 0.2
   for: 5m

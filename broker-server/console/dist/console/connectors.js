@@ -14,7 +14,9 @@ import {
   Stat,
   Stats,
   Status,
+  Table,
   Text,
+  TextField,
   Time,
   a,
   age,
@@ -25,11 +27,54 @@ import {
   nameOf,
   named,
   pageOf,
+  resourceHref,
+  s,
   setParams,
   topologyHref,
   usePoll,
   useRoute
 } from "./console.js";
+
+// src/screens/connectors/events.tsx
+var SCHEDULE_COLUMNS = [
+  { label: "Name", kind: "wrap", cell: ({ name }) => a(Text, { children: name }) },
+  { label: "Expression", kind: "wrap", hide: "narrow", cell: (each) => `${each.expression} in ${each.timeZone}` },
+  { label: "Target", kind: "wrap", hide: "medium", cell: ({ targetArn }) => named(targetArn) },
+  {
+    label: "Next, in your time zone",
+    kind: "wrap",
+    cell: ({ state, nextMillis }) => nextMillis.length ? nextMillis.slice(0, 3).map((at) => a("p", { children: new Date(at).toLocaleString() }, at)) : state
+  }
+];
+function Schedules({ groupName }) {
+  let [page, setPage] = s({ namePrefix: "", nextToken: "" }), poll = usePoll("scheduler.ListOccurrences", { groupName, ...page }, { keep: !0 });
+  return a(Card, { title: "Schedules", children: [
+    a(
+      SearchField,
+      {
+        label: "Name begins with",
+        value: page.namePrefix,
+        onChange: (namePrefix) => setPage({ namePrefix, nextToken: "" })
+      }
+    ),
+    a(Loaded, { poll, children: ({ schedules, nextToken }) => a($, { children: [
+      a(Table, { label: "Schedules", columns: SCHEDULE_COLUMNS, rows: schedules, rowKey: (each) => each.name }),
+      (nextToken || page.nextToken) && a(Button, { onClick: () => setPage({ ...page, nextToken }), children: nextToken ? "Next page" : "First page" })
+    ] }) })
+  ] });
+}
+function TestEvent({ eventBusName }) {
+  let [event, setEvent] = s({ source: "", detailType: "", detail: "{}" }), poll = usePoll("events.ExplainEvent", { eventBusName, ...event }, { everyMillis: 0 }), field = (key, label, rows) => a(TextField, { label, rows, value: event[key], onChange: (text) => setEvent({ ...event, [key]: text }) });
+  return a(Card, { title: "Test an event", about: "Nothing is sent", children: a("div", { class: "stack", children: [
+    field("source", "Event source"),
+    field("detailType", "Detail type"),
+    field("detail", "Detail", 4),
+    a(Loaded, { poll, children: ({ rules }) => a(Facts, { children: rules.map(({ name, arn, reason }) => a(Fact, { label: reason ? "No match" : "Matches", children: [
+      a("a", { href: resourceHref(arn), children: name }),
+      a("p", { class: "hint", children: a(Text, { children: reason }) })
+    ] }, arn)) }) })
+  ] }) });
+}
 
 // src/screens/connectors/connectors.lazy.tsx
 var PARENT = { label: "Connectors", href: "#/connectors" };
@@ -58,9 +103,9 @@ function Counts({ status: { backlog, oldestMillis, totals } }) {
   ] });
 }
 function Details({
-  resource: { arn, source, targets, failureTarget, details, status }
+  resource: { type, name, arn, source, targets, failureTarget, details, status }
 }) {
-  let ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
+  let bus = [arn, source].find((each) => each.includes(":event-bus/")), ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
   return a($, { children: [
     status && a(Counts, { status }),
     a(Card, { title: "Details", children: a(Facts, { children: [
@@ -75,7 +120,9 @@ function Details({
       Object.entries({ ...details, ARN: arn }).map(
         ([label, text]) => text && a(Fact, { label, children: a(Text, { children: text }) }, label)
       )
-    ] }) })
+    ] }) }),
+    type === "AWS::Scheduler::ScheduleGroup" && a(Schedules, { groupName: name }),
+    bus && a(TestEvent, { eventBusName: bus })
   ] });
 }
 function One({ arn }) {

@@ -455,14 +455,14 @@ var SHAPES = {
   SnsGetTopicAttributesResult: { Attributes: [{}] },
   SnsListTagsForResourceResult: { Tags: [[], "SnsTag"] },
   KinesisGetRecordsResult: { Records: [[], "KinesisStreamRecord"], ChildShards: [[], "KinesisChildShard"] },
-  KinesisListQueuesResult: { QueueSummaries: [[], "KinesisNoResult"] },
   KinesisListStreamConsumersResult: { Consumers: [[], "KinesisStreamConsumer"] },
-  KinesisListTagsForResourceResult: { Tags: [[], "KinesisTag"] },
   KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
   TraceMessageResult: { topicArn: [""], copies: [[], "TracedCopy"], warnings: [[]], lookedAt: [0], total: [0], nextToken: [""], recorded: [!1] },
   RecordQueueResult: { recording: [null, "Recording"] },
   RecordTopicResult: { recording: [null, "Recording"] },
   ListRecordingsResult: { recordings: [[], "Recording"], everything: [!1] },
+  SchedulerListOccurrencesResult: { schedules: [[], "SchedulerOccurrences"], nextToken: [""] },
+  EventsExplainEventResult: { rules: [[], "EventsRuleMatch"] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
@@ -493,6 +493,8 @@ var SHAPES = {
   KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
   TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"] },
   Recording: { arn: [""], startMillis: [0], endMillis: [0] },
+  SchedulerOccurrences: { groupName: [""], name: [""], expression: [""], timeZone: [""], targetArn: [""], state: [""], nextMillis: [[]] },
+  EventsRuleMatch: { name: [""], arn: [""], reason: [""] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
@@ -736,7 +738,7 @@ function switchTheme() {
 }
 
 // src/format.ts
-var count = (value) => String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ","), plural = (value, one, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`, short = (value) => value < 10 ? String(Number(value.toFixed(1))) : count(value), rate = (perMinute) => perMinute > 0 && perMinute < 6 ? (perMinute / 60).toFixed(2) : short(perMinute / 60), percent = (part, whole) => `${whole ? Math.min(100, Math.floor(100 * part / whole)) : 0} %`;
+var count = (value) => String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ","), plural = (value, one, many = one + (one.endsWith("s") ? "es" : "s")) => `${count(value)} ${value === 1 ? one : many}`, short = (value) => value < 10 ? String(Number(value.toFixed(1))) : count(value), rate = (perMinute) => perMinute > 0 && perMinute < 6 ? (perMinute / 60).toFixed(2) : short(perMinute / 60), percent = (part, whole) => `${whole ? Math.min(100, Math.floor(100 * part / whole)) : 0} %`;
 function bytes(value) {
   let units = ["B", "KB", "MB", "GB", "TB"], power = Math.max(
     0,

@@ -21,6 +21,7 @@ import {
 import { usePoll } from "../../poll";
 import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
 import { nameOf } from "../../session";
+import { Schedules, TestEvent } from "./events";
 import { age, ConnectorTable, named } from "./table";
 
 const PARENT = { label: "Connectors", href: "#/connectors" };
@@ -81,10 +82,11 @@ function Counts({ status: { backlog, oldestMillis, totals } }: { status: Connect
 }
 
 function Details({
-  resource: { arn, source, targets, failureTarget, details, status },
+  resource: { type, name, arn, source, targets, failureTarget, details, status },
 }: {
   resource: ResourceSummary;
 }) {
+  const bus = [arn, source].find((each) => each.includes(":event-bus/"));
   const ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
   return (
     <>
@@ -120,6 +122,8 @@ function Details({
           )}
         </Facts>
       </Card>
+      {type === "AWS::Scheduler::ScheduleGroup" && <Schedules groupName={name} />}
+      {bus && <TestEvent eventBusName={bus} />}
     </>
   );
 }

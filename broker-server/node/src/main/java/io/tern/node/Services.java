@@ -13,6 +13,7 @@ import io.tern.node.backup.ServiceLosses;
 import io.tern.node.cloudwatch.CloudWatchService;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.dynamodb.DynamoService;
+import io.tern.node.events.EventsService;
 import io.tern.node.firehose.FirehoseService;
 import io.tern.node.iam.IamService;
 import io.tern.node.items.ItemMachine;
@@ -22,11 +23,13 @@ import io.tern.node.links.Links;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.partition.ServiceGate;
 import io.tern.node.partition.Tenant;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.Recorder;
 import io.tern.node.raft.MachineFactory;
+import io.tern.node.scheduler.SchedulerService;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
@@ -35,6 +38,8 @@ import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
+import io.tern.node.timers.Timers;
+import io.tern.node.timerstore.TimerMachine;
 import io.tern.node.trace.MessageTraces;
 import io.tern.node.webhooks.WebhookService;
 import io.tern.protocols.OperationTable;
@@ -67,17 +72,19 @@ final class Services implements AutoCloseable {
           ShardMachine.STORAGE,
           ItemMachine.STORAGE,
           DeliveryStreamDirectory.STORAGE,
-          StreamMappings.STORAGE);
+          StreamMappings.STORAGE,
+          TimerMachine.STORAGE);
 
   private final SqsService sqs;
   private final SnsService sns;
   private final LambdaService lambda;
+  private final Timers timers;
   private final List<Service> all;
   private final List<ResourceType<?>> resourceTypes;
 
   /**
-   * What the first three services need beyond the context, because they are tied to each other, to
-   * access control and to the console.
+   * What some services need beyond the context, because they are tied to each other, to access
+   * control and to the console.
    */
   record Parts(
       NodeAccess access,
@@ -85,6 +92,7 @@ final class Services implements AutoCloseable {
       OldestMessages oldest,
       QueueObserver stats,
       @Nullable SigningKey signingKey,
+      PeerClient peers,
       Executor slowWork) {}
 
   /**
@@ -112,9 +120,7 @@ final class Services implements AutoCloseable {
             node, parts.routes(), parts.oldest(), sns.notifications(), parts.stats(), recorder);
 
     // The first answers requests that no service claims, and each may use those before it.
-    List<Service> services = new ArrayList<>();
-    services.add(sqs);
-    services.add(sns);
+    List<Service> services = new ArrayList<>(List.of(sqs, sns));
     services.add(new StsService(node, access.directory(), access.webIdentities()));
     services.add(new DynamoService(node));
     services.add(
@@ -124,6 +130,9 @@ final class Services implements AutoCloseable {
     services.add(firehose);
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
+    timers = new Timers(node, sqs.queues(), parts.peers());
+    services.addAll(
+        List.of(timers, new SchedulerService(node, timers), new EventsService(node, timers)));
     services.add(new WebhookService(node, access.webhooks(node)));
     services.add(new CloudWatchService());
     services.add(new Applications(kinesis.streams()));
@@ -135,6 +144,10 @@ final class Services implements AutoCloseable {
     }
     all = List.copyOf(services);
     resourceTypes = all.stream().flatMap(service -> service.resourceTypes().stream()).toList();
+    register(node, access);
+  }
+
+  private void register(NodeContext node, NodeAccess access) {
     access.denials().typesFrom(this::typeOf);
     node.connectors().resolveWith(resolvers());
     all.forEach(Service::checkLimits);
@@ -231,6 +244,7 @@ final class Services implements AutoCloseable {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
     lambda.sendWith(handlers);
+    timers.sendWith(handlers);
     return handlers
         .guarded(authorizer::admit)
         .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields));

@@ -199,6 +199,7 @@ public final class TernNode {
             new OldestMessages(this::rows, testMode.clock()),
             readings.queues(),
             signingKey,
+            peers,
             threads.diskReads()),
         additional);
   }

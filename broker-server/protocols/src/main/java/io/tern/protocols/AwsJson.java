@@ -53,7 +53,11 @@ public final class AwsJson implements WireProtocol {
   public Decoded decode(WireRequest request) {
     Operation operation = operations.byTarget(request.header("x-amz-target"));
     if (operation == null) {
-      throw new TernException(ErrorCode.UNKNOWN_OPERATION);
+      String name = request.header("x-amz-target").replace(operations.targetPrefix() + ".", "");
+      throw operations.isUnsupported(name)
+          ? new TernException(
+              ErrorCode.UNSUPPORTED_OPERATION, "Tern does not support " + name + ".")
+          : new TernException(ErrorCode.UNKNOWN_OPERATION);
     }
     Message message =
         reader.read(request.body(), operation.requestPlan(), operation.requestPrototype());

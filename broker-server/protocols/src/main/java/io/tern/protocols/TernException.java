@@ -35,15 +35,20 @@ public final class TernException extends RuntimeException {
    * @param decidedBy the policy that refuses, for the log; callers are not told
    */
   public TernException(ApiError code, String detail, String decidedBy) {
-    this(code, detail, decidedBy, null);
+    this(code, brief(detail), decidedBy, null);
   }
 
   private TernException(ApiError code, String detail, String decidedBy, @Nullable Message members) {
-    super(detail.isEmpty() ? code.text() : brief(detail), null, false, false);
+    super(detail.isEmpty() ? code.text() : detail, null, false, false);
     this.code = code;
-    this.detail = brief(detail);
+    this.detail = detail;
     this.decidedBy = decidedBy;
     this.members = members;
+  }
+
+  /** An error whose text is not cut, because AWS's is longer. The caller limits its length. */
+  public static TernException uncut(ApiError code, String detail) {
+    return new TernException(code, detail, "", null);
   }
 
   /** The same error with more members than its text, for a protocol that can render them. */

@@ -59,6 +59,11 @@ record EncodingMachine<C, E, R, I>(
             .map(send ->
                 new ServiceUpdate.Send<>(
                     send.destination(), storage.codec().encodeCommand(send.command())))
+            .toList(),
+        update.messages().stream()
+            .map(each ->
+                new ServiceUpdate.Enqueue<Change.ServiceChange>(
+                    each.message(), each.outcome().andThen(this::wrap)))
             .toList());
   }
 

@@ -66,7 +66,7 @@ final class PartitionCommandCodec {
     }
   }
 
-  private static SendMessage words(Command.SendMessage send) {
+  static SendMessage words(Command.SendMessage send) {
     SendMessage.Builder words =
         SendMessage.newBuilder()
             .setQueue(send.queue().number())
@@ -103,7 +103,7 @@ final class PartitionCommandCodec {
     return words.build();
   }
 
-  static Command send(SendMessage words) {
+  static Command.SendMessage send(SendMessage words) {
     return new Command.SendMessage(
         new QueueId(words.getQueue()),
         words.getDelayMillis(),

@@ -1,6 +1,8 @@
 package io.tern.disk;
 
+import io.tern.proto.log.SendMessage;
 import io.tern.state.Bytes;
+import io.tern.state.Command;
 
 /**
  * How a service's types become bytes and rows. It must be deterministic and thread-safe, and every
@@ -37,5 +39,14 @@ public interface ServiceCodec<C, E, R, I> {
   /** Whether the command may append to segments. Those are refused at the quota for streams. */
   default boolean appendsToSegments(C command) {
     return false;
+  }
+
+  /** For a command that carries a message for a queue. */
+  static SendMessage encodeMessage(Command.SendMessage message) {
+    return PartitionCommandCodec.words(message);
+  }
+
+  static Command.SendMessage decodeMessage(SendMessage message) {
+    return PartitionCommandCodec.send(message);
   }
 }

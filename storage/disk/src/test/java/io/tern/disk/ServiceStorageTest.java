@@ -154,7 +154,7 @@ class ServiceStorageTest {
   void faultyCommandsAreRejectedAndChangeNothing() {
     assertThatThrownBy(() -> replica.ask("put a 1")).hasMessage("SERVICE_UNAVAILABLE");
     replica.reachLevel();
-    String tooLarge = "send 2 " + "x".repeat(ServiceLimits.CROSSING_BYTES + 1);
+    String tooLarge = "send 2 " + "x".repeat(ServiceLimits.SENT_COMMAND_BYTES + 1);
 
     for (String command : List.of("", "unknown", "erase-range b a", "send 0 get a", tooLarge)) {
       assertThatThrownBy(() -> replica.ask(command)).hasMessage("INTERNAL_FAILURE");

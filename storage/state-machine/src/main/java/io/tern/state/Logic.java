@@ -63,7 +63,8 @@ public enum Logic {
       "2026-12-28",
       "The catalogue may hold recordings, and a redriven message its earlier IDs."),
   PLACEMENT_BY_LOAD(
-      23, "2026-12-29", "The catalogue may list busy partitions, which new resources avoid.");
+      23, "2026-12-29", "The catalogue may list busy partitions, which new resources avoid."),
+  TIMERS(24, "2026-12-29", "The log may hold schedules, event buses, rules and their deliveries.");
 
   private final int level;
   private final String since;

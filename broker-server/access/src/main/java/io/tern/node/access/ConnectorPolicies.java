@@ -73,26 +73,32 @@ public final class ConnectorPolicies {
     if (role == null) {
       return missing(roleArn);
     }
-    List<String> account = List.of(connector.account());
     AccessRequest assuming =
         AccessRequest.of("sts:AssumeRole", role, directory)
-            .with(
-                Map.of(
-                    "sts:externalid",
-                    account,
-                    "aws:sourceaccount",
-                    account,
-                    "aws:sourcearn",
-                    List.of(connector.text())));
-    Principal service = new Principal.Service(service(connector));
-    return authorizer
-            .ask(service, Identity.Proof.NONE, assuming, INSIDE, connector.region())
-            .verdict()
-            .isAllowed()
+            .with(Map.of("sts:externalid", List.of(connector.account())));
+    return ofService(connector, assuming).isAllowed()
         ? Optional.empty()
         : Optional.of(
             "The trust policy of the role %s does not allow %s to assume it."
-                .formatted(roleArn, service.arn()));
+                .formatted(roleArn, service(connector)));
+  }
+
+  /** The verdict on a request that the connector's service makes in its own name. */
+  public Verdict ofService(Arn connector, AccessRequest request) {
+    Map<String, List<String>> source =
+        Map.of(
+            "aws:sourceaccount",
+            List.of(connector.account()),
+            "aws:sourcearn",
+            List.of(connector.text()));
+    return authorizer
+        .ask(
+            new Principal.Service(service(connector)),
+            Identity.Proof.NONE,
+            request.with(source),
+            INSIDE,
+            connector.region())
+        .verdict();
   }
 
   /** Under a role, a connector has exactly that role's permissions. */

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Says who calls when a request has a webhook's token: a session of the built-in role TernWebhook
- * that is named after the webhook. It may send and publish, unless a policy forbids it.
+ * that is named after the webhook. It may send, publish and put events, unless a policy forbids it.
  */
 public final class WebhookIdentities {
   private static final String ROLE = "TernWebhook";
@@ -27,7 +27,9 @@ public final class WebhookIdentities {
             PolicyReader.read(
                 ROLE,
                 BuiltInPolicies.document(
-                    "Allow", "Action", List.of("sqs:SendMessage", "sns:Publish")),
+                    "Allow",
+                    "Action",
+                    List.of("sqs:SendMessage", "sns:Publish", "events:PutEvents")),
                 PolicyReader.Owner.IDENTITY));
 
     private Role() {}
@@ -79,6 +81,13 @@ public final class WebhookIdentities {
         origin,
         new Identity.Proof(key, null, "", null, Map.of(), directory.changes()),
         () -> of(account, webhook, region, origin));
+  }
+
+  /** No role that is declared can have this ID. */
+  public static boolean isWebhook(Identity identity) {
+    return identity.accessKey().startsWith(KEY_PREFIX)
+        && identity.principal() instanceof Principal.Session session
+        && session.roleId().equals(ROLE);
   }
 
   /** Tells the audit log of a request whose token was wrong. */

@@ -260,7 +260,7 @@ public final class AuditLog {
   }
 
   /** Also calls that were refused are told: nobody may write lines of his own here. */
-  static String inLine(String text) {
+  public static String inLine(String text) {
     return text.substring(0, Math.min(text.length(), Limits.AUDITED_CHARACTERS))
         .replaceAll("\\p{Cntrl}", "?");
   }

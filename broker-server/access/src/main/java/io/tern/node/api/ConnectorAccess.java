@@ -10,6 +10,7 @@ import io.tern.node.config.WallClock;
 import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.protocols.TernException;
 import io.tern.protocols.policy.Principal;
+import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
 import io.tern.state.Logic;
 import io.tern.state.limits.ApiError;
@@ -138,6 +139,16 @@ public final class ConnectorAccess {
     return refusal;
   }
 
+  /** What the policy of a queue or topic says about the connector's service as a principal. */
+  public Verdict ofService(ConnectorNeeds connector, Permission permission) {
+    return policies.ofService(connector.arn(), resolve(connector, permission).getFirst());
+  }
+
+  /** False until a node that has just started knows the access mode and all policies. */
+  public boolean isReady() {
+    return directory.isCaughtUp();
+  }
+
   /** Whether the cluster requires authentication. */
   public boolean isEnforced() {
     return directory.mode() == AccessMode.CLOSED;
@@ -188,6 +199,7 @@ public final class ConnectorAccess {
                   Caller.ofService(own.service(), own.account(), own.region()),
                   permission.resource())
               .stream()
+              .map(request -> request.with(permission.facts()))
               .toList();
     };
   }

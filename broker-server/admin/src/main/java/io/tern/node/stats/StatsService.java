@@ -62,6 +62,12 @@ public final class StatsService extends ReadingsGrpc.ReadingsImplBase {
     answer.onCompleted();
   }
 
+  @Override
+  public void readClock(ReportQuestion question, StreamObserver<NodeReport> answer) {
+    answer.onNext(NodeReport.newBuilder().setWallMillis(clock.wallMillis()).build());
+    answer.onCompleted();
+  }
+
   NodeReport ownReport() {
     NodeReport.Builder report =
         NodeReport.newBuilder().setNode(node.get()).addAllConditions(signs.conditions());

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls functions synchronously, for event source mappings and Firehose's transformation. A
- * function is an ARN, which the operator's {@code --lambda-url} resolves, or the URL of a plain
- * HTTP service, which must pass the egress check.
+ * Calls functions, for mappings, schedules, rules and Firehose's transformation. A function is an
+ * ARN, which the operator's {@code --lambda-url} resolves, or the URL of a plain HTTP service,
+ * which must pass the egress check.
  */
 public final class FunctionClient implements AutoCloseable {
   /** Lambda's limit for a request and for a response. */
@@ -32,6 +32,7 @@ public final class FunctionClient implements AutoCloseable {
 
   private final Egress egress;
   private final @Nullable FunctionRequests requests;
+  private final @Nullable FunctionSender events;
 
   /**
    * Connects to nothing yet. All functions may share one host, so that host gets as many
@@ -41,6 +42,8 @@ public final class FunctionClient implements AutoCloseable {
     this.requests =
         config.functions() == null ? null : new FunctionRequests(config.functions(), clock);
     this.egress = Egress.open(vertx, config, DeliveryLimits.EGRESS_EXCHANGES);
+    this.events =
+        config.functions() == null ? null : new FunctionSender(egress, config.functions(), clock);
   }
 
   /** Why this node can never call the function. Its address is checked only with each call. */
@@ -80,6 +83,13 @@ public final class FunctionClient implements AutoCloseable {
             Thread::startVirtualThread);
     var _ = result.whenComplete((_, _) -> answer.cancel(false));
     return result;
+  }
+
+  /** See {@link FunctionSender#send}. The function must be an ARN. */
+  public CompletableFuture<Outcome> send(String function, String json, String traceHeader) {
+    return events == null
+        ? CompletableFuture.completedFuture(new Outcome.Retry(0, "the node has no --lambda-url"))
+        : events.send(function, json, traceHeader);
   }
 
   @Override

@@ -4,8 +4,10 @@ import io.tern.node.config.ConsoleMode;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleSessionGrpc;
+import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.links.LinksGrpc;
+import io.tern.proto.scheduler.SchedulerGrpc;
 import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
@@ -40,7 +42,7 @@ final class ConsoleOperations {
                   ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
                   DescribeAccess CheckAccess ListDeniedRequests
                   GetShardIterator GetRecords ListTagsForStream
-              ListLinks ListRemotes TraceMessage ListRecordings
+              ListLinks ListRemotes TraceMessage ListRecordings ListOccurrences ExplainEvent
               """,
           ConsoleMode.CHANGE,
               """
@@ -89,6 +91,8 @@ final class ConsoleOperations {
                 OperationTable.sqs(),
                 OperationTable.sns(),
                 OperationTable.of(KinesisGrpc.getServiceDescriptor()),
+                OperationTable.of(SchedulerGrpc.getServiceDescriptor()),
+                OperationTable.of(EventsGrpc.getServiceDescriptor()),
                 OperationTable.of(WebhooksGrpc.getServiceDescriptor()))
             .flatMap(table -> table.operations().stream())
             .toList();

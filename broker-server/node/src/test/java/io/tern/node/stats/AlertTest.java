@@ -12,6 +12,7 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.Sample;
 import io.tern.node.service.AlertRule;
 import io.tern.node.streams.StreamMetric;
+import io.tern.node.timers.TimerMeters;
 import io.tern.node.webhooks.WebhookMetric;
 import io.tern.proto.console.Condition;
 import io.tern.state.limits.ErrorCode;
@@ -38,6 +39,7 @@ class AlertTest {
               FirehoseMeters.ALERTS,
               MappingMetric.ALERTS,
               WebhookMetric.ALERTS,
+              TimerMeters.ALERTS,
               LinkMetric.ALERTS)
           .flatMap(List::stream)
           .toList();

@@ -101,7 +101,7 @@ public final class CanonicalRequest {
 
   /**
    * A parameter that a query has with two values. They are signed in another order than they came
-   * in, so a signature does not say which of them counts.
+   * in, so a signature does not say which of them counts. The keys of UntagResource all count.
    */
   static Optional<String> ambiguous(String raw) {
     if (raw.isEmpty()) {
@@ -109,7 +109,7 @@ public final class CanonicalRequest {
     }
     String last = "";
     for (Parameter parameter : parameters(raw)) {
-      if (parameter.name().equals(last)) {
+      if (parameter.name().equals(last) && !last.equalsIgnoreCase("TagKeys")) {
         return Optional.of(last);
       }
       last = parameter.name();

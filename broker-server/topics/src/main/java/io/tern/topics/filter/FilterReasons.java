@@ -28,15 +28,26 @@ public final class FilterReasons {
   /** Reads the message, as far as these policies look into it; no others may be asked about. */
   public FilterReasons(
       Collection<FilterPolicy> policies, List<ContentAttribute> attributes, String body) {
+    this(policies, attributes, body, Precision.FIVE_DECIMALS);
+  }
+
+  /** The same for an event and EventBridge's patterns. */
+  public FilterReasons(Collection<FilterPolicy> patterns, String event) {
+    this(patterns, List.of(), event, Precision.DOUBLE);
+  }
+
+  private FilterReasons(
+      Collection<FilterPolicy> policies,
+      List<ContentAttribute> attributes,
+      String body,
+      Precision precision) {
     Map<Long, FilterPolicy> numbered = new HashMap<>();
     policies.forEach(policy -> numbered.put((long) numbered.size(), policy));
     ScopeIndex index = ScopeIndex.of(numbered, FilterScope.MESSAGE_BODY);
     this.given = attributes;
     this.attributes = MessageValues.ofAttributes(attributes, _ -> true);
     this.body =
-        index.isEmpty()
-            ? null
-            : MessageValues.ofBody(body, index::wants, Precision.FIVE_DECIMALS).orElse(null);
+        index.isEmpty() ? null : MessageValues.ofBody(body, index::wants, precision).orElse(null);
   }
 
   /** Empty when the message matches. Of the branches of "$or", each has its reason. */

@@ -75,9 +75,14 @@ final class MessageValues {
   /** The members of the body's object; empty if the body is none, or is too deep or too long. */
   static Optional<MessageValues> ofBody(
       String body, Predicate<String> wanted, Precision precision) {
-    if (body.length() > Limits.MESSAGE_BYTES) {
-      return Optional.empty();
-    }
+    return body.length() > Limits.MESSAGE_BYTES
+        ? Optional.empty()
+        : ofDocument(body, wanted, precision);
+  }
+
+  /** The same for a text of any length, such as the largest event in its envelope. */
+  static Optional<MessageValues> ofDocument(
+      String body, Predicate<String> wanted, Precision precision) {
     try {
       if (!(JsonTree.readMessage(body, wanted) instanceof Json.Members members)) {
         return Optional.empty();

@@ -95,6 +95,12 @@ public final class CrossingState implements CrossingView {
   }
 
   @Override
+  public long serviceBytes(PartitionId destination) {
+    Outbox outbox = outboxes.get(destination);
+    return outbox == null ? 0 : outbox.serviceBytes();
+  }
+
+  @Override
   public boolean isOverfull(PartitionId destination) {
     Outbox outbox = outboxes.get(destination);
     return outbox != null && outbox.isOverfull();

@@ -14,6 +14,9 @@ public interface CrossingView {
   /** Whether the destination's outbox is at its limit. */
   boolean isFull(PartitionId destination);
 
+  /** The size of the services' crossings that wait for the destination. */
+  long serviceBytes(PartitionId destination);
+
   /** Whether it is at the limit for what another outbox gives and must go on or back. */
   boolean isOverfull(PartitionId destination);
 

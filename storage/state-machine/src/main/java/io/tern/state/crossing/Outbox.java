@@ -52,6 +52,10 @@ final class Outbox {
     return (long) waiting.size() * HeldBytes.CROSSING + targets * HeldBytes.TARGET + serviceBytes;
   }
 
+  long serviceBytes() {
+    return serviceBytes;
+  }
+
   boolean isFull() {
     return isFilled(1);
   }

@@ -5,6 +5,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.LogicUnknown;
+import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -87,7 +88,7 @@ final class PartitionServices {
       throw new IllegalStateException(
           "Service " + service.number() + " may not send while it handles a crossing.");
     }
-    return Decision.done(List.copyOf(update.changes()));
+    return decision(service, DONE, update);
   }
 
   private ServiceUpdate<Bytes, Change.ServiceChange> receive(
@@ -124,12 +125,13 @@ final class PartitionServices {
     List<Change> changes = new ArrayList<>(update.changes());
     Parking parking = new Parking(state);
     for (ServiceUpdate.Send<Bytes> send : update.sends()) {
-      if (send.destination().number() < 1 || send.command().size() > ServiceLimits.CROSSING_BYTES) {
+      if (send.destination().number() < 1
+          || send.command().size() > ServiceLimits.SENT_COMMAND_BYTES) {
         throw new IllegalArgumentException(
             "Service "
                 + service.number()
                 + " may send at most "
-                + ServiceLimits.CROSSING_BYTES
+                + ServiceLimits.SENT_COMMAND_BYTES
                 + " bytes, and only to a data partition: "
                 + send);
       }
@@ -137,12 +139,28 @@ final class PartitionServices {
           parking.append(
               send.destination(), new ServiceCrossing.Sent(service.number(), send.command())));
     }
-    return new Decision(reply, changes, parking.effects());
+    return new Decision(
+        reply,
+        changes,
+        parking.effects(),
+        update.messages().stream().<Decision.Step>map(each -> () -> enqueue(each)).toList());
+  }
+
+  private Decision enqueue(ServiceUpdate.Enqueue<Change.ServiceChange> enqueue) {
+    Decision sent = SendRules.send(state, enqueue.message());
+    List<Change> changes = new ArrayList<>(sent.changes());
+    changes.add(enqueue.outcome().apply(!(sent.reply() instanceof Reply.Rejected)));
+    return new Decision(DONE, changes, sent.effects());
+  }
+
+  private boolean hasRoom(PartitionId destination) {
+    return !state.crossing().isFull(destination)
+        && state.crossing().serviceBytes(destination) < ServiceLimits.STEADY_OUTBOX_BYTES;
   }
 
   private ServiceContext context() {
     return new ServiceContext(
-        state.clock(), state.retentionMillis(), state.logic(), state.firstNumber());
+        state.clock(), state.retentionMillis(), state.logic(), state.firstNumber(), this::hasRoom);
   }
 
   void evolve(Change.ServiceChange change) {

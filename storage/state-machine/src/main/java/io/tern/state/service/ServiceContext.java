@@ -1,6 +1,8 @@
 package io.tern.state.service;
 
 import io.tern.state.EntryTime;
+import io.tern.state.PartitionId;
+import java.util.function.Predicate;
 
 /**
  * What a {@link ServiceMachine} may know of its partition while it decides.
@@ -9,5 +11,11 @@ import io.tern.state.EntryTime;
  * @param retentionMillis the partition's retention clock
  * @param logic the partition's level of {@link io.tern.state.Logic}
  * @param firstNumber where a new counter starts; 1 unless there was a restore
+ * @param hasRoom whether the outbox to a partition is short enough for a steady flow of commands
  */
-public record ServiceContext(EntryTime time, long retentionMillis, int logic, long firstNumber) {}
+public record ServiceContext(
+    EntryTime time,
+    long retentionMillis,
+    int logic,
+    long firstNumber,
+    Predicate<PartitionId> hasRoom) {}

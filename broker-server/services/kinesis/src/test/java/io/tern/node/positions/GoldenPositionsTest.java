@@ -18,7 +18,8 @@ class GoldenPositionsTest {
       "0a550a14090700000000000000110900000000000000180110011a02080b222b09010000000000000011020000"
           + "0000000000180320a01f28e80730d00f3a020815400a48f40350025a016e2801300a3890034084074805";
   private static final String DROP = "12140907000000000000001109000000000000001801";
-  private static final ServiceContext NOW = new ServiceContext(new EntryTime(0, 0), 0, 13, 0);
+  private static final ServiceContext NOW =
+      new ServiceContext(new EntryTime(0, 0), 0, 13, 0, _ -> true);
 
   private final PositionCodec codec = new PositionCodec();
   private final PositionMachine machine = new PositionMachine();

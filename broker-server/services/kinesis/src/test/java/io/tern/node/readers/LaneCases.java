@@ -40,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Lanes on a real shard and the real rules of positions. The test plays the destination. */
 abstract class LaneCases {
-  static final ServiceContext NOW = new ServiceContext(new EntryTime(0, 0), 0, 13, 0);
+  static final ServiceContext NOW = new ServiceContext(new EntryTime(0, 0), 0, 13, 0, _ -> true);
   static final ReaderPosition INITIAL = ReaderPosition.getDefaultInstance();
 
   final TestPartition partition;

@@ -4,6 +4,7 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.EgressRules;
+import io.tern.node.outbound.FunctionSender;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.outbound.TrustedCertificates;
 import io.tern.node.outbound.WebAddress;
@@ -124,7 +125,9 @@ public final class Senders implements Sender, AutoCloseable {
     return switch (delivery) {
       case RenderedDelivery.WebPost post -> post(post);
       case RenderedDelivery.FunctionCall call ->
-          functions == null ? missing("URL for functions") : functions.send(call);
+          functions == null
+              ? missing("URL for functions")
+              : functions.send(call.function(), call.event(), call.traceHeader());
       case RenderedDelivery.Mail letter ->
           mail == null ? missing("mail server") : mail.send(letter);
       case RenderedDelivery.TextMessage text ->

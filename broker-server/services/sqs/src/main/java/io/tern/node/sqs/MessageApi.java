@@ -77,13 +77,7 @@ public final class MessageApi {
             caller,
             queue,
             queues.partInTurn(queue),
-            new NewMessages.Parts(
-                request.getMessageBody(),
-                request.hasDelaySeconds() ? (Integer) request.getDelaySeconds() : null,
-                request.getMessageAttributesMap(),
-                request.getMessageSystemAttributesMap(),
-                request.hasMessageGroupId() ? request.getMessageGroupId() : null,
-                request.hasMessageDeduplicationId() ? request.getMessageDeduplicationId() : null),
+            NewMessages.Parts.of(request),
             SendChecks.Way.ALONE);
     return caller
         .bringHome(queues.send(queue, message.command()))

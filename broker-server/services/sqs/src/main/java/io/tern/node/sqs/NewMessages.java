@@ -6,12 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
+import io.tern.node.api.RequiredParameters;
 import io.tern.node.config.RandomIds;
 import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.EncryptedMessages;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.sqs.MessageAttributeValue;
+import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.protocols.MessageDigests;
 import io.tern.state.Command;
 import io.tern.state.MessageId;
@@ -36,6 +38,16 @@ public final class NewMessages {
       Map<String, MessageAttributeValue> systemAttributes,
       @Nullable String groupId,
       @Nullable String deduplicationId) {
+
+    static Parts of(SendMessageRequest request) {
+      return new Parts(
+          request.getMessageBody(),
+          request.hasDelaySeconds() ? (Integer) request.getDelaySeconds() : null,
+          request.getMessageAttributesMap(),
+          request.getMessageSystemAttributesMap(),
+          request.hasMessageGroupId() ? request.getMessageGroupId() : null,
+          request.hasMessageDeduplicationId() ? request.getMessageDeduplicationId() : null);
+    }
 
     String group() {
       return groupId == null ? "" : groupId;
@@ -112,6 +124,13 @@ public final class NewMessages {
             .setSenderId(caller.senderId())
             .setTraceHeader(caller.trace().header(trace, id));
     return encoded(queue, turn, parts, id, content);
+  }
+
+  /** The same for a service that puts the message into the log itself. */
+  public Command.SendMessage command(
+      Caller caller, QueueDefinition queue, QueuePart turn, SendMessageRequest request) {
+    RequiredParameters.check(request);
+    return message(caller, queue, turn, Parts.of(request), SendChecks.Way.ALONE).command();
   }
 
   /** The same for a message that a link has pulled, which keeps its id, sender and time. */

@@ -2,6 +2,7 @@ package io.tern.node.webhooks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.proto.events.PutEventsRequestEntry;
 import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param name as S3 calls it, such as ObjectCreated:Put
  */
 public record BucketEvent(String name, Instant time, String bucket, Item object, Request request) {
+  static final String SOURCE = "aws.s3";
   static final String PUT = "ObjectCreated:Put";
   static final String MULTIPART = "ObjectCreated:CompleteMultipartUpload";
   static final String DELETE = "ObjectRemoved:Delete";
@@ -90,6 +92,53 @@ public record BucketEvent(String name, Instant time, String bucket, Item object,
                             .with("arn", Arn.of("s3", "", "", bucket)))
                     .with("object", objectJson()));
     return Json.OBJECT.with("Records", Json.of(List.of(record))).toJson();
+  }
+
+  /** The event that S3 would put on a bus. There its key is not encoded. */
+  PutEventsRequestEntry toEntry(String busArn) {
+    boolean isCreated = name.startsWith("ObjectCreated:");
+    boolean isRemoved = name.contains("Delete") && !name.equals(DELETE_TAGS);
+    Json item = Json.OBJECT.with("key", object.key());
+    Json detail =
+        Json.OBJECT
+            .with("version", "0")
+            .with("bucket", Json.OBJECT.with("name", bucket))
+            .with(
+                "object",
+                (isCreated ? item.with("size", Json.of(object.sizeBytes())) : item)
+                    .withUnlessEmpty("etag", name.equals(DELETE) ? "" : object.eTag())
+                    .withUnlessEmpty("version-id", object.versionId())
+                    .withUnlessEmpty("sequencer", object.sequencer()))
+            .with("request-id", request.id())
+            .with("requester", request.principal())
+            .withUnlessEmpty("source-ip-address", request.address())
+            .withUnlessEmpty("reason", reason());
+    if (isRemoved) {
+      detail =
+          detail.with(
+              "deletion-type",
+              name.endsWith("Created") ? "Delete Marker Created" : "Permanently Deleted");
+    }
+    String other = name.equals(DELETE_TAGS) ? "Object Tags Deleted" : "Object Tags Added";
+    return PutEventsRequestEntry.newBuilder()
+        .setEventBusName(busArn)
+        .setSource(SOURCE)
+        .setDetailType(isCreated ? "Object Created" : isRemoved ? "Object Deleted" : other)
+        .setTime(time.toEpochMilli())
+        .addResources(Arn.of("s3", "", "", bucket))
+        .setDetail(detail.toJson())
+        .build();
+  }
+
+  private String reason() {
+    return switch (name) {
+      case PUT -> "PutObject";
+      case MULTIPART -> "CompleteMultipartUpload";
+      case "ObjectCreated:Post" -> "POST Object";
+      case "ObjectCreated:Copy" -> "CopyObject";
+      case DELETE, DELETE_MARKER -> "DeleteObject";
+      default -> "";
+    };
   }
 
   private Json objectJson() {

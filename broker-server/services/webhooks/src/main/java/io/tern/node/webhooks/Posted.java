@@ -3,6 +3,7 @@ package io.tern.node.webhooks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Message;
+import io.tern.proto.events.PutEventsRequest;
 import io.tern.proto.sns.PublishRequest;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.proto.webhooks.WebhookSettings;
@@ -17,15 +18,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One message that a request to a webhook makes.
  *
  * @param group for a FIFO target
+ * @param event null for the raw format
  * @param identity equal for a repetition of the same event; empty if that cannot be recognized
  */
-record Posted(String body, Map<String, String> attributes, String group, String identity) {
+record Posted(
+    String body,
+    Map<String, String> attributes,
+    String group,
+    @Nullable BucketEvent event,
+    String identity) {
   private static final String TEXT = "String";
 
   /**
@@ -48,7 +57,7 @@ record Posted(String body, Map<String, String> attributes, String group, String 
     if (isRaw) {
       String key = request.header("idempotency-key");
       String identity = key.isEmpty() ? "" : digest(name.arn(), key);
-      return List.of(new Posted(body, attributes, name.name(), identity));
+      return List.of(new Posted(body, attributes, name.name(), null, identity));
     }
     return BucketEvent.parse(body, now).stream()
         .map(event ->
@@ -56,6 +65,7 @@ record Posted(String body, Map<String, String> attributes, String group, String 
                 event.toJson(webhook.target().region(), name.account(), name.name()),
                 attributes,
                 digest(event.bucket(), event.object().key()),
+                event,
                 identity(name, event)))
         .toList();
   }
@@ -97,7 +107,7 @@ record Posted(String body, Map<String, String> attributes, String group, String 
   }
 
   /**
-   * The SendMessage or Publish that delivers it.
+   * The SendMessage, Publish or PutEvents that delivers it.
    *
    * @param otherIdentity for a FIFO target if it has none; empty to leave that to the target
    */
@@ -106,6 +116,10 @@ record Posted(String body, Map<String, String> attributes, String group, String 
     return switch (target) {
       case Target.Queue queue -> send(queue, id);
       case Target.Topic topic -> publish(topic, id);
+      case Target.Bus bus ->
+          PutEventsRequest.newBuilder()
+              .addEntries(Objects.requireNonNull(event).toEntry(bus.arn()))
+              .build();
     };
   }
 

@@ -2,33 +2,39 @@ package io.tern.node.webhooks;
 
 import io.tern.node.access.AccessRequest;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.events.BusName;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The queue or topic that a webhook sends to. */
+/** The queue, topic or event bus that a webhook sends to. */
 sealed interface Target {
   record Queue(String arn, String region, QueueName name) implements Target {}
 
   record Topic(String arn, String region, TopicName name) implements Target {}
+
+  record Bus(String arn, String region, BusName name) implements Target {}
 
   String arn();
 
   String region();
 
   /**
-   * @throws TernException if it is the ARN of neither
+   * @throws TernException if it is the ARN of none of them
    */
   static Target of(String arn) {
     String region = Arn.split(arn).map(Arn::region).orElse("");
     return Arn.queue(arn)
         .<Target>map(name -> new Queue(arn, region, name))
         .or(() -> Arn.topic(arn).map(name -> new Topic(arn, region, name)))
+        .or(() -> BusName.ofArn(arn).map(name -> new Bus(arn, region, name)))
         .orElseThrow(() ->
-            WebhookError.VALIDATION.with("The target must be the ARN of a queue or a topic."));
+            WebhookError.VALIDATION.with(
+                "The target must be the ARN of a queue or a topic, or of an event bus."));
   }
 
   default boolean isFifo() {
@@ -39,6 +45,8 @@ sealed interface Target {
   default Optional<Map<String, String>> attributes(CatalogueMirror mirror) {
     return switch (this) {
       case Queue queue -> mirror.find(queue.name()).map(found -> found.attributes());
+      case Bus bus ->
+          Optional.of(Map.<String, String>of()).filter(_ -> bus.name().existsIn(mirror));
       case Topic topic -> mirror.topic(topic.name()).map(found -> found.attributes());
     };
   }
@@ -51,6 +59,10 @@ sealed interface Target {
               .find(name)
               .map(queue -> AccessRequest.of("sqs:SendMessage", region, queue))
               .orElseGet(() -> AccessRequest.of("sqs:SendMessage", arn, name.account()));
+      case Bus bus ->
+          bus.name()
+              .about("events:PutEvents", mirror)
+              .with(Map.of("events:source", List.of(BucketEvent.SOURCE)));
       case Topic(String arn, _, TopicName name) ->
           mirror
               .topic(name)
@@ -61,6 +73,9 @@ sealed interface Target {
 
   default TernException missing() {
     return WebhookError.TARGET_MISSING.with(
-        "The %s %s does not exist.".formatted(this instanceof Queue ? "queue" : "topic", arn()));
+        "The %s %s does not exist."
+            .formatted(
+                this instanceof Queue ? "queue" : this instanceof Topic ? "topic" : "event bus",
+                arn()));
   }
 }

@@ -83,7 +83,11 @@ record WebhookApi(
   }
 
   private static void check(WebhookSettings settings) {
-    var _ = Target.of(settings.getTargetArn());
+    if (Target.of(settings.getTargetArn()) instanceof Target.Bus
+        && (settings.getFormat() != WebhookSettings.Format.S3 || settings.getHeadersCount() > 0)) {
+      throw WebhookError.VALIDATION.with(
+          "A webhook for an event bus must have the format S3, and no headers.");
+    }
     if (settings.getFormat() == WebhookSettings.Format.UNRECOGNIZED) {
       throw WebhookError.VALIDATION.with("The format must be RAW or S3.");
     }

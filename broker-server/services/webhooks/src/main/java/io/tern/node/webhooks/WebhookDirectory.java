@@ -2,10 +2,12 @@ package io.tern.node.webhooks;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits.Edit;
+import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.state.Logic;
+import io.tern.state.Rejections;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
@@ -44,6 +46,9 @@ final class WebhookDirectory extends Definitions<WebhookDefinition> {
   }
 
   void requireTarget(WebhookDefinition webhook) {
+    if (webhook.target() instanceof Target.Bus && !Logic.TIMERS.in(mirror.cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(Logic.TIMERS));
+    }
     if (!hasTarget(webhook)) {
       throw webhook.target().missing();
     }

@@ -15,6 +15,8 @@ import io.tern.node.config.RandomIds;
 import io.tern.node.metrics.RequestMetrics;
 import io.tern.node.service.NodeContext;
 import io.tern.node.tracing.RequestTrace;
+import io.tern.proto.events.EventsGrpc;
+import io.tern.proto.events.PutEventsResult;
 import io.tern.proto.sns.PublishResult;
 import io.tern.proto.sqs.SendMessageResult;
 import io.tern.protocols.Operation;
@@ -35,8 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Answers {@code POST /hooks/NAME}. It sends with the ordinary SendMessage and Publish, so policies
- * and limits apply as to any caller, and it answers when the message is committed.
+ * Answers {@code POST /hooks/NAME}. It sends with the ordinary operations, so policies and limits
+ * apply as to any caller, and it answers when the message is committed.
  */
 final class WebhookRoute implements HttpRoute {
   private static final String OPERATION = "PostWebhook";
@@ -54,6 +56,10 @@ final class WebhookRoute implements HttpRoute {
         Objects.requireNonNull(OperationTable.sqs().byAction("SendMessage"));
     static final Operation TO_TOPIC =
         Objects.requireNonNull(OperationTable.sns().byAction("Publish"));
+
+    static final Operation TO_BUS =
+        Objects.requireNonNull(
+            OperationTable.of(EventsGrpc.getServiceDescriptor()).byAction("PutEvents"));
 
     private Sending() {}
   }
@@ -188,7 +194,16 @@ final class WebhookRoute implements HttpRoute {
   private CompletableFuture<Json> send(WebhookDefinition webhook, Posted message, Caller caller) {
     Target target = webhook.target();
     Message request = message.request(target, () -> otherIdentity(target));
-    Operation operation = target instanceof Target.Queue ? Sending.TO_QUEUE : Sending.TO_TOPIC;
+    Operation operation =
+        switch (target) {
+          case Target.Queue _ -> Sending.TO_QUEUE;
+          case Target.Topic _ -> Sending.TO_TOPIC;
+          case Target.Bus _ -> {
+            // PutEvents would succeed without a bus, and drop the event.
+            directory.requireTarget(webhook);
+            yield Sending.TO_BUS;
+          }
+        };
     return operations
         .handle(operation, caller, request)
         .handle((result, failure) -> {
@@ -197,12 +212,21 @@ final class WebhookRoute implements HttpRoute {
           if (error != null) {
             throw error;
           }
+          String id = idOf(result);
           traffic.sent(webhook);
-          return Json.of(
-              result instanceof SendMessageResult queued
-                  ? queued.getMessageId()
-                  : ((PublishResult) result).getMessageId());
+          return Json.of(id);
         });
+  }
+
+  private static String idOf(Message result) {
+    return switch (result) {
+      case SendMessageResult queued -> queued.getMessageId();
+      case PutEventsResult put when put.getFailedEntryCount() > 0 ->
+          throw new TernException(
+              ErrorCode.SERVICE_UNAVAILABLE, put.getEntries(0).getErrorMessage());
+      case PutEventsResult put -> put.getEntries(0).getEventId();
+      default -> ((PublishResult) result).getMessageId();
+    };
   }
 
   /** Equal bodies are duplicates only if the target says so. */

@@ -1,12 +1,7 @@
-package io.tern.node.delivery;
+package io.tern.node.outbound;
 
 import io.tern.node.config.DeliveryConfig.Functions;
 import io.tern.node.config.WallClock;
-import io.tern.node.outbound.Egress;
-import io.tern.node.outbound.FunctionRequests;
-import io.tern.node.outbound.Outcome;
-import io.tern.node.outbound.Template;
-import io.tern.node.outbound.WebExchange;
 import io.tern.state.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -14,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Invokes functions over the HTTP API of AWS Lambda, or over any URL that a name can be put in. */
-final class FunctionSender {
+public final class FunctionSender {
   private static final String TRACE = "X-Amzn-Trace-Id";
 
   private final Egress egress;
@@ -25,28 +20,27 @@ final class FunctionSender {
    *
    * @throws IllegalArgumentException if it is none
    */
-  FunctionSender(Egress egress, Functions functions, WallClock clock) {
+  public FunctionSender(Egress egress, Functions functions, WallClock clock) {
     this.egress = egress;
     this.requests = new FunctionRequests(functions, clock);
   }
 
-  CompletableFuture<Outcome> send(RenderedDelivery.FunctionCall call) {
+  /** Makes an invocation of the type Event. The trace header may be empty. */
+  public CompletableFuture<Outcome> send(String function, String json, String traceHeader) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Content-Type", "application/json");
     headers.put("X-Amz-Invocation-Type", "Event");
-    if (!call.traceHeader().isEmpty()) {
-      headers.put(TRACE, call.traceHeader());
+    if (!traceHeader.isEmpty()) {
+      headers.put(TRACE, traceHeader);
     }
-    Bytes event = Bytes.of(call.event().getBytes(StandardCharsets.UTF_8));
+    Bytes event = Bytes.of(json.getBytes(StandardCharsets.UTF_8));
     WebExchange.Request request;
     try {
-      request = requests.request(call.function(), headers, event);
+      request = requests.request(function, headers, event);
     } catch (IllegalArgumentException noUrl) {
       return refused(Egress.reason(noUrl));
     }
-    return requests
-        .send(call.function(), request, egress::exchange)
-        .thenApply(FunctionSender::outcome);
+    return requests.send(function, request, egress::exchange).thenApply(FunctionSender::outcome);
   }
 
   /** What AWS's delivery log tells of an invocation is the id that Lambda gave it. */

@@ -1,0 +1,76 @@
+package io.tern.node.events;
+
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.api.ResourceResolver;
+import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
+import io.tern.node.service.Service;
+import io.tern.node.timers.TimerWork;
+import io.tern.node.timers.Timers;
+import io.tern.proto.events.EventsGrpc;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.RequestConstraints;
+import io.tern.protocols.ServiceWire;
+import io.tern.state.Bytes;
+import io.tern.state.Logic;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * EventBridge. Buses and rules are definitions, and their deliveries go through the timer store.
+ */
+public final class EventsService implements Service {
+  static final int NUMBER = 9;
+
+  private final ServiceWire wire =
+      ServiceWire.json11(OperationTable.of(EventsGrpc.getServiceDescriptor()));
+  private final NodeContext node;
+  private final Timers timers;
+  private final Buses buses;
+  private final Rules rules;
+  private final EventApi events;
+
+  public EventsService(NodeContext node, Timers timers) {
+    this.node = node;
+    this.timers = timers;
+    this.buses = new Buses(node);
+    this.rules = new Rules(node, buses);
+    this.events = new EventApi(node, timers, rules);
+    timers.addOwners(rules);
+    timers.targets().putEventsWith(events::receive);
+  }
+
+  @Override
+  public ServiceWire wire() {
+    return wire;
+  }
+
+  @Override
+  public Map<Integer, Logic> definitionLevels() {
+    return Map.of(NUMBER, Logic.TIMERS);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(
+        new ResourceType<>(BusName.TYPE, buses::list),
+        new ResourceType<>(
+            RuleName.TYPE, rules::list, new TimerWork<>(timers, rules, EventRule::describe)));
+  }
+
+  @Override
+  public ResourceResolver resolver() {
+    return new EventsResolver(buses, rules, timers);
+  }
+
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
+    OperationHandlers handlers = new OperationHandlers(wire.table().service());
+    RuleApi ruleApi = new RuleApi(node, buses, rules, authorizer);
+    ruleApi.addTo(handlers);
+    new BusApi(node, buses, rules, authorizer.policyChecks()).addTo(handlers);
+    events.addTo(handlers, ruleApi);
+    return handlers.validated(EntryChecks::check).validated(new RequestConstraints(wire.table()));
+  }
+}

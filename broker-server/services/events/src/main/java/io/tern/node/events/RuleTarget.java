@@ -1,0 +1,205 @@
+package io.tern.node.events;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tern.node.api.Replies;
+import io.tern.node.targets.Members;
+import io.tern.node.targets.RawJson;
+import io.tern.node.targets.TargetFailure;
+import io.tern.node.targets.TargetKind;
+import io.tern.proto.buses.StoredTarget;
+import io.tern.proto.events.Target;
+import io.tern.proto.timers.Delivery;
+import io.tern.protocols.TernException;
+import io.tern.state.Arn;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One target of a rule, ready to turn events into deliveries. */
+final class RuleTarget {
+  private static final Set<String> PREDEFINED =
+      Set.of(
+          "aws.events.rule-arn",
+          "aws.events.rule-name",
+          "aws.events.event.ingestion-time",
+          "aws.events.event.json",
+          "aws.events.event");
+  private static final int KEY_CHARACTERS = 256;
+
+  private final StoredTarget stored;
+  private final Target settings;
+  private final TargetKind kind;
+  private final EventPath input;
+  private final EventPath partitionKey;
+  private final InputTemplate template;
+  private final Map<String, EventPath> paths = new HashMap<>();
+
+  /** Throws a validation error for a path that is not valid. */
+  RuleTarget(StoredTarget stored) {
+    this.stored = stored;
+    this.settings = stored.getSettings();
+    this.kind = TargetKind.of(settings.getArn());
+    this.input =
+        path("InputPath", settings.getInputPath().isEmpty() ? "$" : settings.getInputPath());
+    this.partitionKey =
+        path(
+            "PartitionKeyPath",
+            settings.hasKinesisParameters()
+                ? settings.getKinesisParameters().getPartitionKeyPath()
+                : "$.id");
+    this.template = new InputTemplate(settings.getInputTransformer().getInputTemplate());
+    settings
+        .getInputTransformer()
+        .getInputPathsMapMap()
+        .forEach((name, path) -> paths.put(name, path("InputPathsMap", path)));
+  }
+
+  private EventPath path(String member, String text) {
+    return EventPath.parse(text)
+        .orElseThrow(() ->
+            Replies.invalid(member + " for target " + settings.getId() + " is invalid: " + text));
+  }
+
+  StoredTarget stored() {
+    return stored;
+  }
+
+  Target settings() {
+    return settings;
+  }
+
+  /** Throws a validation error unless PutTargets may store it. */
+  void check() {
+    Members.requireSupported(settings);
+    String id = settings.getId();
+    long inputs =
+        Stream.of(
+                !settings.getInput().isEmpty(),
+                !settings.getInputPath().isEmpty(),
+                settings.hasInputTransformer())
+            .filter(given -> given)
+            .count();
+    require(
+        inputs <= 1,
+        "Only one of Input, InputPath, or InputTransformer must be provided for target "
+            + id
+            + ".");
+    template
+        .names()
+        .forEach(name ->
+            require(
+                paths.containsKey(name) || PREDEFINED.contains(name),
+                "InputTemplate for target " + id + " contains invalid placeholder " + name + "."));
+    require(
+        !settings.hasInputTransformer() || template.isValid(),
+        "Invalid InputTemplate for target " + id + " : it must be JSON, or text in double quotes.");
+    require(
+        settings.getInput().isEmpty() || RawJson.count(settings.getInput()) == 1,
+        "JSON syntax error in input for target " + id + ".");
+    require(
+        kind != TargetKind.BUS || inputs == 0,
+        "Modifying the input for target " + id + " is not supported.");
+    if (Arn.isFifo(settings.getArn())) {
+      require(kind != TargetKind.TOPIC, "A FIFO topic is not supported as target " + id + ".");
+      require(
+          kind != TargetKind.QUEUE || !settings.getSqsParameters().getMessageGroupId().isEmpty(),
+          "Parameter(s) SqsParameters must be specified for target: " + id + ".");
+    }
+  }
+
+  private static void require(boolean holds, String message) {
+    if (!holds) {
+      throw Replies.invalid(message);
+    }
+  }
+
+  /** An event that cannot be transformed or forwarded becomes a dead letter. */
+  Delivery delivery(EventRule rule, Arrival arrival) {
+
+    Delivery.Builder delivery =
+        Delivery.newBuilder()
+            .setOwner(rule.id())
+            .setRoute(stored.getRoute())
+            .setBody(arrival.json())
+            .setTraceHeader(arrival.traceHeader());
+    if (stored.getRoute().hasDeadLetters()) {
+      delivery.putAttributes("RULE_ARN", rule.arn());
+    }
+    if (kind == TargetKind.STREAM) {
+      delivery
+          .getRouteBuilder()
+          .setKey(
+              partitionKey
+                  .select(arrival.json())
+                  .map(RawJson::text)
+                  .filter(key -> !key.isEmpty() && key.length() <= KEY_CHARACTERS)
+                  .orElse(arrival.id()));
+    } else if (kind == TargetKind.BUS) {
+      delivery
+          .getRouteBuilder()
+          .setEventSource(arrival.source())
+          .setDetailType(arrival.detailType());
+      if (arrival.isForwarded()) {
+        return new TargetFailure(
+                "THIRD_ACCOUNT_HOP_DETECTED",
+                "An event that came from another bus is not forwarded again.",
+                /* isTemporary= */ false)
+            .giveUp(delivery.build());
+      }
+    }
+    try {
+      return delivery.setBody(body(rule, arrival)).build();
+    } catch (TernException unusable) {
+      return new TargetFailure("INVALID_JSON", unusable.detail(), /* isTemporary= */ false)
+          .giveUp(delivery.build());
+    }
+  }
+
+  private String body(EventRule rule, Arrival arrival) {
+    if (settings.hasInputTransformer()) {
+      String body =
+          template.render(name ->
+              paths.containsKey(name)
+                  ? paths.get(name).select(arrival.json())
+                  : Optional.of(predefined(name, rule, arrival)));
+      require(
+          body.getBytes(UTF_8).length <= EventsLimits.transformedBytes(arrival.json().length()),
+          "The transformed event is too large.");
+      return body;
+    }
+    if (!settings.getInputPath().isEmpty()) {
+      return input.select(arrival.json()).orElse("{}");
+    }
+    return settings.getInput().isEmpty() ? arrival.json() : settings.getInput();
+  }
+
+  private static String predefined(String name, EventRule rule, Arrival arrival) {
+    return switch (name) {
+      case "aws.events.rule-arn" -> RawJson.quoted(rule.arn());
+      case "aws.events.rule-name" -> RawJson.quoted(rule.name().name());
+      case "aws.events.event.ingestion-time" ->
+          RawJson.quoted(Instant.ofEpochMilli(arrival.millis()).toString());
+      case "aws.events.event.json" -> arrival.json();
+      default ->
+          Stream.of(
+                  "id",
+                  "account",
+                  "detail-type",
+                  "time",
+                  "source",
+                  "region",
+                  "resources",
+                  "version")
+              .map(member ->
+                  RawJson.quoted(member.replace("-t", "T"))
+                      + ":"
+                      + EventPath.member(arrival.json(), member))
+              .collect(Collectors.joining(",", "{", "}"));
+    };
+  }
+}

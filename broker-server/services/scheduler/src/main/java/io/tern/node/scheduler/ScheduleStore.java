@@ -1,0 +1,180 @@
+package io.tern.node.scheduler;
+
+import io.tern.disk.ServiceRows;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.targets.RowCipher;
+import io.tern.node.timers.Recurrence;
+import io.tern.node.timers.TimerBatch;
+import io.tern.node.timers.Timers;
+import io.tern.node.timerstore.TimerKeys;
+import io.tern.node.timerstore.TimerLimits;
+import io.tern.proto.scheduler.GetScheduleResult;
+import io.tern.proto.schedules.SchedulePage;
+import io.tern.proto.schedules.ScheduleRead;
+import io.tern.proto.schedules.ScheduleWrite;
+import io.tern.proto.schedules.ScheduleWritten;
+import io.tern.proto.schedules.StoredSchedule;
+import io.tern.proto.timers.Timer;
+import io.tern.protocols.TernException;
+import io.tern.state.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes schedules at the leader of their partition. */
+final class ScheduleStore implements Tenant {
+  static final LeaderCall<ScheduleWrite, ScheduleWritten> WRITE =
+      LeaderCall.of(
+          "schedules.write",
+          Codec.of(ScheduleWrite.parser()),
+          Codec.of(ScheduleWritten.parser()),
+          (term, write, _) ->
+              Timers.edit(term, batch -> write(write, batch))
+                  .exceptionally(ScheduleStore::refused));
+
+  final LeaderCall<ScheduleRead, SchedulePage> read;
+
+  ScheduleStore(Timers timers) {
+    read =
+        LeaderCall.of(
+            "schedules.read",
+            Codec.of(ScheduleRead.parser()),
+            Codec.of(SchedulePage.parser()),
+            (term, question, _) ->
+                timers.readRows(term, rows -> page(question, rows, timers.targets().cipher())));
+  }
+
+  @Override
+  public void join(LeaderTerm term) {}
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(WRITE, read);
+  }
+
+  static String missing(String name) {
+    return "Schedule " + name + " does not exist.";
+  }
+
+  private static ScheduleWritten write(ScheduleWrite write, TimerBatch batch) {
+    Timer old = batch.find(write.getGroup(), write.getName()).orElse(null);
+    String token = write.getSchedule().getClientToken();
+    if (write.getCreates()
+        && !token.isEmpty()
+        && Optional.ofNullable(old)
+            .or(() -> batch.find(write.getGroup(), Schedule.COMPLETED + write.getName()))
+            .filter(each -> token.equals(Schedule.stored(each).getClientToken()))
+            .isPresent()) {
+      return ScheduleWritten.getDefaultInstance();
+    }
+    if (old == null) {
+      return write.getCreates()
+          ? put(write, null, batch)
+          : error(SchedulerError.NOT_FOUND, missing(write.getName()));
+    }
+    if (!write.hasSchedule()) {
+      batch.remove(old);
+    } else if (!write.getCreates()) {
+      return put(write, old, batch);
+    } else {
+      return error(SchedulerError.CONFLICT, "Schedule " + write.getName() + " already exists.");
+    }
+    return ScheduleWritten.getDefaultInstance();
+  }
+
+  /**
+   * An update that leaves the times as they are keeps the next occurrence, so it may be repeated.
+   */
+  private static ScheduleWritten put(ScheduleWrite write, @Nullable Timer old, TimerBatch batch) {
+    long nowMillis = batch.nowMillis();
+    Schedule next = Schedule.of(write.getSchedule());
+    GetScheduleResult before =
+        old == null
+            ? GetScheduleResult.newBuilder()
+                .setCreationDate(nowMillis)
+                .setStartDate(nowMillis)
+                .build()
+            : Schedule.stored(old).getSettings();
+    long startMillis = next.settings().getStartDate();
+    if (next.settings().hasStartDate()
+        && !write.getAllowsPastStart()
+        && startMillis != before.getStartDate()
+        && startMillis < nowMillis - SchedulerLimits.PAST_START_MILLIS
+        && !(next.recurrence() instanceof Recurrence.Once)) {
+      return error(
+          SchedulerError.VALIDATION,
+          "The StartDate you specify cannot be earlier than 5 minutes ago.");
+    }
+    if (!batch.hasRoom()
+        && (old == null || write.getSchedule().getSerializedSize() > old.getDefinition().size())) {
+      return error(
+          SchedulerError.QUOTA,
+          "A partition can have at most %d schedules, with %d GiB in all."
+              .formatted(TimerLimits.TIMERS, TimerLimits.TIMER_BYTES >> 30));
+    }
+    StoredSchedule.Builder stored = write.getSchedule().toBuilder();
+    stored
+        .getSettingsBuilder()
+        .setCreationDate(before.getCreationDate())
+        .setLastModificationDate(nowMillis);
+    Timer timer =
+        Timer.newBuilder()
+            .setOwner(write.getGroup())
+            .setName(write.getName())
+            .setDefinition(stored.build().toByteString())
+            .build();
+    next.store(
+        timer,
+        old == null
+            ? next.firstDueMillis(nowMillis, !write.getAllowsPastStart())
+            : next.dueMillisAfter(old, nowMillis),
+        batch);
+    return ScheduleWritten.getDefaultInstance();
+  }
+
+  /** The partition's reason, such as a full disk, would not reach another node as an exception. */
+  private static ScheduleWritten refused(Throwable failure) {
+    if (RaftFailure.causeOf(failure) instanceof TernException refusal) {
+      return error(SchedulerError.THROTTLED, String.valueOf(refusal.getMessage()));
+    }
+    throw new CompletionException(RaftFailure.causeOf(failure));
+  }
+
+  private static ScheduleWritten error(SchedulerError error, String message) {
+    return ScheduleWritten.newBuilder().setError(error.name()).setMessage(message).build();
+  }
+
+  private static SchedulePage page(ScheduleRead question, ServiceRows rows, RowCipher cipher) {
+    SchedulePage.Builder page = SchedulePage.newBuilder();
+    long group = question.getGroup();
+    if (!question.getName().isEmpty()) {
+      Bytes key = TimerKeys.timer(group, question.getName());
+      rows.get(key).ifPresent(row -> page.addTimers(cipher.timer(key, row)));
+      return page.build();
+    }
+    String prefix = question.getPrefix();
+    Bytes end =
+        TimerKeys.min(
+            TimerKeys.after(TimerKeys.timer(group, prefix)),
+            TimerKeys.timer(group, Schedule.COMPLETED));
+    String from = question.getAfter().compareTo(prefix) < 0 ? prefix : question.getAfter() + '\0';
+    for (ServiceRows.Row row :
+        rows.scan(
+            TimerKeys.timer(group, from), end, SchedulerLimits.PAGE, TimerLimits.COMMIT_BYTES)) {
+      Timer timer = cipher.timer(row.key(), row.value());
+      StoredSchedule.Builder stored = Schedule.stored(timer).toBuilder();
+      stored.getSettingsBuilder().getTargetBuilder().clearInput();
+      page.addTimers(timer.toBuilder().setDefinition(stored.build().toByteString()));
+      from = timer.getName() + '\0';
+    }
+    return page.setHasMore(
+            page.getTimersCount() > 0
+                && !rows.scan(TimerKeys.timer(group, from), end, 1, 0).isEmpty())
+        .build();
+  }
+}

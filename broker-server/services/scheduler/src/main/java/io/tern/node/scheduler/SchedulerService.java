@@ -1,0 +1,77 @@
+package io.tern.node.scheduler;
+
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.api.ResourceResolver;
+import io.tern.node.partition.Tenant;
+import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
+import io.tern.node.service.Service;
+import io.tern.node.timers.TimerWork;
+import io.tern.node.timers.Timers;
+import io.tern.protocols.RequestConstraints;
+import io.tern.protocols.ServiceWire;
+import io.tern.state.Bytes;
+import io.tern.state.Logic;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * EventBridge Scheduler. Only groups are declared as resources, because no node has all schedules.
+ */
+public final class SchedulerService implements Service {
+  static final int NUMBER = 8;
+
+  private final ServiceWire wire = SchedulerProtocol.wire();
+  private final NodeContext node;
+  private final Timers timers;
+  private final Groups groups;
+  private final ScheduleStore store;
+
+  public SchedulerService(NodeContext node, Timers timers) {
+    this.node = node;
+    this.timers = timers;
+    this.groups = new Groups(node);
+    this.store = new ScheduleStore(timers);
+    timers.addOwners(groups);
+  }
+
+  @Override
+  public ServiceWire wire() {
+    return wire;
+  }
+
+  @Override
+  public Map<Integer, Logic> definitionLevels() {
+    return Map.of(NUMBER, Logic.TIMERS);
+  }
+
+  @Override
+  public List<ResourceType<?>> resourceTypes() {
+    return List.of(
+        new ResourceType<>(
+            GroupName.TYPE,
+            groups::list,
+            new TimerWork<>(timers, groups, (_, summary) -> summary.setSource("Schedules"))));
+  }
+
+  @Override
+  public ResourceResolver resolver() {
+    return new SchedulerResolver(groups, timers);
+  }
+
+  @Override
+  public List<Tenant> tenants() {
+    return List.of(store);
+  }
+
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
+    OperationHandlers handlers = new OperationHandlers(wire.table().service());
+    groups.addTo(handlers);
+    new ScheduleApi(node, timers, groups, store, new ScheduleChecks(node, authorizer))
+        .addTo(handlers);
+    new ScheduleLists(node, groups, store, authorizer).addTo(handlers);
+    return handlers.validated(new RequestConstraints(wire.table()));
+  }
+}

@@ -1,0 +1,77 @@
+package io.tern.node.targets;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import io.tern.protocols.JsonValue;
+import java.io.IOException;
+
+/** Checks and edits JSON as text, so that numbers and escapes stay as they were written. */
+public final class RawJson {
+  /** Leaves room for the envelope within the depth that patterns look into. */
+  private static final int DEPTH = 990;
+
+  /** Its parsers keep no table of names, which senders could fill. */
+  public static final JsonFactory FACTORY =
+      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+
+  private RawJson() {}
+
+  /** How many JSON values the text has; 0 if it is malformed. */
+  public static int count(String text) {
+    try (JsonParser parser = FACTORY.createParser(text)) {
+      int values = 0;
+      while (parser.nextToken() != null) {
+        int depth = parser.getParsingContext().getNestingDepth();
+        if (depth > DEPTH) {
+          return 0;
+        }
+        values += depth == 0 ? 1 : 0;
+      }
+      return values;
+    } catch (IOException malformed) {
+      return 0;
+    }
+  }
+
+  public static boolean isObject(String text) {
+    return text.stripLeading().startsWith("{") && count(text) == 1;
+  }
+
+  /** Valid JSON without its white space. */
+  public static String compact(String json) {
+    return filtered(json, /* keepsQuotes= */ true);
+  }
+
+  /** Valid JSON without its white space and quotes, which can stand inside a JSON string. */
+  public static String withoutQuotes(String json) {
+    return filtered(json, /* keepsQuotes= */ false);
+  }
+
+  private static String filtered(String json, boolean keepsQuotes) {
+    StringBuilder out = new StringBuilder(json.length());
+    boolean isInString = false;
+    boolean isEscaped = false;
+    for (int i = 0; i < json.length(); i++) {
+      char next = json.charAt(i);
+      boolean isQuote = next == '"' && !isEscaped;
+      isInString ^= isQuote;
+      isEscaped = next == '\\' && !isEscaped;
+      if (isQuote ? keepsQuotes : (isInString || next > ' ')) {
+        out.append(next);
+      }
+    }
+    return out.toString();
+  }
+
+  public static String quoted(String text) {
+    return new JsonValue.Text(text).toJson();
+  }
+
+  /** The text of a JSON string; any other value as it is. */
+  public static String text(String json) {
+    return json.startsWith("\"")
+            && JsonValue.parse(json).orElse(null) instanceof JsonValue.Text text
+        ? text.text()
+        : json;
+  }
+}

@@ -1,0 +1,132 @@
+package io.tern.node.targets;
+
+import com.google.protobuf.Message;
+import io.tern.node.api.Caller;
+import io.tern.node.api.ConnectorAccess;
+import io.tern.node.api.ConnectorNeeds;
+import io.tern.node.api.Permission;
+import io.tern.node.api.Replies;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.service.NodeContext;
+import io.tern.proto.timers.Destination;
+import io.tern.proto.timers.Route;
+import io.tern.protocols.policy.UnknownFact;
+import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
+import io.tern.state.limits.ApiError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks the permissions of a route when it is stored and at each delivery. It acts as its role if
+ * it has one. Otherwise the policy of a queue or topic may allow the service, as on AWS, and
+ * failing that it acts as its author, like any connector.
+ */
+public record TargetAccess(NodeContext node) {
+  /** A rule can forward any event, so an author who may put only some of them needs a role. */
+  private static final Map<String, List<String>> ANY_EVENT =
+      Map.of(
+          "events:source", UnknownFact.UNSUPPORTED, "events:detail-type", UnknownFact.UNSUPPORTED);
+
+  /**
+   * Returns the route as it is to be stored. The mirror must be up to date.
+   *
+   * @param invalid the error for a role that does not trust the service
+   */
+  public Route grant(
+      Caller caller,
+      RequestAuthorizer authorizer,
+      Message request,
+      Route.Builder route,
+      ApiError invalid) {
+    var _ = TargetKind.check(route.getTarget().getArn());
+    List<Destination.Builder> destinations = new ArrayList<>(List.of(route.getTargetBuilder()));
+    if (route.hasDeadLetters()) {
+      String arn = route.getDeadLetters().getArn();
+      if (TargetKind.check(arn) != TargetKind.QUEUE || Arn.isFifo(arn)) {
+        throw Replies.invalid(
+            "The dead-letter queue must be a standard SQS queue, but is " + arn + ".");
+      }
+      destinations.add(route.getDeadLettersBuilder());
+    }
+    List<Permission> permissions = new ArrayList<>();
+    for (Destination.Builder each : destinations) {
+      Permission permission = permission(route.build(), each.build());
+      // The policy is often set after the target, so its absence is no reason to refuse.
+      each.setNeedsPolicy(
+          usesPolicy(each.build())
+              && caller.signed()
+              && !authorizer.allows(caller, permission.action(), permission.resource()));
+      if (!each.getNeedsPolicy()) {
+        permissions.add(permission);
+      }
+    }
+    route.setGrant(
+        node.connectors().grant(caller, request, needs(route.build(), permissions), invalid));
+    // A role that does not exist must not exempt a rule from the policy of its target.
+    if (route.getGrant().getRolesCount() == 0
+        && Arn.split(route.getSourceArn()).orElseThrow().service().equals("events")) {
+      route.getTargetBuilder().clearRoleArn();
+    }
+    return route.build();
+  }
+
+  Optional<String> refusal(Route route, Destination destination) {
+    ConnectorAccess access = node.connectors();
+    if (!access.isEnforced()) {
+      return Optional.empty();
+    }
+    Permission permission = permission(route, destination);
+    ConnectorNeeds needs = needs(route, List.of(permission));
+    if (usesPolicy(destination)) {
+      Verdict verdict = access.ofService(needs, permission);
+      if (verdict.isAllowed()) {
+        return access.ofAccount(needs.arn().account());
+      }
+      if (verdict.isForbidden()
+          || destination.getNeedsPolicy()
+          || node.config().security().access().strictDeliveries()) {
+        return Optional.of(
+            "Its policy does not allow %s for %s.amazonaws.com on behalf of %s."
+                .formatted(permission.action(), needs.arn().service(), route.getSourceArn()));
+      }
+    }
+    return access.refusal(() -> needs);
+  }
+
+  /** What the conditions of a policy can compare of an event that is put on a bus. */
+  public static Map<String, List<String>> conditionKeys(String source, String detailType) {
+    return Map.of("events:source", List.of(source), "events:detail-type", List.of(detailType));
+  }
+
+  private static boolean usesPolicy(Destination destination) {
+    TargetKind kind = TargetKind.of(destination.getArn());
+    return destination.getRoleArn().isEmpty()
+        && (kind == TargetKind.QUEUE || kind == TargetKind.TOPIC);
+  }
+
+  private static Permission permission(Route route, Destination destination) {
+    return new Permission(
+        TargetKind.of(destination.getArn()).action(),
+        destination.getArn(),
+        destination.getRoleArn(),
+        /* isImplied= */ false,
+        TargetKind.of(destination.getArn()) != TargetKind.BUS
+            ? Map.of()
+            : route.getEventSource().isEmpty()
+                ? ANY_EVENT
+                : conditionKeys(route.getEventSource(), route.getDetailType()));
+  }
+
+  private static ConnectorNeeds needs(Route route, List<Permission> permissions) {
+    List<String> roles =
+        permissions.stream()
+            .map(Permission::role)
+            .filter(role -> !role.isEmpty())
+            .distinct()
+            .toList();
+    return new ConnectorNeeds(route.getSourceArn(), route.getGrant(), roles, permissions);
+  }
+}

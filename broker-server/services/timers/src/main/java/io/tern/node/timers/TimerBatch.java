@@ -1,0 +1,188 @@
+package io.tern.node.timers;
+
+import com.google.protobuf.ByteString;
+import io.tern.disk.ServiceRows;
+import io.tern.node.targets.Targets;
+import io.tern.node.timerstore.TimerKeys;
+import io.tern.node.timerstore.TimerLimits;
+import io.tern.node.timerstore.TimerMachine;
+import io.tern.proto.timers.Delivery;
+import io.tern.proto.timers.NewDelivery;
+import io.tern.proto.timers.RowWrite;
+import io.tern.proto.timers.Timer;
+import io.tern.proto.timers.TimerChange;
+import io.tern.proto.timers.TimerCommand;
+import io.tern.proto.timers.Usage;
+import io.tern.state.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The edits of one commit. Its reads see its own writes, and block. One thread uses it. */
+public final class TimerBatch {
+  private final ServiceRows rows;
+  private final Targets targets;
+  private final long nowMillis;
+  private final TimerChange.Builder change = TimerChange.newBuilder();
+  private final List<NewDelivery> deliveries = new ArrayList<>();
+  private final Map<Long, Usage> usage = new TreeMap<>();
+  private final Map<Bytes, Optional<StoredTimer>> timers = new HashMap<>();
+  private final Set<Bytes> settled = new HashSet<>();
+  private final Map<Long, String> discardReasons = new HashMap<>();
+  private Usage total;
+  private long bytes;
+
+  private record StoredTimer(Timer timer, int bytes) {}
+
+  TimerBatch(ServiceRows rows, Targets targets, long revision, Usage total, long nowMillis) {
+    this.rows = rows;
+    this.targets = targets;
+    this.total = total;
+    this.nowMillis = nowMillis;
+    change.setRevision(revision + 1);
+  }
+
+  /** By the clock on which the nodes agree. */
+  public long nowMillis() {
+    return nowMillis;
+  }
+
+  /** Whether the partition can take another timer, or a larger one. */
+  public boolean hasRoom() {
+    return total.getTimers() < TimerLimits.TIMERS
+        && total.getTimerBytes() < TimerLimits.TIMER_BYTES;
+  }
+
+  public Optional<Timer> find(long owner, String name) {
+    return find(TimerKeys.timer(owner, name));
+  }
+
+  Optional<Timer> find(Bytes key) {
+    return stored(key).map(StoredTimer::timer);
+  }
+
+  private Optional<StoredTimer> stored(Bytes key) {
+    return timers.computeIfAbsent(
+        key,
+        _ ->
+            rows.get(key)
+                .map(row -> {
+                  // What is only read counts a little, because the batch holds it.
+                  bytes += row.size() / 16;
+                  return new StoredTimer(targets.cipher().timer(key, row), row.size());
+                }));
+  }
+
+  public static OptionalLong dueMillis(Timer timer) {
+    return timer.hasDueMillis() ? OptionalLong.of(timer.getDueMillis()) : OptionalLong.empty();
+  }
+
+  /** Adds or replaces the timer, with that due time or with none. */
+  public void put(Timer given, OptionalLong dueMillis) {
+    Timer.Builder next = given.toBuilder().clearDueMillis();
+    dueMillis.ifPresent(next::setDueMillis);
+    Timer timer = next.build();
+    remove(timer);
+    Bytes key = TimerKeys.timer(timer.getOwner(), timer.getName());
+    ByteString row = targets.cipher().seal(timer.getOwner(), timer).toByteString();
+    write(key, row);
+    writeDue(timer, ByteString.EMPTY);
+    timers.put(key, Optional.of(new StoredTimer(timer, row.size())));
+    count(timer.getOwner(), Usage.newBuilder().setTimers(1).setTimerBytes(row.size()));
+  }
+
+  /** Removes the timer of that owner and name, if there is one. */
+  public void remove(Timer timer) {
+    Bytes key = TimerKeys.timer(timer.getOwner(), timer.getName());
+    stored(key)
+        .ifPresent(old -> {
+          write(key, null);
+          writeDue(old.timer(), null);
+          timers.put(key, Optional.empty());
+          count(timer.getOwner(), Usage.newBuilder().setTimers(-1).setTimerBytes(-old.bytes()));
+        });
+  }
+
+  public void deliver(Delivery delivery) {
+    add(targets.prepare(delivery));
+  }
+
+  /** Counts deliveries that are lost. The reason is logged after the commit. */
+  public void discard(long owner, long count, String reason) {
+    count(owner, Usage.newBuilder().setDiscarded(count));
+    discardReasons.put(owner, reason);
+  }
+
+  void add(NewDelivery delivery) {
+    deliveries.add(delivery);
+    bytes += delivery.getSerializedSize();
+  }
+
+  /** Deletes a pending row. Returns false if an earlier commit has done so. */
+  boolean settle(Bytes key) {
+    Optional<Bytes> row = rows.get(key).filter(_ -> settled.add(key));
+    row.ifPresent(value -> {
+      write(key, null);
+      count(TimerKeys.owner(key), Usage.newBuilder().setPending(-1).setPendingBytes(-value.size()));
+    });
+    return row.isPresent();
+  }
+
+  void count(long owner, Usage.Builder counts) {
+    Usage added = counts.setOwner(owner).build();
+    usage.merge(owner, added, TimerMachine::sum);
+    total = TimerMachine.sum(total, added);
+  }
+
+  void forget(long owner) {
+    change.addForgotten(owner);
+  }
+
+  void resume() {
+    change.setPaused(false);
+  }
+
+  private void writeDue(Timer timer, @Nullable ByteString value) {
+    if (timer.hasDueMillis()) {
+      write(TimerKeys.due(timer.getDueMillis(), timer.getOwner(), timer.getName()), value);
+    }
+  }
+
+  private void write(Bytes key, @Nullable ByteString value) {
+    RowWrite.Builder write = change.addWritesBuilder().setKey(ByteString.copyFrom(key.array()));
+    bytes += key.size();
+    if (value != null) {
+      write.setValue(value);
+      bytes += value.size();
+    }
+  }
+
+  boolean isFull() {
+    return bytes >= TimerLimits.COMMIT_BYTES;
+  }
+
+  boolean isEmpty() {
+    return usage.isEmpty()
+        && deliveries.isEmpty()
+        && !change.hasPaused()
+        && change.getForgottenCount() == 0;
+  }
+
+  Map<Long, String> discardReasons() {
+    return discardReasons;
+  }
+
+  TimerCommand toCommand() {
+    return TimerCommand.newBuilder()
+        .setChange(change.clone().addAllUsage(usage.values()))
+        .addAllDeliveries(deliveries)
+        .build();
+  }
+}

@@ -1,0 +1,34 @@
+package io.tern.node.timers;
+
+import io.tern.node.metrics.Connector;
+import io.tern.node.service.Definition;
+import io.tern.proto.timers.Timer;
+import java.util.Optional;
+
+/** A definition that has timers or pending deliveries. They are deleted after it. */
+public interface TimerOwner extends Definition {
+  Connector connector();
+
+  /**
+   * Handles a timer that is due, and must move or remove it. It may run again if the commit fails.
+   */
+  void fire(Timer timer, TimerBatch batch);
+
+  /**
+   * The timer that follows from the definition itself, as that of a scheduled rule. The leader of
+   * the first partition stores it, unless it has a timer with the same name and definition.
+   */
+  default Optional<Timer> ownTimer(long nowMillis) {
+    return Optional.empty();
+  }
+
+  /** Whether there is an {@link #ownTimer}. */
+  default boolean hasOwnTimer() {
+    return false;
+  }
+
+  /** Deliveries to a target that has been removed are not retried. */
+  default boolean hasTarget(String arn) {
+    return true;
+  }
+}

@@ -1,0 +1,246 @@
+package io.tern.node.timers;
+
+import io.tern.disk.ServiceRows;
+import io.tern.disk.ServiceStorage;
+import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Replies;
+import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Tenant;
+import io.tern.node.peers.PeerClient;
+import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.AlertRule;
+import io.tern.node.service.DefinitionReader;
+import io.tern.node.service.NodeContext;
+import io.tern.node.service.Service;
+import io.tern.node.targets.Targets;
+import io.tern.node.timerstore.TimerMachine;
+import io.tern.proto.timers.NewDelivery;
+import io.tern.proto.timers.OwnerAnswer;
+import io.tern.proto.timers.OwnerQuestion;
+import io.tern.proto.timers.TimerCommand;
+import io.tern.protocols.OperationTable;
+import io.tern.protocols.TernException;
+import io.tern.state.Bytes;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The timer store as a service without an API. Scheduler and EventBridge are built on it. */
+public final class Timers implements Service, Tenant {
+  private static final LeaderCall<OwnerQuestion, OwnerAnswer> RESUME =
+      LeaderCall.of(
+          "timers.resume",
+          Codec.of(OwnerQuestion.parser()),
+          Codec.of(OwnerAnswer.parser()),
+          (term, _, _) -> resumeAt(term.leaderTask(TimerTask.class)));
+
+  private final NodeContext node;
+  private final Targets targets;
+  private final ClusterClock clock;
+  private final SharedBarrier barrier;
+  private final TimerMeters meters;
+  private final List<DefinitionReader<? extends TimerOwner>> directories =
+      new CopyOnWriteArrayList<>();
+  private volatile Owners owners = new Owners(-1, Map.of());
+
+  private record Owners(long changes, Map<Long, TimerOwner> byId) {}
+
+  public Timers(NodeContext node, QueueRouter queues, PeerClient peers) {
+    this.node = node;
+    this.targets = new Targets(node, queues);
+    this.clock =
+        new ClusterClock(node.clock(), () -> ClusterClock.ask(peers, node.mirror().cluster()));
+    this.barrier = new SharedBarrier(node::upToDate);
+    this.meters = new TimerMeters(this, node);
+  }
+
+  /** Registers a type of owner, before the node starts. Rows of unknown owners are deleted. */
+  public void addOwners(DefinitionReader<? extends TimerOwner> directory) {
+    directories.add(directory);
+  }
+
+  /** Gives it the handlers with which it sends to topics and streams. */
+  public void sendWith(OperationHandlers handlers) {
+    targets.sendWith(handlers);
+  }
+
+  /**
+   * Runs the edit at the leader, and completes when it is committed. It shares its commit with
+   * others, so it returns a refusal instead of throwing it.
+   */
+  public static <T> CompletableFuture<T> edit(LeaderTerm term, Function<TimerBatch, T> edit) {
+    return term.leaderTask(TimerTask.class).submit(edit);
+  }
+
+  /** Reads rows at the leader, with every edit that was acknowledged before. */
+  public <T> CompletableFuture<T> readRows(LeaderTerm term, Function<ServiceRows, T> reader) {
+    return node.partitionBarrier()
+        .apply(term.partition())
+        .thenCompose(
+            _ -> node.scans().read(() -> reader.apply(TimerMachine.STORAGE.rows(term.rows()))));
+  }
+
+  /** Stores deliveries in a partition: that of their queue, if they have one. */
+  public CompletableFuture<Void> append(PartitionId partition, List<NewDelivery> deliveries) {
+    return node.router()
+        .send(
+            partition,
+            TimerMachine.STORAGE.command(
+                TimerCommand.newBuilder().addAllDeliveries(deliveries).build()))
+        .thenAccept(reply -> {
+          if (!TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied()) {
+            throw new TernException(
+                ErrorCode.REQUEST_THROTTLED,
+                "Too many deliveries are waiting for the target of a rule.");
+          }
+        });
+  }
+
+  /** Ends the pause that follows a restore. */
+  public CompletableFuture<Void> resume() {
+    return CompletableFuture.allOf(
+        partitions().stream()
+            .map(each -> node.router().ask(each, RESUME, OwnerQuestion.getDefaultInstance()))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static CompletableFuture<OwnerAnswer> resumeAt(TimerTask task) {
+    if (task.read(TimerMachine::revision) == 0) {
+      return CompletableFuture.completedFuture(OwnerAnswer.getDefaultInstance());
+    }
+    return task.submit(batch -> {
+      batch.resume();
+      return OwnerAnswer.getDefaultInstance();
+    });
+  }
+
+  /** As {@link NodeContext#upToDate}, but concurrent callers share the cost. */
+  public CompletableFuture<Void> upToDate() {
+    return barrier.pass();
+  }
+
+  /** All data partitions. */
+  public List<PartitionId> partitions() {
+    return node.mirror().cluster().partitions().stream().skip(1).toList();
+  }
+
+  public Targets targets() {
+    return targets;
+  }
+
+  TimerMeters meters() {
+    return meters;
+  }
+
+  /** The time by which timers fire. */
+  public long nowMillis() {
+    return clock.millis();
+  }
+
+  NodeContext node() {
+    return node;
+  }
+
+  boolean isReady() {
+    if (!targets.isReady()) {
+      return false;
+    }
+    if (!clock.isSet()) {
+      clock.compare();
+    }
+    return clock.isSet();
+  }
+
+  /** Another number after any definition has changed. */
+  public long changes() {
+    return node.mirror().resources().serviceChanges();
+  }
+
+  Map<Long, TimerOwner> owners() {
+    Owners known = owners;
+    long changes = changes();
+    if (known.changes() != changes) {
+      Map<Long, TimerOwner> byId = new HashMap<>();
+      directories.forEach(directory -> directory.all().forEach(each -> byId.put(each.id(), each)));
+      known = new Owners(changes, byId);
+      owners = known;
+    }
+    return known.byId();
+  }
+
+  /** Empty only if the owner is certain to be gone. It may block. */
+  Optional<TimerOwner> requireOwner(long id) {
+    if (!owners().containsKey(id)) {
+      upToDate().join();
+    }
+    return Optional.ofNullable(owners().get(id));
+  }
+
+  Stream<TimerTask> tasks() {
+    return node.router().leading().stream()
+        .filter(term -> !term.partition().isCatalogue())
+        .map(term -> term.leaderTask(TimerTask.class));
+  }
+
+  @Override
+  public Optional<ServiceStorage<?, ?, ?, ?>> storage() {
+    return Optional.of(TimerMachine.STORAGE);
+  }
+
+  @Override
+  public List<Tenant> tenants() {
+    return List.of(this);
+  }
+
+  @Override
+  public void join(LeaderTerm term) {
+    if (!term.partition().isCatalogue()) {
+      term.add(new TimerTask(this, term));
+    }
+  }
+
+  @Override
+  public List<LeaderCall<?, ?>> calls() {
+    return List.of(meters.call, RESUME);
+  }
+
+  @Override
+  public void read() {
+    if (targets.isReady() && (clock.isSet() || !owners().isEmpty())) {
+      clock.compare();
+    }
+    tasks().forEach(TimerTask::checkOwners);
+    meters.read();
+  }
+
+  @Override
+  public List<AlertRule> alerts() {
+    return TimerMeters.ALERTS;
+  }
+
+  @Override
+  public void registerMetrics(NodeMetrics metrics) {
+    meters.register(metrics);
+  }
+
+  @Override
+  public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
+    return new OperationHandlers(OperationTable.TERN);
+  }
+
+  @Override
+  public void close() {
+    targets.close();
+  }
+}
