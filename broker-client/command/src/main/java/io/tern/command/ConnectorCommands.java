@@ -1,5 +1,11 @@
 package io.tern.command;
 
+import io.tern.command.bus.CreateBus;
+import io.tern.command.bus.DeleteBus;
+import io.tern.command.bus.DeleteRule;
+import io.tern.command.bus.ListBuses;
+import io.tern.command.bus.PutRule;
+import io.tern.command.bus.SendEvent;
 import io.tern.command.firehose.CreateDeliveryStream;
 import io.tern.command.firehose.DeleteDeliveryStream;
 import io.tern.command.firehose.DescribeDeliveryStream;
@@ -11,6 +17,11 @@ import io.tern.command.mapping.DescribeMapping;
 import io.tern.command.mapping.ListMappings;
 import io.tern.command.mapping.UpdateMapping;
 import io.tern.command.output.Console;
+import io.tern.command.schedule.DeleteSchedule;
+import io.tern.command.schedule.DescribeSchedule;
+import io.tern.command.schedule.ListSchedules;
+import io.tern.command.schedule.PutSchedule;
+import io.tern.command.schedule.ResumeSchedules;
 import io.tern.command.webhook.CreateWebhook;
 import io.tern.command.webhook.DeleteWebhook;
 import io.tern.command.webhook.DescribeWebhook;
@@ -19,7 +30,10 @@ import io.tern.command.webhook.RotateToken;
 import io.tern.command.webhook.UpdateWebhook;
 import java.util.List;
 
-/** The groups of commands for delivery streams, event source mappings and webhooks. */
+/**
+ * The groups of commands for delivery streams, event source mappings, webhooks, schedules and
+ * buses.
+ */
 final class ConnectorCommands {
   private ConnectorCommands() {}
 
@@ -58,5 +72,30 @@ final class ConnectorCommands {
             Branch.Leaf.of("update", () -> new UpdateWebhook(console)),
             Branch.Leaf.of("rotate", () -> new RotateToken(console)),
             Branch.Leaf.of("delete", () -> new DeleteWebhook(console))));
+  }
+
+  static Branch schedule(Console console) {
+    return new Branch.Group(
+        "schedule",
+        "Manages schedules, which send a message at a time or repeatedly.",
+        List.of(
+            Branch.Leaf.of("put", () -> new PutSchedule(console)),
+            Branch.Leaf.of("list", () -> new ListSchedules(console)),
+            Branch.Leaf.of("describe", () -> new DescribeSchedule(console)),
+            Branch.Leaf.of("delete", () -> new DeleteSchedule(console)),
+            Branch.Leaf.of("resume", () -> new ResumeSchedules(console))));
+  }
+
+  static Branch bus(Console console) {
+    return new Branch.Group(
+        "bus",
+        "Manages event buses, whose rules route events to targets.",
+        List.of(
+            Branch.Leaf.of("create", () -> new CreateBus(console)),
+            Branch.Leaf.of("put-rule", () -> new PutRule(console)),
+            Branch.Leaf.of("list", () -> new ListBuses(console)),
+            Branch.Leaf.of("send", () -> new SendEvent(console)),
+            Branch.Leaf.of("delete-rule", () -> new DeleteRule(console)),
+            Branch.Leaf.of("delete", () -> new DeleteBus(console))));
   }
 }

@@ -118,6 +118,8 @@ public final class TernCommands {
     all.add(ConnectorCommands.firehose(console));
     all.add(ConnectorCommands.mapping(console));
     all.add(ConnectorCommands.webhook(console));
+    all.add(ConnectorCommands.schedule(console));
+    all.add(ConnectorCommands.bus(console));
     all.add(LinkCommands.remote(console));
     all.add(LinkCommands.link(console));
     all.add(access());

@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.wire.WireProto;
 import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +74,25 @@ final class ApiMembers {
     return switch (field.getJavaType()) {
       case MESSAGE -> read(value, shape.newBuilderForField(field));
       case INT -> Integer.valueOf((int) number(value, Integer.MAX_VALUE));
-      case LONG -> Long.valueOf(number(value, Long.MAX_VALUE));
+      case LONG -> Long.valueOf(isDate(field) ? millis(value) : number(value, Long.MAX_VALUE));
       case BOOLEAN -> value.isTrue();
-      default -> value.text();
+      default ->
+          List.of("EventPattern", "Input").contains(field.getJsonName())
+              ? MappingEntry.pattern(value)
+              : value.text();
     };
+  }
+
+  private static boolean isDate(FieldDescriptor field) {
+    return field.getJsonName().endsWith("Date");
+  }
+
+  private static long millis(Element value) {
+    try {
+      return Instant.parse(value.text().strip()).toEpochMilli();
+    } catch (DateTimeException | ArithmeticException invalid) {
+      throw value.mistake(value.name() + " must be a time such as 2027-01-31T09:00:00Z");
+    }
   }
 
   /** The APIs write -1 for no limit. */
@@ -101,6 +118,8 @@ final class ApiMembers {
         .forEach((field, value) -> {
           if (field.isMapField()) {
             members.put(field.getJsonName(), entries((List<?>) value));
+          } else if (isDate(field)) {
+            members.put(field.getJsonName(), Instant.ofEpochMilli((Long) value).toString());
           } else if (!isRequiredRole(field) || !value.equals(DeliveryStreamSetup.ANY_ROLE)) {
             members.put(field.getJsonName(), plain(value));
           }

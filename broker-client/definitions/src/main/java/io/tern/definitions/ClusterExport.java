@@ -2,8 +2,14 @@ package io.tern.definitions;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.tern.definitions.setup.BusSetup;
+import io.tern.definitions.setup.NestedName;
+import io.tern.definitions.setup.RuleSetup;
+import io.tern.definitions.setup.ScheduleGroupSetup;
+import io.tern.proto.events.EventBus;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
+import io.tern.proto.scheduler.ScheduleGroupSummary;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.OtherRegions;
 import io.tern.support.rpc.Session;
@@ -36,6 +42,9 @@ public final class ClusterExport {
           "AWS::KinesisFirehose::DeliveryStream",
           "AWS::Lambda::EventSourceMapping",
           "AWS::Webhooks::Webhook",
+          "AWS::Events::EventBus",
+          "AWS::Events::Rule",
+          "AWS::Scheduler::ScheduleGroup",
           "AWS::DynamoDB::Table",
           "Tern::Links::Remote",
           "Tern::Links::Link");
@@ -45,6 +54,10 @@ public final class ClusterExport {
     STREAMS("streams", "stream"),
     DELIVERY_STREAMS("deliveryStreams", "delivery stream"),
     MAPPINGS("mappings", "mapping"),
+    BUSES("buses", "bus"),
+    RULES("rules", "rule"),
+    SCHEDULE_GROUPS("scheduleGroups", "schedule group"),
+    SCHEDULES("schedules", "schedule"),
     WEBHOOKS("webhooks", "webhook"),
     TABLES("tables", "table"),
     REMOTES("remotes", "remote"),
@@ -92,6 +105,7 @@ public final class ClusterExport {
     collect(Section.REMOTES, () -> RemotePlan.list(session), Remote::getName, EntryWriter::remote);
     collect(Section.TABLES, lists::tables, name -> name, writer::table);
     collect(Section.WEBHOOKS, lists::webhooks, name -> name, writer::webhook);
+    collectEvents();
     collect(Section.MAPPINGS, lists::mappings, EntryWriter::name, writer::mapping);
     collect(Section.DELIVERY_STREAMS, lists::deliveryStreams, name -> name, writer::deliveryStream);
     collect(Section.STREAMS, lists::streams, name -> name, writer::stream);
@@ -120,6 +134,32 @@ public final class ClusterExport {
     return file;
   }
 
+  private void collectEvents() {
+    EventEntries.Writer writer = new EventEntries.Writer(session);
+    collect(
+        Section.SCHEDULES,
+        () -> writer.schedules(notes::add),
+        NestedName::toString,
+        writer::schedule);
+    collect(
+        Section.SCHEDULE_GROUPS,
+        () -> ScheduleGroupSetup.list(session),
+        ScheduleGroupSummary::getName,
+        writer::group);
+    collect(Section.RULES, () -> RuleSetup.list(session), NestedName::toString, writer::rule);
+    collect(Section.BUSES, () -> BusSetup.list(session), EventBus::getName, writer::bus);
+    // Every account has the default bus and the default group.
+    for (Section section : List.of(Section.BUSES, Section.SCHEDULE_GROUPS)) {
+      sections.computeIfPresent(
+          section,
+          (_, all) ->
+              all.stream()
+                  .filter(
+                      each -> !each.name().equals(NestedName.DEFAULT) || !each.fields().isEmpty())
+                  .toList());
+    }
+  }
+
   private boolean isWanted(String noun, String name) {
     return name.startsWith(prefix) || needed.contains(ExportedEntry.title(noun, name));
   }
@@ -144,7 +184,9 @@ public final class ClusterExport {
       Function<T, String> nameOf,
       BiConsumer<T, ExportedEntry> write) {
     List<T> wanted =
-        attempt("any " + section.noun + "s are", list).orElse(List.of()).stream()
+        attempt("any " + section.noun + (section == Section.BUSES ? "es are" : "s are"), list)
+            .orElse(List.of())
+            .stream()
             .filter(each -> isWanted(section.noun, nameOf.apply(each)))
             .toList();
     reading.expect(wanted.size());

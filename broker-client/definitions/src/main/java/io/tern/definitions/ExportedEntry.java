@@ -1,6 +1,7 @@
 package io.tern.definitions;
 
 import io.tern.definitions.setup.Named;
+import io.tern.definitions.setup.NestedName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +72,8 @@ final class ExportedEntry {
     Named other = Named.ofArn(arn).orElseThrow();
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put(other.kind().word(), other.withoutConsumer().name());
-    if (other.kind() != Named.Kind.BUCKET) {
+    if (other.kind() != Named.Kind.BUCKET
+        && !other.equals(new Named(Named.Kind.BUS, NestedName.DEFAULT))) {
       needs.add(title(other.kind().word(), other.withoutConsumer().name()));
     }
     if (!other.consumer().isEmpty()) {

@@ -27,7 +27,7 @@ final class Relocation {
     this.to = to;
     this.reference =
         Pattern.compile(
-            "arn:aws[a-z-]*:(sqs|sns|kinesis|firehose):%s:%s:|(?<=[\":])%2$s(?=:|(?<=\"%2$s)\")"
+            "arn:aws[a-z-]*:(sqs|sns|kinesis|firehose|events|scheduler):%s:%s:|(?<=[\":])%2$s(?=:|(?<=\"%2$s)\")"
                 .formatted(Pattern.quote(from.region()), Pattern.quote(from.id())));
   }
 

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads the event source mappings and delivery streams of a template. One that cannot be read is
- * skipped with a note, because the template's queues and topics are useful without it.
+ * Reads the mappings, delivery streams, rules and schedules of a template. One that cannot be read
+ * is skipped with a note, because the template's queues and topics are useful without it.
  */
 final class TemplateConnectors {
   private static final String MAPPING = "aws::lambda::eventsourcemapping";
@@ -66,7 +66,8 @@ final class TemplateConnectors {
   }
 
   static boolean isConnector(Element resource) {
-    return Set.of(MAPPING, DELIVERY_STREAM).contains(TemplateReferences.type(resource));
+    return Set.of(MAPPING, DELIVERY_STREAM).contains(TemplateReferences.type(resource))
+        || TemplateEvents.TYPES.contains(TemplateReferences.type(resource));
   }
 
   /**
@@ -106,8 +107,18 @@ final class TemplateConnectors {
                       .fields()
                       .values()
                       .forEach(each -> event(resource, each)));
+      case TemplateEvents.BUS, TemplateEvents.RULE, TemplateEvents.GROUP, TemplateEvents.SCHEDULE ->
+          orSkip(resource, id, () -> addEvents(resource));
       default -> {}
     }
+  }
+
+  private void addEvents(Element resource) {
+    Element given = properties(resource, resource);
+    add(
+        resource,
+        new TemplateEvents(references, account)
+            .read(resource, given, tags(resource.name(), given.get("Tags"))));
   }
 
   private void event(Element function, Element event) {

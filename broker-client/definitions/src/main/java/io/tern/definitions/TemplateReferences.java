@@ -178,7 +178,10 @@ final class TemplateReferences implements TemplateFunctions.Names {
       return at.withText(
           attribute.isEmpty() ? known : account.arn("firehose", "deliverystream/" + known));
     }
-    String outside = isForConnectors ? forConnector(resource, attribute) : "";
+    String outside =
+        TemplateEvents.TYPES.contains(type(resource))
+            ? new TemplateEvents(this, account).attribute(resource, attribute)
+            : isForConnectors ? forConnector(resource, attribute) : "";
     if (!outside.isEmpty()) {
       checkCondition(resource);
       return at.withText(outside);
@@ -216,6 +219,8 @@ final class TemplateReferences implements TemplateFunctions.Names {
       case "aws::serverless::function.alias" -> functionArn(published(resource));
       case "aws::lambda::alias.", "aws::lambda::alias.aliasarn" ->
           functionArn(text(properties, "FunctionName")) + ":" + text(properties, "Name");
+      case "aws::kinesisfirehose::deliverystream.arn" ->
+          account.arn("firehose", "deliverystream/" + name(resource, "DeliveryStreamName", "", 64));
       case "aws::s3::bucket." -> bucket(resource);
       case "aws::s3::bucket.arn" -> "arn:aws:s3:::" + bucket(resource);
       case "aws::glue::database." -> text(properties.get("DatabaseInput"), "Name");

@@ -25,6 +25,24 @@ final class TernFile {
   static final String FORMAT = "tern";
   static final String ORIGIN = "exportedFrom";
 
+  private static final List<String> KEYS =
+      List.of(
+          "format",
+          ORIGIN,
+          "queues",
+          "topics",
+          "streams",
+          "deliveryStreams",
+          "mappings",
+          "webhooks",
+          "tables",
+          "remotes",
+          "links",
+          "access",
+          "buses",
+          "rules",
+          "scheduleGroups",
+          "schedules");
   private static final List<String> TABLE_MEMBERS =
       List.of(
           "AttributeDefinitions",
@@ -55,20 +73,7 @@ final class TernFile {
     if (!FORMAT.equalsIgnoreCase(format.text().strip())) {
       throw format.mistake("the format \"" + format.text() + "\" is unknown; write format: tern");
     }
-    document.allowOnly(
-        "the file",
-        "format",
-        ORIGIN,
-        "queues",
-        "topics",
-        "streams",
-        "deliveryStreams",
-        "mappings",
-        "webhooks",
-        "tables",
-        "remotes",
-        "links",
-        "access");
+    document.allowOnly("the file", KEYS);
     TernFile file = new TernFile();
     document.get("queues").fields().forEach(file::queue);
     document.get("topics").fields().forEach(file::topic);
@@ -84,6 +89,10 @@ final class TernFile {
     file.addAll(document.get("tables"), TernFile::table);
     file.addAll(document.get("remotes"), (name, each) -> RemotePlan.read(name, each, folder));
     file.addAll(document.get("links"), LinkPlan::read);
+    file.addAll(document.get("buses"), EventEntries::bus);
+    file.addAll(document.get("rules"), EventEntries::rule);
+    file.addAll(document.get("scheduleGroups"), EventEntries::group);
+    file.addAll(document.get("schedules"), EventEntries::schedule);
     return file.draft.plan(FORMAT);
   }
 

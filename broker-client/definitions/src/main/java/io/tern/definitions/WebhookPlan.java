@@ -11,6 +11,7 @@ import io.tern.support.rpc.Session;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A webhook that a definitions file asks for, and the calls that set it up.
@@ -25,9 +26,13 @@ record WebhookPlan(String name, Named target, WebhookSettings settings, String t
    */
   static WebhookPlan read(String name, Element webhook, Path folder) {
     String owner = "webhook \"" + name + "\"";
-    webhook.allowOnly(owner, "queue", "topic", "format", "headers", "token", "tokenFile");
-    if (webhook.has("queue") == webhook.has("topic")) {
-      throw webhook.mistake(owner + " must have either a queue or a topic");
+    webhook.allowOnly(owner, "queue", "topic", "bus", "format", "headers", "token", "tokenFile");
+    List<Named.Kind> kinds =
+        Stream.of(Named.Kind.QUEUE, Named.Kind.TOPIC, Named.Kind.BUS)
+            .filter(kind -> webhook.has(kind.word()))
+            .toList();
+    if (kinds.size() != 1) {
+      throw webhook.mistake(owner + " must have either a queue or a topic, or a bus");
     }
     if (webhook.has("token") == webhook.has("tokenFile")) {
       throw webhook.mistake(owner + " must have either a token or a tokenFile");
@@ -35,7 +40,7 @@ record WebhookPlan(String name, Named target, WebhookSettings settings, String t
     WebhookSettings.Builder settings =
         WebhookSettings.newBuilder().setFormat(format(webhook.get("format")));
     webhook.get("headers").items().forEach(header -> settings.addHeaders(header.text()));
-    Named.Kind kind = webhook.has("queue") ? Named.Kind.QUEUE : Named.Kind.TOPIC;
+    Named.Kind kind = kinds.getFirst();
     return new WebhookPlan(
         name,
         new Named(kind, webhook.get(kind.word()).text()),
@@ -60,7 +65,7 @@ record WebhookPlan(String name, Named target, WebhookSettings settings, String t
 
   @Override
   public List<Named> needs() {
-    return List.of(target);
+    return target.kind() == Named.Kind.BUS ? List.of() : List.of(target);
   }
 
   @Override

@@ -65,18 +65,9 @@ final class AccessFile {
   /** What is indented too little must not count as removed. */
   private static void checkTopKey(String name) {
     // All but access are for tern import, which reads the same file.
-    if (Set.of(
-                "format",
-                "access",
-                "queues",
-                "topics",
-                "streams",
-                "deliveryStreams",
-                "mappings",
-                "webhooks",
-                "exportedFrom")
-            .contains(name)
-        || name.startsWith("x-")) {
+    if (name.matches(
+        "format|access|queues|topics|streams|deliveryStreams|mappings|"
+            + "webhooks|buses|rules|scheduleGroups|schedules|exportedFrom|(?s)x-.*")) {
       return;
     }
     throw new IllegalArgumentException(

@@ -107,7 +107,8 @@ public final class ShowOverview implements Callable<Integer> {
     pairs.add(List.of("topics", Long.toString(totals.getTopics())));
     totals
         .getResourcesMap()
-        .forEach((noun, count) -> pairs.add(List.of(noun + "s", count.toString())));
+        .forEach((noun, count) ->
+            pairs.add(List.of(noun + (noun.endsWith("s") ? "es" : "s"), count.toString())));
     pairs.add(
         List.of("messages", totals.getMessages() + (overview.getIncomplete() ? " or more" : "")));
     pairs.add(

@@ -1,5 +1,6 @@
 package io.tern.command.webhook;
 
+import io.tern.definitions.setup.Named;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.QueueNames;
@@ -29,6 +30,12 @@ final class SettingsOptions {
   private @Nullable String topic;
 
   @CommandLine.Option(
+      names = "--bus",
+      paramLabel = "NAME",
+      description = "The event bus that the webhook puts bucket events on. It needs --format s3.")
+  private @Nullable String bus;
+
+  @CommandLine.Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
@@ -48,8 +55,11 @@ final class SettingsOptions {
     if (queue != null && topic != null) {
       throw CommandFailure.usage("give --queue or --topic, not both");
     }
-    if (needsTarget && queue == null && topic == null) {
-      throw CommandFailure.usage("give --queue or --topic");
+    if (bus != null && (queue != null || topic != null)) {
+      throw CommandFailure.usage("--bus cannot be combined with --queue or --topic");
+    }
+    if (needsTarget && queue == null && topic == null && bus == null) {
+      throw CommandFailure.usage("give --queue or --topic, or --bus");
     }
   }
 
@@ -61,6 +71,9 @@ final class SettingsOptions {
     }
     if (topic != null) {
       settings.setTargetArn(TopicNames.arn(session, topic));
+    }
+    if (bus != null) {
+      settings.setTargetArn(new Named(Named.Kind.BUS, bus).arn(session));
     }
     if (format != null) {
       settings.setFormat(WebhookSettings.Format.valueOf(format.name()));

@@ -1,11 +1,11 @@
 package io.tern.command.webhook;
 
 import io.tern.command.output.Value;
+import io.tern.definitions.setup.Named;
 import io.tern.proto.webhooks.DescribeWebhookRequest;
 import io.tern.proto.webhooks.Webhook;
 import io.tern.proto.webhooks.WebhookSettings;
 import io.tern.proto.webhooks.WebhookStats;
-import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ record ShownWebhook(Webhook webhook) {
 
   String target() {
     String arn = webhook.getSettings().getTargetArn();
-    return (arn.contains(":sqs:") ? "queue " : "topic ") + QueueNames.of(arn);
+    return Named.ofArn(arn).map(named -> named.kind().word() + " " + named.name()).orElse(arn);
   }
 
   private String format() {

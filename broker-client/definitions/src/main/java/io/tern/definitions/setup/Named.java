@@ -1,5 +1,6 @@
 package io.tern.definitions.setup;
 
+import io.tern.proto.events.DescribeEventBusResult;
 import io.tern.proto.kinesis.StreamDescriptionSummary;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.QueueNames;
@@ -16,13 +17,14 @@ public record Named(Kind kind, String name) {
   public static final String CONSUMER = "/consumer/";
 
   private static final Pattern ARN =
-      Pattern.compile("arn:[^:]+:(sqs|sns|kinesis|s3):[^:]*:[^:]*:(.+)");
+      Pattern.compile("arn:[^:]+:(sqs|sns|kinesis|s3|events):[^:]*:[^:]*:(.+)");
 
   /** What it is. */
   public enum Kind {
     QUEUE,
     STREAM,
     TOPIC,
+    BUS,
     BUCKET;
 
     /** As options and definitions files spell it. */
@@ -39,6 +41,7 @@ public record Named(Kind kind, String name) {
             switch (parts.group(1)) {
               case "sqs" -> new Named(Kind.QUEUE, parts.group(2));
               case "sns" -> new Named(Kind.TOPIC, parts.group(2));
+              case "events" -> new Named(Kind.BUS, parts.group(2).replace("event-bus/", ""));
               case "s3" -> new Named(Kind.BUCKET, parts.group(2));
               default -> new Named(Kind.STREAM, parts.group(2).replaceAll("^stream/|:\\d+$", ""));
             });
@@ -66,6 +69,7 @@ public record Named(Kind kind, String name) {
       case QUEUE -> QueueNames.find(session, name).map(_ -> QueueNames.arn(session, name));
       case STREAM -> findStream(session);
       case TOPIC -> TopicNames.find(session, name);
+      case BUS -> BusSetup.find(session, name).map(DescribeEventBusResult::getArn);
       case BUCKET -> Optional.of("arn:aws:s3:::" + name);
     };
   }

@@ -13,6 +13,10 @@ public interface Setup {
     REMOTE,
     DELIVERY_STREAM,
     MAPPING,
+    BUS,
+    RULE,
+    SCHEDULE_GROUP,
+    SCHEDULE,
     WEBHOOK,
     LINK;
 

@@ -11,11 +11,13 @@ import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.dynamodb.DynamoDbGrpc;
+import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
 import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.scheduler.SchedulerGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
 import io.tern.proto.trace.TraceGrpc;
@@ -115,6 +117,15 @@ public final class Session implements AutoCloseable {
 
   public LambdaGrpc.LambdaBlockingStub lambda() {
     return LambdaGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public SchedulerGrpc.SchedulerBlockingStub scheduler() {
+    return SchedulerGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public EventsGrpc.EventsBlockingStub events() {
+    return EventsGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   /** For lease tables, but not their items. */

@@ -1,0 +1,138 @@
+package io.tern.command.schedule;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.Console;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.definitions.setup.NestedName;
+import io.tern.definitions.setup.ScheduleGroupSetup;
+import io.tern.definitions.setup.ScheduleSetup;
+import io.tern.proto.scheduler.CreateScheduleRequest;
+import io.tern.proto.scheduler.Target;
+import io.tern.support.rpc.Session;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** {@code tern schedule put}. */
+@CommandLine.Command(
+    name = "put",
+    description = "Creates or replaces a schedule, and creates its group if that is missing.",
+    footer = {
+      "  tern schedule put nightly 'cron(0 2 * * ? *)' queue:jobs --zone Europe/Oslo",
+      "  tern schedule put mail/ada 'at(2040-01-31T09:00:00)' queue:jobs --input hi"
+    })
+public final class PutSchedule implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      description = "The schedule, or GROUP/NAME.")
+  private String name = "";
+
+  @CommandLine.Parameters(
+      index = "1",
+      paramLabel = "EXPRESSION",
+      description = "at(...), rate(...) or cron(...).")
+  private String expression = "";
+
+  @CommandLine.Parameters(
+      index = "2",
+      paramLabel = "TARGET",
+      description =
+          "An ARN, or a name after queue:, topic:, stream:, firehose:, function: or bus:.")
+  private String arn = "";
+
+  @CommandLine.Option(
+      names = "--input",
+      paramLabel = "TEXT",
+      description = "What the target gets. The default is a scheduled event.")
+  private @Nullable String input;
+
+  @CommandLine.Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "The time zone of the expression. The default is UTC.")
+  private String zone = "UTC";
+
+  @CommandLine.Option(
+      names = "--dead-letter-queue",
+      paramLabel = "NAME",
+      description = "The queue for what cannot be delivered.")
+  private @Nullable String deadLetters;
+
+  @CommandLine.Option(
+      names = "--target-role",
+      paramLabel = "NAME",
+      description = "The role that it acts as. Without one it acts as you.")
+  private @Nullable String role;
+
+  @CommandLine.Option(
+      names = "--group-id",
+      paramLabel = "ID",
+      description = "The message group for a FIFO queue.")
+  private @Nullable String groupId;
+
+  @CommandLine.Option(names = "--disabled", description = "Stores it without firing it.")
+  private boolean disabled;
+
+  @CommandLine.Option(
+      names = "--delete-after",
+      description = "Deletes it after its last occurrence.")
+  private boolean deletes;
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public PutSchedule(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    return client.ask(console, this::run);
+  }
+
+  private Answer run(Session session) {
+    NestedName path = NestedName.of(name);
+    Target.Builder target = Target.newBuilder().setArn(arn);
+    if (input != null) {
+      target.setInput(input);
+    }
+    if (deadLetters != null) {
+      target.getDeadLetterConfigBuilder().setArn("queue:" + deadLetters);
+    }
+    if (role != null) {
+      target.setRoleArn("role:" + role);
+    }
+    if (groupId != null) {
+      target.getSqsParametersBuilder().setMessageGroupId(groupId);
+    }
+    if (arn.matches("stream:.*|arn:[^:]*:kinesis:.*")) {
+      target.getKinesisParametersBuilder().setPartitionKey(path.name());
+    } else if (arn.matches("bus:.*|arn:[^:]*:events:.*")) {
+      target
+          .getEventBridgeParametersBuilder()
+          .setSource("tern.schedule")
+          .setDetailType(path.name());
+    }
+    if (!path.parent().equals(NestedName.DEFAULT)) {
+      var _ = new ScheduleGroupSetup(path.parent(), Map.of()).apply(session, /* dryRun= */ false);
+    }
+    var _ =
+        new ScheduleSetup(
+                CreateScheduleRequest.newBuilder()
+                    .setGroupName(path.parent())
+                    .setName(path.name())
+                    .setScheduleExpression(expression)
+                    .setScheduleExpressionTimezone(zone)
+                    .setState(disabled ? "DISABLED" : "ENABLED")
+                    .setActionAfterCompletion(deletes ? "DELETE" : "NONE")
+                    .setTarget(target)
+                    .build())
+            .apply(session, /* dryRun= */ false);
+    return Answer.of("schedule \"" + name + "\" is ready", Value.fields().with("name", name));
+  }
+}

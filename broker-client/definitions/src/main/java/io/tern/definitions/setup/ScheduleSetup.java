@@ -1,0 +1,92 @@
+package io.tern.definitions.setup;
+
+import io.tern.proto.scheduler.CreateScheduleRequest;
+import io.tern.proto.scheduler.FlexibleTimeWindow;
+import io.tern.proto.scheduler.GetScheduleRequest;
+import io.tern.proto.scheduler.ListOccurrencesRequest;
+import io.tern.proto.scheduler.ListOccurrencesResult;
+import io.tern.proto.scheduler.Occurrences;
+import io.tern.proto.scheduler.RetryPolicy;
+import io.tern.proto.scheduler.Target;
+import io.tern.proto.scheduler.UpdateScheduleRequest;
+import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.SameFields;
+import io.tern.support.rpc.Session;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A schedule, which may have {@link ShortArns} and needs neither a role nor a window. */
+public record ScheduleSetup(CreateScheduleRequest schedule) implements Setup {
+  /**
+   * The API requires a role. One that does not exist leaves a schedule with its author's
+   * permissions.
+   */
+  private static final CreateScheduleRequest DEFAULTS =
+      CreateScheduleRequest.newBuilder()
+          .setState("ENABLED")
+          .setScheduleExpressionTimezone("UTC")
+          .setActionAfterCompletion("NONE")
+          .setFlexibleTimeWindow(FlexibleTimeWindow.newBuilder().setMode("OFF"))
+          .setTarget(
+              Target.newBuilder()
+                  .setRoleArn("role:unused")
+                  .setRetryPolicy(
+                      RetryPolicy.newBuilder()
+                          .setMaximumEventAgeInSeconds(86_400)
+                          .setMaximumRetryAttempts(185)))
+          .build();
+
+  /** An empty group stands for all. */
+  public static List<Occurrences> list(
+      Session session, String group, String prefix, Predicate<Occurrences> filter) {
+    ListOccurrencesRequest.Builder request =
+        ListOccurrencesRequest.newBuilder().setGroupName(group).setNamePrefix(prefix);
+    return TokenPages.all(
+        token -> session.scheduler().listOccurrences(request.setNextToken(token).build()),
+        ListOccurrencesResult::getNextToken,
+        page -> page.getSchedulesList().stream().filter(filter).toList());
+  }
+
+  /** As it is in the cluster. */
+  public static CreateScheduleRequest describe(Session session, NestedName name) {
+    return SameFields.copy(
+            session
+                .scheduler()
+                .getSchedule(
+                    GetScheduleRequest.newBuilder()
+                        .setGroupName(name.parent())
+                        .setName(name.name())
+                        .build()),
+            CreateScheduleRequest.newBuilder())
+        .build();
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.SCHEDULE;
+  }
+
+  @Override
+  public String name() {
+    return new NestedName(schedule.getGroupName(), schedule.getName()).toString();
+  }
+
+  @Override
+  public Found apply(Session session, boolean dryRun) {
+    CreateScheduleRequest wanted =
+        ShortArns.changed(
+            DEFAULTS.toBuilder().mergeFrom(schedule).build(), ShortArns.of(session)::expanded);
+    Found found =
+        Failures.unlessMissing(() -> describe(session, NestedName.of(name())))
+            .map(old -> Found.differing(!old.equals(wanted)))
+            .orElse(Found.NOTHING);
+    if (found == Found.NOTHING && !dryRun) {
+      session.scheduler().createSchedule(wanted.toBuilder().setAllowsPastStart(true).build());
+    } else if (found == Found.DIFFERENT && !dryRun) {
+      session
+          .scheduler()
+          .updateSchedule(SameFields.copy(wanted, UpdateScheduleRequest.newBuilder()).build());
+    }
+    return found;
+  }
+}
