@@ -64,7 +64,7 @@ chaos: ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10 MINUT
 membership: ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
 
-mutations: ## Proves on containers that checkers can fail: nine planted bugs, each found.
+mutations: ## Proves on containers that checkers can fail: ten planted bugs, each found.
 	@$(JDK) chaos-tests/chaos.sh MutationMain $(ARGS)
 
 fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 INPUTS=2000000 PARSERS="json imports"

@@ -146,3 +146,28 @@ test("a function that fails is shown with its queue and its backlog", { slow: tr
   await link(page, "Show in topology").click();
   await link(page.locator(".topo-row", { hasText: `${web.url}/dead` }), "mapping").waitFor();
 });
+
+test("a group shows its next occurrences, and a rule says why an event does not match", { control: true }, async ({
+  t,
+  page,
+  open,
+}) => {
+  const name = unique("shop");
+  await tern("schedule", "put", `${name}/yearly`, "cron(0 12 15 6 ? 2090-2099)", "queue:none");
+  t.after(() => tern("schedule", "delete", "--whole-group", name));
+  await tern("bus", "put-rule", name, '{"source":["till"]}', "queue:none");
+  t.after(() => tern("bus", "delete-rule", name));
+  await open(`#/connectors?find=${name}`);
+  await row(page, "Schedule groups", name).getByRole("link", { name }).click();
+  await row(page, "Schedules", "yearly").getByText("2091").waitFor();
+  await axe(page);
+  await picture(page, "views/schedules", { fullPage: true });
+  await page.goBack();
+  await row(page, "Rules", name).getByRole("link", { name }).click();
+  await page.getByLabel("Event source").fill(MARKUP);
+  await page.getByText(`"source" is "${MARKUP}", not "till"`).waitFor();
+  await picture(page, "views/rule", { fullPage: true });
+  await page.getByLabel("Event source").fill("till");
+  await page.getByText("Matches", { exact: true }).waitFor();
+  await axe(page);
+});

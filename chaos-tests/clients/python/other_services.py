@@ -26,7 +26,7 @@ def missing(service, call, code):
     refused(lambda: call(client(service)), code, f"'{service}', which Tern does not have", "kinesis")
 
 
-missing("events", lambda events: events.list_rules(), "UnknownOperationException")
+missing("logs", lambda logs: logs.describe_log_groups(), "UnknownOperationException")
 missing("apigateway", lambda apis: apis.get_rest_apis(), "UnknownOperationException")
 missing("ses", lambda ses: ses.list_identities(), "InvalidAction")
 missing("route53", lambda dns: dns.list_hosted_zones(), "InvalidAction")

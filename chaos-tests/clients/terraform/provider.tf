@@ -23,6 +23,8 @@ provider "aws" {
     lambda     = var.endpoints[2]
     kms        = var.endpoints[0]
     cloudwatch = var.endpoints[0]
+    events     = var.endpoints[1]
+    scheduler  = var.endpoints[2]
   }
   default_tags {
     tags = { owner = "tests" }

@@ -32,6 +32,19 @@ run bucket-events
 block definitions-files >webhooks.yaml
 tern import webhooks.yaml | grep 'webhook *photos *created'
 
+page docs/schedules.md
+run a-first-session
+says 'due at 20'
+block definitions-files >schedules.yaml
+tern import schedules.yaml | grep 'reports/nightly *created'
+
+page docs/event-buses.md
+run a-first-session
+says 'is 30, not > 100'
+says '"detail":{"total":120}'
+block definitions-files >rules.yaml
+tern import rules.yaml | grep 'shop/large *created'
+
 page docs/clients.md
 block javascript-in-a-web-page >page.mjs
 echo 'console.log(await sqs.listQueues({}))' >>page.mjs

@@ -49,6 +49,8 @@ public final class Fuzz {
     JQ(FirehoseInput::query),
     FIREHOSE(FirehoseInput::read),
     LAMBDA(LambdaInput::read),
+    SCHEDULES(input -> RuleInput.readExpression(text(input))),
+    TRANSFORMERS(input -> RuleInput.readTemplate(text(input))),
     REMOTES(Fuzz::remotes),
     POLICIES(Fuzz::policies),
     FILTERS(Fuzz::filters),

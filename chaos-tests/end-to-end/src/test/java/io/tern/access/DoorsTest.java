@@ -9,11 +9,13 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.dynamodb.DynamoDbGrpc;
+import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
 import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.scheduler.SchedulerGrpc;
 import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
@@ -153,6 +155,8 @@ class DoorsTest {
     known.add(LambdaGrpc.SERVICE_NAME);
     // WebhooksTest checks those of its operations.
     known.add(WebhooksGrpc.SERVICE_NAME);
+    // EventsAccessTest does so for these.
+    known.addAll(List.of(SchedulerGrpc.SERVICE_NAME, EventsGrpc.SERVICE_NAME));
     // See the next test.
     known.add(DynamoDbGrpc.SERVICE_NAME);
     SERVICES.values().forEach(service -> known.add(service.getName()));

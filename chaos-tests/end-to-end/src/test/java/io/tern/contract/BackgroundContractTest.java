@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +57,7 @@ class BackgroundContractTest {
         connectors.stream()
             .filter(
                 each -> each.sample().has("feed") || node.summary(each).getStatus().hasBacklog())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     assertThat(withRecords).isNotEmpty();
   }
 
@@ -85,6 +86,7 @@ class BackgroundContractTest {
   @Test
   void workStopsWithoutAccessAndSaysWhy() {
     node.setPolicy(author, ALL.replace("Allow", "Deny"));
+    withRecords.removeIf(each -> each.sample().isExempt("withdrawal"));
     List<String> records = feed(withRecords, 1, "");
 
     awaitStatus(

@@ -8,6 +8,7 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.tern.protocols.Needs;
+import java.util.List;
 import java.util.Objects;
 
 /** A gRPC method with a request in Protobuf's text format. */
@@ -57,13 +58,21 @@ record Call(MethodDescriptor<Message, Message> method, String request) {
     request
         .getAllFields()
         .forEach((field, value) -> {
-          String text = value instanceof ByteString bytes ? bytes.toStringUtf8() : value.toString();
-          if (text.contains(PADDING)) {
-            String full = text.replace(PADDING, "x".repeat(1_000_000));
-            padded.setField(
-                field, value instanceof ByteString ? ByteString.copyFromUtf8(full) : full);
-          }
+          // A schedule's input has at most 256 KB.
+          padded.setField(
+              field, padded(value, field.getName().equals("input") ? 250_000 : 1_000_000));
         });
     return padded.build();
+  }
+
+  private static Object padded(Object value, int length) {
+    return switch (value) {
+      case List<?> list -> list.stream().map(each -> padded(each, length)).toList();
+      case Message nested -> padded(nested);
+      case ByteString bytes ->
+          ByteString.copyFromUtf8((String) padded(bytes.toStringUtf8(), length));
+      case String text when text.contains(PADDING) -> text.replace(PADDING, "x".repeat(length));
+      default -> value;
+    };
   }
 }

@@ -138,7 +138,7 @@ record Clauses(ContractNode node) {
     String user = node.user(ALL);
     Instance another = node.create(user, resource.sample(), "audited");
     assertThat(auditLine(user, another.call("create"))).contains(another.name());
-    node.call(user, resource.call("delete"));
+    resource.calls("delete").forEach(line -> node.call(user, line));
     String type = resource.sample().has("checked") ? "Tern::Cluster" : resource.sample().type();
     assertThat(auditLine(user, resource.call("delete")))
         .as("the audit event")

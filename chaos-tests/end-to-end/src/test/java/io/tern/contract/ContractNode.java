@@ -89,7 +89,7 @@ final class ContractNode implements AutoCloseable {
   /** Calls as the user who has this name, access key and secret. */
   @CanIgnoreReturnValue
   Message call(String user, String line) {
-    return Call.of(line.replace("{server}", destination.url()))
+    return Call.of(line.replace("{server}", destination.url()).replace("{unique}", newName("one")))
         .send(ClientInterceptors.intercept(channel, new CallSigner(user, user, "")));
   }
 
@@ -141,6 +141,9 @@ final class ContractNode implements AutoCloseable {
     Instance planned = prepare(sample, prefix);
     List<String> before = arns(OWNER, sample);
     call(user, planned.creation(planned.team()));
+    if (sample.has("finish")) {
+      call(user, planned.call("finish"));
+    }
     List<String> added = arns(OWNER, sample).stream().filter(arn -> !before.contains(arn)).toList();
     assertThat(added).as("new in ListResources").hasSize(1);
     return new Instance(sample, planned.name(), added.getFirst());

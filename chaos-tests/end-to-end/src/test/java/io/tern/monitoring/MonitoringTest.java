@@ -38,6 +38,7 @@ class MonitoringTest {
           "TernStreamQuotaFillsUp",
           "TernTierFailing",
           "TernWebhookRejects",
+          "TernSchedulesLate",
           "TernSegmentDamaged",
           "TernStreamReaderBehind",
           "TernApplicationBehind",

@@ -20,6 +20,8 @@ tests:
         values: 0 0 1 0x17
       - series: tern_webhook_rejected_total{job="tern",instance="n1",account="000000000000",webhook="uploads"}
         values: 0 0 1x18
+      - series: tern_timer_late_seconds{job="tern",instance="n1"}
+        values: 90x20
       - series: tern_link_failing{job="tern",instance="n1",remote="west",link="orders"}
         values: 1x20
       - series: tern_link_looping{job="tern",instance="n1",remote="west",link="round"}
@@ -54,6 +56,11 @@ tests:
             exp_annotations: {summary: Webhook uploads has rejected requests that had the right token.}
       - alertname: TernWebhookRejects
         eval_time: 15m
+      - alertname: TernSchedulesLate
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations: {summary: Schedules are more than a minute late. After a restore they wait for "tern schedule resume".}
       - alertname: TernFault
         eval_time: 3m
         exp_alerts:

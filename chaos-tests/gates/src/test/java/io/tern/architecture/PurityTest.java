@@ -61,6 +61,13 @@ class PurityTest {
   }
 
   @Test
+  void theMachineOfTimersIsDeterministicToo() {
+    String timers = "io.tern.node.timerstore..";
+    noSystem(timers).check(shipped);
+    noHashOrder(timers).check(shipped);
+  }
+
+  @Test
   void oneClassEachOfServerClientAndCommandReadsClocks() {
     clocksOnlyIn(
             ALL,

@@ -23,6 +23,8 @@ class ManualTest {
     "authorization, security.md",
     "OIDC, security.md",
     "webhook, webhooks.md",
+    "schedule, schedules.md",
+    "bus, event-buses.md",
     "HTTP subscription, delivery.md",
     "latency, performance.md",
     "throughput, performance.md",

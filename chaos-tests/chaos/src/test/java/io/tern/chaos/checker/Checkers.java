@@ -28,6 +28,7 @@ public final class Checkers {
         new ConditionalWriteChecker(),
         new MappingChecker(),
         new AccountingChecker(),
+        new OccurrenceChecker(),
         new GapsChecker());
   }
 }

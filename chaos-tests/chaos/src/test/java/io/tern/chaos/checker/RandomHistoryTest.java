@@ -32,7 +32,8 @@ class RandomHistoryTest {
       assertThat(verdicts.verdicts())
           .as("seed " + seed)
           // These histories have no streams, lease tables or connectors, which have other tests.
-          .filteredOn(v -> !v.checker().matches("stream-.*|conditional-writes|mappings|accounting"))
+          .filteredOn(v ->
+              !v.checker().matches("stream-.*|conditional-writes|mappings|accounting|occurrences"))
           .allSatisfy(v -> assertThat(v.checked()).as(v.checker()).isPositive());
     }
   }

@@ -73,6 +73,14 @@ public enum Mutation {
               "position.getExpiredRecords() + counts.getExpiredRecords()",
               "0"))),
 
+  /** Timers are due two seconds too early. */
+  TIMERS_FIRE_EARLY(
+      List.of(
+          new Edit(
+              "broker-server/services/timers/src/main/java/io/tern/node/timerstore/TimerKeys.java",
+              "Math.max(0, dueMillis)",
+              "Math.max(0, name.isEmpty() ? dueMillis : dueMillis - 2_000)"))),
+
   /** No bug but the version after this one: it knows one more gate. */
   NEXT_VERSION(
       List.of(

@@ -103,6 +103,12 @@ record PlantedBug(
             List.of(new Step(List.of(), 10_000, 0)),
             Set.of("mappings")),
         new PlantedBug(
+            "timers-fire-early",
+            Optional.of(Mutation.TIMERS_FIRE_EARLY),
+            List.of("events"),
+            List.of(new Step(List.of(), 10_000, 0)),
+            Set.of("occurrences")),
+        new PlantedBug(
             "silent-expiry",
             Optional.of(Mutation.SILENT_EXPIRY),
             List.of("firehose"),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import software.amazon.awssdk.services.firehose.model.CreateDeliveryStreamRequest;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
 
@@ -84,6 +85,11 @@ final class Load {
 
   void deliveryStream(CreateDeliveryStreamRequest request) {
     setup.createDeliveryStream(request);
+  }
+
+  /** Makes a call that is not recorded, and repeats it while nodes fail. */
+  <T> T unrecorded(Function<NodeClients, T> request) {
+    return setup.done(request);
   }
 
   long count(LoadQueue queue) {

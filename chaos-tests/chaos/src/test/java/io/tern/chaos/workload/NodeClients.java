@@ -4,9 +4,11 @@ import io.tern.chaos.ClusterClients;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.eventbridge.EventBridgeClient;
 import software.amazon.awssdk.services.firehose.FirehoseClient;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.scheduler.SchedulerClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -24,7 +26,9 @@ record NodeClients(
     KinesisClient kinesis,
     DynamoDbClient tables,
     LambdaClient lambda,
-    FirehoseClient firehose)
+    FirehoseClient firehose,
+    SchedulerClient scheduler,
+    EventBridgeClient events)
     implements AutoCloseable {
   /** No workload waits longer for a message. */
   static final int MAX_WAIT_SECONDS = 5;
@@ -40,7 +44,9 @@ record NodeClients(
         clients.aws(KinesisClient.builder(), endpoint, READ_TIMEOUT).build(),
         clients.aws(DynamoDbClient.builder(), endpoint, READ_TIMEOUT).build(),
         clients.aws(LambdaClient.builder(), endpoint, READ_TIMEOUT).build(),
-        clients.aws(FirehoseClient.builder(), endpoint, READ_TIMEOUT).build());
+        clients.aws(FirehoseClient.builder(), endpoint, READ_TIMEOUT).build(),
+        clients.aws(SchedulerClient.builder(), endpoint, READ_TIMEOUT).build(),
+        clients.aws(EventBridgeClient.builder(), endpoint, READ_TIMEOUT).build());
   }
 
   @Override
@@ -52,6 +58,8 @@ record NodeClients(
     tables.close();
     lambda.close();
     firehose.close();
+    scheduler.close();
+    events.close();
   }
 
   private static SqsClient sqs(ClusterClients clients, URI endpoint, Duration readTimeout) {

@@ -194,7 +194,7 @@ final class Setup {
   }
 
   /** Tries one node after the other. What a node refuses is refused by all. */
-  private <T> T done(Function<NodeClients, T> request) {
+  <T> T done(Function<NodeClients, T> request) {
     return done(TRIES, request);
   }
 

@@ -42,6 +42,7 @@ public final class Workloads {
     all.put("mappings", MappingsWorkload::new);
     all.put("firehose", FirehoseWorkload::new);
     all.put("links", LinksWorkload::new);
+    all.put("events", EventsWorkload::new);
     return all;
   }
 }

@@ -69,6 +69,7 @@ class WorkloadsTest {
           Map.entry("mappings", Set.of("Submit", "Invoke", "Reshard")),
           Map.entry("firehose", Set.of("Submit", "Reshard")),
           Map.entry("links", Set.of("Submit")),
+          Map.entry("events", Set.of("Submit")),
           Map.entry("java-client", with(MESSAGES, Set.of("ChangeVisibility"))),
           Map.entry("consume-streams", with(MESSAGES, Set.of("ChangeVisibility"))));
 

@@ -24,7 +24,7 @@ public final class Shell {
   private Shell() {}
 
   /** Runs it, and fails with what it printed when it fails. */
-  static String run(String... command) {
+  public static String run(String... command) {
     return run(PATIENCE, Map.of(), List.of(command));
   }
 

@@ -1,0 +1,258 @@
+package io.tern.access;
+
+import static io.tern.access.ClosedNode.A;
+import static io.tern.access.ClosedNode.B;
+import static io.tern.events.EventClients.AT_ONCE;
+import static io.tern.events.EventClients.WITHIN;
+import static io.tern.events.EventClients.arn;
+import static io.tern.events.EventClients.attributes;
+import static io.tern.events.EventClients.target;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.ServiceDescriptor;
+import io.tern.chaos.NodeProcess;
+import io.tern.chaos.container.Shell;
+import io.tern.events.EventClients;
+import io.tern.proto.events.EventsGrpc;
+import io.tern.proto.scheduler.SchedulerGrpc;
+import io.tern.protocols.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.eventbridge.model.PutEventsRequestEntry;
+
+/** Schedules and rules on three nodes that require authentication and encrypt their data. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EventsAccessTest {
+  private static final List<String> BOTH = List.of("scheduler:*", "events:*");
+
+  private final ClosedNode node;
+  private final EventClients owner;
+
+  EventsAccessTest() throws Exception {
+    node = new ClosedNode("events-access", 3);
+    owner = clients(node.owner);
+  }
+
+  @AfterAll
+  void stop() {
+    owner.close();
+    node.close();
+  }
+
+  private EventClients clients(Visitor who) {
+    return EventClients.of(node.address().endpoint(), who.credentials());
+  }
+
+  @Test
+  void aRoleMustBePassedAndIsCheckedAtEachDelivery() throws IOException {
+    String queue = owner.queue("by-role");
+    String trust =
+        "{'Service':'scheduler.amazonaws.com'},'Condition':{'ArnEquals':{'aws:SourceArn':'"
+            + arn("scheduler", "schedule-group/default")
+            + "'}}";
+    String role = node.role("timer", trust);
+    try (EventClients plain = clients(node.user(A, "plain", "*", BOTH));
+        EventClients passer =
+            clients(node.user(A, "passer", "*", List.of("scheduler:*", "iam:PassRole")))) {
+      assertThatThrownBy(() -> plain.schedule("s", AT_ONCE, target(queue).roleArn(role)))
+          .hasMessageContaining("iam:PassRole");
+      assertThatThrownBy(() -> plain.rule("lent", t -> t.arn(queue).roleArn(role)))
+          .hasMessageContaining("iam:PassRole");
+      assertThatThrownBy(() ->
+              plain
+                  .events()
+                  .putRule(r -> r.name("lent").scheduleExpression("rate(1 day)").roleArn(role)))
+          .hasMessageContaining("iam:PassRole");
+      assertThatThrownBy(() -> plain.schedule("s", AT_ONCE, target(queue)))
+          .hasMessageFindingMatch("(?i)sqs:SendMessage");
+      assertThatThrownBy(() -> plain.rule("lent", t -> t.arn(arn("lambda", "function:f"))))
+          .hasMessageContaining("lambda:InvokeFunction");
+      assertThatThrownBy(() ->
+              passer.schedule(
+                  "s",
+                  AT_ONCE,
+                  target(queue).roleArn(node.role("other", "{'Service':'events.amazonaws.com'}"))))
+          .hasMessageStartingWith("The execution role you provide must allow");
+      setPolicy("by-role", ClosedNode.policy("Deny", "sqs:SendMessage", "{'AWS':'" + role + "'}"));
+      passer.schedule("s", AT_ONCE, target(queue).roleArn(role).input("the-secret-of-a-schedule"));
+      assertThat(node.awaitOutput(node.owner, "overview", "Access is denied")).contains("by-role");
+      assertThat(owner.take("by-role")).isEmpty();
+      setPolicy("by-role", "");
+      assertThat(owner.next("by-role").body()).isEqualTo("the-secret-of-a-schedule");
+    }
+    assertNotStored("the-secret-of-a-schedule");
+  }
+
+  @Test
+  void aQueuePolicyLetsOneRuleSendForAnAuthorWhoMayNot() throws IOException {
+    String queue = owner.queue("by-policy");
+    String letters = owner.queue("letters");
+    String service = "{'Service':'events.amazonaws.com'}";
+    setPolicy("letters", ClosedNode.policy("Allow", "sqs:SendMessage", service));
+    setPolicy(
+        "by-policy",
+        ClosedNode.policy(
+            "Allow",
+            "sqs:SendMessage",
+            service
+                + ",'Condition':{'ArnEquals':{'aws:SourceArn':'"
+                + arn("events", "rule/named")
+                + "'}}"));
+    try (EventClients author = clients(node.user(A, "author", "*", BOTH))) {
+      for (String name : List.of("named", "another")) {
+        author.rule(
+            name,
+            t ->
+                t.arn(queue)
+                    .input("\"the-secret-of-" + name + "\"")
+                    .deadLetterConfig(d -> d.arn(letters)));
+        author.put(name, "{}");
+      }
+    }
+    assertThat(attributes(owner.next("letters")))
+        .containsEntry("ERROR_CODE", "NO_PERMISSIONS")
+        .containsEntry("RULE_ARN", arn("events", "rule/another"));
+    assertThat(owner.next("by-policy").body()).contains("named");
+    assertNotStored("the-secret-of-another");
+
+    setPolicy("by-policy", ClosedNode.policy("Deny", "sqs:SendMessage", service));
+    owner.rule(
+        "no-role",
+        t ->
+            t.arn(queue)
+                .roleArn("arn:aws:iam::" + A + ":role/none")
+                .deadLetterConfig(d -> d.arn(letters)));
+    owner.put("no-role", "{}");
+    assertThat(attributes(owner.next("letters"))).containsEntry("ERROR_CODE", "NO_PERMISSIONS");
+  }
+
+  @Test
+  void aBusPolicyAdmitsAnotherAccountForOneSource() {
+    String bus = owner.events().createEventBus(r -> r.name("shared")).eventBusArn();
+    PutEventsRequestEntry sale =
+        PutEventsRequestEntry.builder()
+            .eventBusName(bus)
+            .source("till")
+            .detailType("Sold")
+            .detail("{}")
+            .build();
+    try (EventClients other = clients(node.user(B, "neighbour", "*", BOTH))) {
+      assertThatThrownBy(() -> other.events().putEvents(r -> r.entries(sale)))
+          .hasMessageContaining("not authorized");
+      owner
+          .events()
+          .putPermission(r ->
+              r.eventBusName("shared")
+                  .statementId("b")
+                  .principal(B)
+                  .action("events:PutEvents")
+                  .condition(
+                      c -> c.type("ForAllValues:StringEquals").key("events:source").value("till")));
+      assertThat(owner.events().describeEventBus(r -> r.name("shared")).policy())
+          .contains(B + ":root");
+      assertThat(other.events().putEvents(r -> r.entries(sale)).failedEntryCount()).isZero();
+      assertThatThrownBy(
+              () -> other.events().putEvents(r -> r.entries(sale, sale.copy(e -> e.source("web")))))
+          .hasMessageContaining("not authorized");
+      assertThatThrownBy(() ->
+              other
+                  .events()
+                  .putRule(r -> r.eventBusName(bus).name("spy").eventPattern("{\"a\":[1]}")))
+          .hasMessageContaining("not authorized");
+      assertThatThrownBy(() -> other.rule("web", t -> t.arn(bus)))
+          .hasMessageContaining("events:PutEvents");
+      assertThatThrownBy(() -> other.events().listRules(r -> r.eventBusName(bus)))
+          .hasMessageContaining("only in the account");
+    }
+  }
+
+  @Test
+  void everyOperationNeedsAPermission() {
+    Visitor idle = node.user(A, "idle", "*", List.of());
+    for (ServiceDescriptor service :
+        List.of(SchedulerGrpc.getServiceDescriptor(), EventsGrpc.getServiceDescriptor())) {
+      for (MethodDescriptor<?, ?> method : service.getMethods()) {
+        assertThat(Needs.of(method).isFree()).isFalse();
+        assertThat(node.nobody.grpc(method, "").code())
+            .as(method.getFullMethodName())
+            .containsPattern("Missing|Denied");
+      }
+    }
+    idle.grpc(SchedulerGrpc.getGetScheduleMethod(), "name: 's'").refused();
+    idle.grpc(SchedulerGrpc.getResumeSchedulesMethod(), "").refused();
+  }
+
+  @ParameterizedTest
+  @Tag("clients")
+  @CsvSource({
+    "boto3, /usr/bin/python3, python/events.py",
+    "javascript, node, javascript/events.js",
+    "cli, sh, cli/events.sh"
+  })
+  void otherClientsScheduleAndRoute(String name, String program, String script) {
+    String queue = owner.queue(name);
+    var _ =
+        Shell.run(
+            "env",
+            "AWS_ACCESS_KEY_ID=" + node.owner.key(),
+            "AWS_SECRET_ACCESS_KEY=" + node.owner.secret(),
+            "AWS_EC2_METADATA_DISABLED=true",
+            program,
+            "clients/" + script,
+            node.nodes().get(1).address().endpoint().toString(),
+            queue);
+    List<String> bodies = new ArrayList<>();
+    await().atMost(WITHIN).until(() -> bodies.addAll(owner.bodies(name)) && bodies.size() >= 2);
+    assertThat(bodies).containsExactlyInAnyOrder("scheduled", "\"routed\"");
+  }
+
+  @Test
+  @Tag("clients")
+  void openTofuAppliesChangesAndDestroysWithoutDrift() throws IOException {
+    OpenTofu stack =
+        new OpenTofu(
+            "events",
+            node.user(A, "deployer", "*", List.of("iam:*", "sqs:*", "events:*", "scheduler:*")));
+    var _ = owner.queue("stack");
+    stack.apply();
+    assertThat(owner.next("stack").body()).isEqualTo("daily");
+    assertThat(node.tern("bus", "send", "stack", "{\"total\":120}", "--source=till", "--type=Sold"))
+        .isNotEmpty();
+    assertThat(owner.next("stack").body()).isEqualTo("{\"sum\": 120}");
+    stack.apply("-var=changed=true");
+    stack.destroy("-var=changed=true");
+    assertThat(node.tern("bus", "list") + node.tern("schedule", "list")).doesNotContain("stack");
+  }
+
+  /** Afterwards every node has it. */
+  private void setPolicy(String queue, String policy) {
+    owner
+        .sqs()
+        .setQueueAttributes(r ->
+            r.queueUrl("http://localhost/" + A + "/" + queue)
+                .attributesWithStrings(Map.of("Policy", policy)));
+    for (NodeProcess each : node.nodes()) {
+      try (EventClients there =
+          EventClients.of(each.address().endpoint(), node.owner.credentials())) {
+        there.events().describeEventBus(_ -> {});
+      }
+    }
+  }
+
+  private void assertNotStored(String text) throws IOException {
+    assertThat(Shell.attempt("grep", "-rls", text, node.data().toString()).output()).isEmpty();
+    assertThat(Files.readString(node.log())).doesNotContain(text);
+  }
+}
