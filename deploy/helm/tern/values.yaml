@@ -159,8 +159,8 @@ prometheusRule:
   labels: {}
 
 # Queues, topics and streams that a Job creates, and updates when you change them here. Attributes have the same names as
-# in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams, mappings, webhooks, tables, remotes and
-# links work as in a definitions file.
+# in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams, mappings, webhooks, tables, remotes,
+# links, buses, rules, scheduleGroups and schedules work as in a definitions file.
 #   queues:
 #     orders: {attributes: {VisibilityTimeout: 60}, deadLetters: {queue: failed, maxReceives: 5}, tags: {team: tea}}
 #     failed: {}

@@ -125,7 +125,7 @@ class OperationValuesTest {
         Files.readString(
             Path.of(
                 "../../broker-client/definitions/src/main/java/io/tern/definitions/TernFile.java"));
-    String allowed = reader.replaceFirst("(?s).*?\"the file\",(.*?)\\).*", "$1");
+    String allowed = reader.replaceFirst("(?s).*?KEYS =(.*?)\\).*", "$1");
     Map<String, Object> schema = Chart.read(Chart.FOLDER.resolve("values.schema.json"));
     Map<String, Object> definitions =
         Chart.map(Chart.map(schema.get("properties")).get("definitions"));
