@@ -202,6 +202,11 @@ class EventBusesTest {
       await()
           .atMost(WITHIN)
           .untilAsserted(() -> assertThat(node.calls).hasSize(150).doesNotHaveDuplicates());
+      String large = "{\"a\":\"" + "x".repeat(1_000_000) + "\"}";
+      for (String name : List.of("hangs1", "hangs2", "hangs3", "hangs4", "hangs5")) {
+        aws.rule(name, t -> t.arn(arn("lambda", "function:" + name)));
+        assertThat(aws.put(name, large).errorCode()).isNull();
+      }
     } finally {
       released.complete(null);
     }

@@ -24,6 +24,7 @@ final class TimedNode implements AutoCloseable {
       TernCluster.start(
           ClusterSpec.ofNodes("timed", 1)
               .partitions(3)
+              .heap("256m")
               .deliversToLoopback()
               .leavesAtOnce()
               .withFlags(

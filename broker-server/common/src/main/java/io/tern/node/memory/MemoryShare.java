@@ -122,6 +122,11 @@ public final class MemoryShare {
     return result;
   }
 
+  /** The largest reservation that connectors which hang or fail cannot keep waiting. */
+  public long assuredBytes() {
+    return largeBytes(ALL.quarters() - NOT_HEALTHY.quarters());
+  }
+
   public long limitBytes() {
     return limitBytes;
   }

@@ -8,6 +8,7 @@ import io.tern.node.api.MessageChecks;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
 import io.tern.node.config.RandomIds;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.Metric;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.NodeContext;
@@ -115,12 +116,13 @@ final class EventApi {
     if (bytes > EventsLimits.PAYLOAD_BYTES) {
       throw EntryChecks.tooLarge();
     }
+    MemoryShare memory = node.memory().connectors();
+    long reservedBytes = Math.min(COPIES * bytes, memory.assuredBytes());
     return caller.bringHome(
         bytes <= EventsLimits.SMALL_REQUEST_BYTES
             ? work.get()
-            : node.memory()
-                .connectors()
-                .run("events " + caller.account(), "events", COPIES * bytes, caller.home(), work));
+            : memory.run(
+                "events " + caller.account(), "events", reservedBytes, caller.home(), work));
   }
 
   private PutEventsResult put(Caller caller, PutEventsRequest request) {
