@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.TargetOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.RuleSetup;
 import io.tern.proto.events.PutRuleRequest;
@@ -51,23 +52,7 @@ public final class PutRule implements Callable<Integer> {
       description = "The part of the event that the targets get, such as $.detail.")
   private @Nullable String inputPath;
 
-  @CommandLine.Option(
-      names = "--dead-letter-queue",
-      paramLabel = "NAME",
-      description = "The queue for what cannot be delivered.")
-  private @Nullable String deadLetters;
-
-  @CommandLine.Option(
-      names = "--target-role",
-      paramLabel = "NAME",
-      description = "The role that it acts as. Without one it acts as you.")
-  private @Nullable String role;
-
-  @CommandLine.Option(
-      names = "--group-id",
-      paramLabel = "ID",
-      description = "The message group for a FIFO queue.")
-  private @Nullable String groupId;
+  @CommandLine.Mixin private TargetOptions options = new TargetOptions();
 
   @CommandLine.Option(names = "--disabled", description = "Stores it without using it.")
   private boolean disabled;
@@ -94,15 +79,9 @@ public final class PutRule implements Callable<Integer> {
     if (inputPath != null) {
       target.setInputPath(inputPath);
     }
-    if (deadLetters != null) {
-      target.getDeadLetterConfigBuilder().setArn("queue:" + deadLetters);
-    }
-    if (role != null) {
-      target.setRoleArn("role:" + role);
-    }
-    if (groupId != null) {
-      target.getSqsParametersBuilder().setMessageGroupId(groupId);
-    }
+    options.deadLetterQueue().ifPresent(queue -> target.getDeadLetterConfigBuilder().setArn(queue));
+    options.role().ifPresent(target::setRoleArn);
+    options.groupId().ifPresent(id -> target.getSqsParametersBuilder().setMessageGroupId(id));
     List<Target> targets = new ArrayList<>();
     arns.forEach(
         arn -> targets.add(target.setId(Integer.toString(targets.size() + 1)).setArn(arn).build()));

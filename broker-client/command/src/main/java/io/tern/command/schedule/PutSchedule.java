@@ -58,23 +58,7 @@ public final class PutSchedule implements Callable<Integer> {
       description = "The time zone of the expression. The default is UTC.")
   private String zone = "UTC";
 
-  @CommandLine.Option(
-      names = "--dead-letter-queue",
-      paramLabel = "NAME",
-      description = "The queue for what cannot be delivered.")
-  private @Nullable String deadLetters;
-
-  @CommandLine.Option(
-      names = "--target-role",
-      paramLabel = "NAME",
-      description = "The role that it acts as. Without one it acts as you.")
-  private @Nullable String role;
-
-  @CommandLine.Option(
-      names = "--group-id",
-      paramLabel = "ID",
-      description = "The message group for a FIFO queue.")
-  private @Nullable String groupId;
+  @CommandLine.Mixin private TargetOptions options = new TargetOptions();
 
   @CommandLine.Option(names = "--disabled", description = "Stores it without firing it.")
   private boolean disabled;
@@ -101,15 +85,9 @@ public final class PutSchedule implements Callable<Integer> {
     if (input != null) {
       target.setInput(input);
     }
-    if (deadLetters != null) {
-      target.getDeadLetterConfigBuilder().setArn("queue:" + deadLetters);
-    }
-    if (role != null) {
-      target.setRoleArn("role:" + role);
-    }
-    if (groupId != null) {
-      target.getSqsParametersBuilder().setMessageGroupId(groupId);
-    }
+    options.deadLetterQueue().ifPresent(queue -> target.getDeadLetterConfigBuilder().setArn(queue));
+    options.role().ifPresent(target::setRoleArn);
+    options.groupId().ifPresent(id -> target.getSqsParametersBuilder().setMessageGroupId(id));
     if (arn.matches("stream:.*|arn:[^:]*:kinesis:.*")) {
       target.getKinesisParametersBuilder().setPartitionKey(path.name());
     } else if (arn.matches("bus:.*|arn:[^:]*:events:.*")) {
