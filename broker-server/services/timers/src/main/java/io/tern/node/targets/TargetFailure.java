@@ -84,7 +84,7 @@ public record TargetFailure(String code, String message, boolean isTemporary) {
   }
 
   /** Whether the same delivery could succeed later. */
-  public boolean mayPass() {
+  public boolean maySucceedLater() {
     return isTemporary || code.equals(NO_PERMISSIONS);
   }
 

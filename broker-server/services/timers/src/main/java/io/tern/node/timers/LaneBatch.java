@@ -81,7 +81,7 @@ record LaneBatch(
   /** Gives up deliveries to a target that is down, before they take the room of other targets. */
   private void trimBacklog(Reservation memory, long fromMillis, Attempt last)
       throws InterruptedException {
-    if (!(last.result() instanceof Targets.Failed failed) || !failed.failure().mayPass()) {
+    if (!(last.result() instanceof Targets.Failed failed) || !failed.failure().maySucceedLater()) {
       return;
     }
     Destination down = Targets.destination(last.delivery());

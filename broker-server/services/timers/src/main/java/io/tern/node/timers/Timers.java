@@ -132,7 +132,9 @@ public final class Timers implements Service, Tenant {
 
   /** All data partitions. */
   public List<PartitionId> partitions() {
-    return node.mirror().cluster().partitions().stream().skip(1).toList();
+    return node.mirror().cluster().partitions().stream()
+        .filter(each -> !each.isCatalogue())
+        .toList();
   }
 
   public Targets targets() {
