@@ -180,6 +180,26 @@ class EventBusesTest {
   }
 
   @Test
+  void aFunctionThatDeniesIsRetriedAndItsResponseIsNotLogged() {
+    node.server.handle(
+        "/2015-03-31/functions/denies",
+        exchange -> {
+          node.calls.add("denied");
+          RecordingServer.respond(exchange, 403, "confidential");
+        });
+    aws.rule("denied", t -> t.arn(arn("lambda", "function:denies")));
+    aws.put("denied", "{}");
+    await().atMost(WITHIN).until(() -> node.calls.size() > 1);
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(() ->
+            assertThat(node.log())
+                .content()
+                .contains("answered 403")
+                .doesNotContain("confidential"));
+  }
+
+  @Test
   void aTargetThatHangsDelaysNoOther() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     node.server.handle(

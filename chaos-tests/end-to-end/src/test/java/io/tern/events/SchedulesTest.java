@@ -93,6 +93,17 @@ class SchedulesTest {
   }
 
   @Test
+  void aScheduleWithoutAnOccurrenceDeletesItself() {
+    aws.scheduler()
+        .createSchedule(
+            request("past", "cron(0 0 1 1 ? 2020)", target(aws.queue("q")))
+                .actionAfterCompletion("DELETE")
+                .build());
+    assertThatThrownBy(() -> aws.scheduler().getSchedule(r -> r.name("past")))
+        .isInstanceOf(ResourceNotFoundException.class);
+  }
+
+  @Test
   void aRateFiresInOrderFromItsStartToItsEnd() {
     Instant start = node.now().plusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
     aws.scheduler()

@@ -11,6 +11,7 @@ import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.recording.RecordingServer;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
@@ -68,6 +69,10 @@ final class TimedNode implements AutoCloseable {
     Outcome outcome = Tern.inProcess(cluster.grpcTargets().getFirst()).run(words);
     assertThat(outcome.exit()).as(outcome.err()).isZero();
     return outcome.out();
+  }
+
+  Path log() {
+    return cluster.node(0).log();
   }
 
   void awaitMetric(String pattern) {
