@@ -46,7 +46,7 @@ cli-docs: ## Rewrites docs/cli.md and docs/configuration.md from the commands.
 console: ## Formats the console's sources, and rewrites the files that a node serves of them; needs Node.js.
 	@cd broker-server/console && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; } && npm run --silent format && npm run --silent types && npm run --silent build
 
-console-pictures: ## Rewrites the pictures of docs/console.md from three nodes that serve a shop.
+console-pictures: ## Rewrites the pictures of docs/operation/console.md from three nodes that serve a shop.
 	@CONSOLE_CHART_SECONDS=150 $(TEST) 'ConsoleTest#eachOnOneDeployment' $(SHOW) -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
 
 manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
@@ -103,7 +103,7 @@ zone-return: ## Measures calls a second while a zone is lost and comes back: mak
 kubernetes: ## Tests the chart on a Kubernetes that it starts, or with IMAGE=registry.example.org/tern:0.1.0 on that of KUBECONFIG.
 	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(JDK) chaos-tests/kubernetes/test.sh '$(NAME)' $(SHOW) $(ARGS)
 
-kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/kubernetes.md.
+kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/operation/kubernetes.md.
 	@$(TEST) --no-setup 'WalksTest#kubernetes*' $(SHOW) -Dtern.pagesOnKubernetes=true $(ARGS)
 
 image: build ## Builds the image of a node on this machine's JDK: make image TAG=tern:local

@@ -708,7 +708,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What is published of the Java client beside its jars; see docs/java-client.md. -->
+    <!-- What is published of the Java client beside its jars; see docs/queues/java-client.md. -->
     <profile>
       <id>library</id>
       <build>

@@ -22,7 +22,7 @@ COPY --chown=10001:10001 deploy/image/data/ /data/
 VOLUME /data
 USER 10001:10001
 EXPOSE 9324 9325 9326 9327 9328
-# SIGTERM lets running requests end; see docs/restarts.md.
+# SIGTERM lets running requests end; see docs/operation/restarts.md.
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=6s --start-period=60s --retries=3 \
   CMD ["java", "-XX:+NeverActAsServerClassMachine", "-XX:TieredStopAtLevel=1", "-Xmx16m", "-cp", "/opt/tern/tern.jar", "io.tern.node.HealthCheck"]

@@ -14,7 +14,7 @@ x-node: &node
   # Longer than a node takes at most to hand over what it leads.
   stop_grace_period: 30s
 
-# No authentication is required, and the ports are published only on this machine. To require it, see docs/security.md.
+# No authentication is required, and the ports are published only on this machine. To require it, see docs/security/security.md.
 x-environment: &environment
   TERN_ACCESS: open
   TERN_CONSOLE: read-write

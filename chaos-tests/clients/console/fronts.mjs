@@ -23,13 +23,13 @@ export function certified(t) {
   return folder;
 }
 
-/** nginx as docs/console-access.md sets it up, taking the nodes in turn. Gives the console's URL. */
+/** nginx as docs/security/console-access.md sets it up, taking the nodes in turn. Gives the console's URL. */
 export async function nginx(t, nodes) {
   const folder = certified(t);
   const free = net.createServer();
   const port = await listen(free);
   await once(free.close(), "close");
-  const manual = readFileSync(new URL("../../../docs/console-access.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../../docs/security/console-access.md", import.meta.url), "utf8");
   const server = /```nginx\n(.*?)```/s
     .exec(manual)[1]
     .replace("443", `127.0.0.1:${port}`)

@@ -208,7 +208,7 @@ backup:
   # If you turn it off or change the destination, remove the old reader with "tern cluster log-readers --remove".
   archiveLog: false
 
-# Fills a new cluster from a backup; see docs/kubernetes-recovery.md. Nodes that have data or join a cluster ignore it.
+# Fills a new cluster from a backup; see docs/operation/kubernetes-recovery.md. Nodes that have data or join a cluster ignore it.
 # A restore and a rescue use the region, credentials and claim under "backup", even if backups are not enabled.
 restore:
   # The URL of a backup or backup set, or its directory in backup.claim, such as /backups/tern

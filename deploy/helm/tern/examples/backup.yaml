@@ -1,4 +1,4 @@
-# A verified backup every six hours, kept for a week; see docs/backup.md.
+# A verified backup every six hours, kept for a week; see docs/operation/backup.md.
 # The Secret has the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 backup:
   enabled: true

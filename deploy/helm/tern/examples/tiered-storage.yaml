@@ -1,4 +1,4 @@
-# Streams keep six hours of records on the nodes' disks, and older ones in a bucket; see docs/tiered-storage.md.
+# Streams keep six hours of records on the nodes' disks, and older ones in a bucket; see docs/streams/tiered-storage.md.
 # The Secret's key "credentials" has the lines AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=...:
 #   kubectl create secret generic tern-bucket --from-file=credentials
 options:

@@ -64,7 +64,7 @@ function Encryption({ encrypted, children }: { encrypted?: boolean; children: Co
               </Status>
             </h3>
           )}
-          <p class="muted">Encryption at rest applies to the whole cluster. See docs/encryption.md.</p>
+          <p class="muted">Encryption at rest applies to the whole cluster. See docs/security/encryption.md.</p>
         </div>
       </div>
       <details

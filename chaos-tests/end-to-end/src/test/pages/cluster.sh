@@ -2,11 +2,11 @@
 source "$root/chaos-tests/end-to-end/src/test/pages/machines.bash"
 restart() { wait "${process[$1]}" && like "$1" start-a-cluster-from-a-member-list; }
 
-page docs/firewall.md
+page docs/operation/firewall.md
 block an-example >rules.nft
 for each in n1 n2 n3; do ip netns exec $each nft -f rules.nft; done
 
-page docs/cluster.md
+page docs/operation/cluster.md
 terminal=n1
 run start-a-cluster-from-a-member-list
 like n2 start-a-cluster-from-a-member-list
@@ -20,10 +20,10 @@ export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
 tern queue create orders
 tern queue send orders 'one tea, please'
 
-page docs/restarts.md
+page docs/operation/restarts.md
 run a-rolling-restart
 ready
-page docs/upgrades.md
+page docs/operation/upgrades.md
 run before-you-upgrade.2
 says knownLogic
 
@@ -34,7 +34,7 @@ run tern-serve.2
 ready
 run tern-cluster-status tern-cluster-backup tern-cluster-restore
 rm -r /var/backups/tern /var/lib/tern/*
-page docs/backup.md
+page docs/operation/backup.md
 run back-up incremental-backups
 run backup-sets verify-backups
 says 'is intact'

@@ -79,6 +79,6 @@ run tern-export
 says 'format: tern'
 grep -q from-dev definitions.yaml
 
-page docs/moving.md
+page docs/start/moving.md
 run from-elasticmq from-goaws
 says from-goaws

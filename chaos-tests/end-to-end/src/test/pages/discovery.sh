@@ -9,11 +9,11 @@ stop node
 named() { for i; do echo "10.0.$i.5 n$i.tern-nodes tern-nodes" >>hosts; done; }
 named 1 2 3
 
-page docs/disaster-recovery.md
+page docs/operation/disaster-recovery.md
 run restore
 mv /var/lib/tern/* n1
 for each in n2 n3; do tern cluster restore /var/backups/tern/monday --data $each --node-id $each; done
-page docs/cluster.md
+page docs/operation/cluster.md
 terminal=n1
 run start-a-cluster-with-dns-discovery
 like n2 start-a-cluster-with-dns-discovery

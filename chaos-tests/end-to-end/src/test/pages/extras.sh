@@ -3,12 +3,12 @@ echo '127.0.0.1 collector s3.example.com' >>hosts
 node -e 'http.createServer((q, a) => { console.log(q.url); a.end(); }).listen(4318, "127.0.0.1")' >spans &
 
 # The node reads these options; no text message is sent.
-page docs/delivery.md
+page docs/topics/delivery.md
 block sms >tern.properties
 export TERN_CONFIG=tern.properties TERN_TRACE_SAMPLING_RATIO=1
-page docs/tracing.md
+page docs/operation/tracing.md
 run tracing
-page docs/definitions.md
+page docs/start/definitions.md
 block the-tern-format >definitions.yaml
 tern import definitions.yaml
 tern topic publish new-orders traced
@@ -41,7 +41,7 @@ page docs/cli.md
 run tern-bench
 
 stop node
-page docs/definitions.md
+page docs/start/definitions.md
 block cloudformation-and-sam-templates >definitions.yaml
 run definitions-queues-topics-and-streams-from-a-file
 tern queue describe test-invoices | grep Failed

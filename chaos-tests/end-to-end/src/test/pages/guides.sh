@@ -1,7 +1,7 @@
 # The guides to queues and topics, on one node.
 tern serve
 
-page docs/queues.md
+page docs/queues/queues.md
 run send-receive-and-delete
 says 'one tea'
 run visibility-timeouts-and-delays
@@ -14,7 +14,7 @@ eventually is_dead_lettered
 run redrive
 says 'a broken cup'
 
-page docs/topics.md
+page docs/topics/topics.md
 run fan-out
 [ "$(grep -c 'a cup of tea' output)" = 2 ]
 run filters
@@ -27,7 +27,7 @@ says 'a lost parcel'
 run fifo-topics-and-replay
 says 'room 7'
 
-page docs/message-trace.md
+page docs/operation/message-trace.md
 run an-example
 says '"amount" is 3, not > 100'
 says 'received by'

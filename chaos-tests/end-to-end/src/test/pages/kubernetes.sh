@@ -15,7 +15,7 @@ back() {
   serves tern:0.1.0{,,}
 }
 
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 run with-helm with-helm.2
 says /orders
 run probes
@@ -26,17 +26,17 @@ kubectl create secret generic shop --from-literal=secret-key="$(openssl rand -he
 small >my-values.yaml
 block users-and-keys >>my-values.yaml
 
-page docs/upgrades.md
+page docs/operation/upgrades.md
 run before-you-upgrade
 tern queue send orders kept
 
-page docs/console-access.md
+page docs/security/console-access.md
 block on-kubernetes >forward.sh
 bash forward.sh >/dev/null &
 eventually curl --silent http://localhost:9325/health/ready
 CONSOLE_AWS=http://localhost:9324 CONSOLE_ADMIN=http://localhost:9325 node "$root/chaos-tests/clients/console/forwarded.mjs"
 
-page docs/upgrades.md
+page docs/operation/upgrades.md
 run all-at-once
 serves tern:0.2.0{,,}
 has() { tern access export | grep "$1"; }
@@ -56,10 +56,10 @@ serves tern:0.2.0{,,}
 helm uninstall tern
 
 echo 'replicas: 1' >>my-values.yaml
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 block authenticate-pods-with-oidc >>my-values.yaml
 helm install blue deploy/helm/tern -f my-values.yaml
-page docs/upgrades.md
+page docs/operation/upgrades.md
 block bluegreen | kubectl apply -f -
 run bluegreen.2 bluegreen.3
 leads_to() { [ "$(kubectl get endpointslice -l kubernetes.io/service-name=queues -o 'jsonpath={..targetRef.name}')" = "$1" ]; }
@@ -68,6 +68,6 @@ tern() { kubectl exec green-tern-0 -- tern "$@"; }
 eventually has shop:worker
 remove
 
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 run without-helm
 kubectl rollout status statefulset/tern

@@ -1,6 +1,6 @@
 # Rendered manifests that are applied twice, heavy load at the default memory limit, and the Jobs of a Helm release.
 source "$root/chaos-tests/end-to-end/src/test/pages/production.bash"
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 block gitops >/dev/null
 run gitops.2
 kubectl wait jobs --all --for=condition=complete --timeout=5m

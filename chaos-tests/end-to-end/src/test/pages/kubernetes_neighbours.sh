@@ -4,7 +4,7 @@ source "$root/chaos-tests/end-to-end/src/test/pages/namespace.bash"
 kubectl create namespace tern
 shop=$(openssl rand -hex 20)
 kubectl create secret generic shop --from-literal=secret-key="$shop"
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 block users-and-keys >my-values.yaml
 { small && echo 'replicas: 1' && echo 'definitions: {queues: {orders: {}}}'; } >>my-values.yaml
 install() {
@@ -12,12 +12,12 @@ install() {
   kubectl wait jobs --all --for=condition=complete --timeout=10m
 }
 install tern
-page docs/upgrades.md
+page docs/operation/upgrades.md
 run before-you-upgrade
 tern queue send orders tea
 
 # KEDA itself does not run: a pod makes its call, with what the objects give it.
-page docs/autoscaling.md
+page docs/queues/autoscaling.md
 run keda
 block keda.2 | kubectl label --local --filename - read=yes --output json | jq --slurp '.[0].items // .' >keda.json
 given() { jq -r "$1" keda.json; }
@@ -56,7 +56,7 @@ spec:
   gatewayClassName: $(kubectl get gatewayclass --output 'jsonpath={.items[0].metadata.name}')
   listeners: [{name: http, protocol: HTTP, port: 80}]
 END
-page docs/upgrades.md
+page docs/operation/upgrades.md
 block traffic-splitting.2 | kubectl apply --filename -
 kubectl wait gateway/senders --for=condition=Programmed --timeout=5m
 gateway=http://$(kubectl get gateway senders --output 'jsonpath={.status.addresses[0].value}')
@@ -75,7 +75,7 @@ kubectl delete persistentvolumeclaims --all
 kubectl apply --filename deploy/kubernetes/install.yaml
 kubectl delete statefulset/tern --cascade=foreground
 labels='{app.kubernetes.io/name: tern, app.kubernetes.io/instance: tern, app.kubernetes.io/component: node}'
-page docs/cluster.md
+page docs/operation/cluster.md
 block start-a-cluster-with-dns-discovery.2 >pod.yaml
 kubectl apply --filename - <<END
 apiVersion: apps/v1

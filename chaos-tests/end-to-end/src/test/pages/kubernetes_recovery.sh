@@ -18,7 +18,7 @@ more_load
 eventually archived_after "$(now)"
 objects >before
 
-page docs/kubernetes-recovery.md
+page docs/operation/kubernetes-recovery.md
 run restore-into-a-new-release
 pod=copy-tern-0 in_three_zones
 kubectl create job --from=cronjob/copy-tern-backup refused

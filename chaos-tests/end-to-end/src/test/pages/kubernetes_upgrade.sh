@@ -6,7 +6,7 @@ helm install tern ./tern -f my-values.yaml --set image.tag=c0cdcc6d --wait --wai
 start_load
 has_level() { tern cluster status --output json | jq ".logic $1" | grep -x true; }
 
-page docs/upgrades.md
+page docs/operation/upgrades.md
 echo 'options: {manual-finalize: true}' >>my-values.yaml
 run keep-rollback-possible
 says 'waits for "tern cluster finalize": connector access'
@@ -19,7 +19,7 @@ back_up rolled-back
 run keep-rollback-possible keep-rollback-possible.3
 has_level '> 18'
 
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 block replace-a-machine-and-its-disk >/dev/null
 for POD in tern-0 tern-1 tern-2; do
   MACHINE=$(kubectl get pod $POD --output 'jsonpath={.spec.nodeName}')
@@ -30,5 +30,5 @@ more_load
 stop_load
 client tern verify
 back_up replaced
-page docs/production.md
+page docs/operation/production.md
 run check-a-running-cluster

@@ -14,7 +14,7 @@ west queue create shop
 west queue send orders 'one tea, please'
 tern queue send invoices '3 euros'
 
-page docs/links.md
+page docs/connectors/links.md
 run declare-a-remote
 says us-west-2
 run pull-and-push

@@ -14,5 +14,5 @@ there() { exec ip netns exec "$terminal" sh -ec 'mount --bind "$0" /var/lib/tern
 started() { :; }
 ready() { for i in 1 2 3; do eventually curl --fail --silent "http://10.0.$i.5:9325/health/ready"; done; }
 # like NODE BLOCK: what is printed for n1, on another machine.
-like() { terminal=$1 && eval "$(sed "s/id n1/id $1/; s/zone zone-a/zone of-$1/; s/n1\.tern/$1.tern/" "blocks/docs/cluster.md#$2")"; }
+like() { terminal=$1 && eval "$(sed "s/id n1/id $1/; s/zone zone-a/zone of-$1/; s/n1\.tern/$1.tern/" "blocks/docs/operation/cluster.md#$2")"; }
 export TERN_ENDPOINT=10.0.1.5:9328,10.0.2.5:9328 TERN_PARTITIONS=1 TERN_STOP_NOTICE_SECONDS=0

@@ -56,7 +56,7 @@ begin receive $SOURCE steps.fifo
 grows orders.received $SOURCE
 grows steps.fifo.received $SOURCE
 
-page docs/moving.md
+page docs/start/moving.md
 run 1-copy-the-definitions
 says 'would create'
 says created

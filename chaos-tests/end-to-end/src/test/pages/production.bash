@@ -1,7 +1,7 @@
 # What the walks on the tests' own Kubernetes share: production's Secrets and values, and load from the JavaScript SDK.
 source "$root/chaos-tests/end-to-end/src/test/pages/namespace.bash"
 trap 'code=$?; [ $code = 0 ] || { kubectl get pods -o wide; kubectl logs -l app.kubernetes.io/name=tern --prefix --tail 15; } >&3 || true; remove' EXIT
-page docs/kubernetes.md
+page docs/operation/kubernetes.md
 run gitops
 kubectl label namespace tern pod-security.kubernetes.io/enforce=restricted
 kubectl create secret generic bucket --from-literal=AWS_ACCESS_KEY_ID=test-user --from-literal=AWS_SECRET_ACCESS_KEY=test-password

@@ -7,7 +7,7 @@ page README.md
 run the-command
 says 'one tea, please'
 
-page docs/examples.md
+page docs/start/examples.md
 block python | /usr/bin/python3 - >output
 says 'one tea, please'
 block javascript >session.mjs
@@ -17,35 +17,35 @@ block java >FirstSession.java
 java -XX:TieredStopAtLevel=1 -cp "$LIBRARIES" FirstSession.java >output
 says 'one tea, please'
 
-page docs/streams.md
+page docs/streams/streams.md
 block a-first-session throughput-limits | /usr/bin/python3 - >output
 says 'visitor-17 /checkout'
 
-page docs/lease-tables.md
+page docs/streams/lease-tables.md
 block a-first-session | /usr/bin/python3 - >output
 says 'second must wait'
 
-page docs/webhooks.md
+page docs/connectors/webhooks.md
 run a-first-session
 says '{"branch":"main"}'
 run bucket-events
 block definitions-files >webhooks.yaml
 tern import webhooks.yaml | grep 'webhook *photos *created'
 
-page docs/schedules.md
+page docs/events/schedules.md
 run a-first-session
 says 'due at 20'
 block definitions-files >schedules.yaml
 tern import schedules.yaml | grep 'reports/nightly *created'
 
-page docs/event-buses.md
+page docs/events/event-buses.md
 run a-first-session
 says 'is 30, not > 100'
 says '"detail":{"total":120}'
 block definitions-files >rules.yaml
 tern import rules.yaml | grep 'shop/large *created'
 
-page docs/clients.md
+page docs/start/clients.md
 block javascript-in-a-web-page >page.mjs
 echo 'console.log(await sqs.listQueues({}))' >>page.mjs
 node page.mjs >output
@@ -56,7 +56,7 @@ run aws-sdks-and-the-aws-cli
 node -e 'new (require("@aws-sdk/client-sqs").SQS)().listQueues({}).then(console.log)' >output
 says /celery
 
-page docs/troubleshooting.md
+page docs/operation/troubleshooting.md
 run troubleshooting
 says ready
 tern queue send orders 'not yet' --delay 1m
@@ -85,7 +85,7 @@ tern user create reader --policy TernFullAccess
 echo dummy >secret
 tern key create --user reader --access-key dummy --secret-file secret
 tern access mode closed
-page docs/grpc.md
+page docs/queues/grpc.md
 cp -r "$root/proto/src/main/proto/api" .
 block connect sign call-an-operation produce consume >orders.mjs
 node orders.mjs >output

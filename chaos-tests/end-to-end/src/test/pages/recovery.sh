@@ -19,7 +19,7 @@ source n1/root-key
 export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
 tern queue create orders
 
-page docs/backup.md
+page docs/operation/backup.md
 block archive-the-log >archive.sh
 bash -c "exec $(cat archive.sh)" >/var/log/tern/archive.log 2>&1 &
 archiver=$!
@@ -38,14 +38,14 @@ page docs/cli.md
 run tern-cluster-log-readers
 says removed
 
-page docs/disaster-recovery.md
+page docs/operation/disaster-recovery.md
 kill -9 "${process[n2]}" "${process[n3]}"
 stop n1
 block rescue-a-cluster-from-one-node >rescue.sh
 page docs/cli.md
 block tern-cluster-rescue | cmp - rescue.sh
 on n1 rescue.sh
-page docs/disaster-recovery.md
+page docs/operation/disaster-recovery.md
 says 'partition 1: last entry at'
 rm -r n2/* n3/*
 block rescue-a-cluster-from-one-node.2 >restore.sh

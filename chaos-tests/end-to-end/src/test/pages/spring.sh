@@ -1,6 +1,6 @@
 # A program with Spring Boot, whose libraries WalksTest has fetched.
 tern serve
-page docs/clients.md
+page docs/start/clients.md
 block spring-cloud-aws >application.properties
 spring=$root/chaos-tests/clients/spring
 javac -cp "$spring/target/dependency/*" -d . "$spring/Orders.java"

@@ -1,5 +1,5 @@
 # A node in test mode, and its control calls.
-page docs/test-mode.md
+page docs/testing/test-mode.md
 run start-a-node
 eventually grep -q '"endpoint"' /var/log/tern/node.log
 run control-calls

@@ -62,7 +62,7 @@ final class Welcome {
         "  health       " + admin + "/health/ready",
         "  metrics      " + admin + "/metrics",
         "  access       " + mode.text() + " (" + meaning(mode) + ")",
-        "Try in another terminal" + (isClosed ? ", with a key (docs/security.md):" : ":"),
+        "Try in another terminal" + (isClosed ? ", with a key (docs/security/security.md):" : ":"),
         "  " + aws + " create-queue --queue-name hello",
         "  " + aws + " send-message --queue-url " + queue + " --message-body hi",
         "");

@@ -280,7 +280,7 @@ class AccessTest {
   @Test
   @Tag("security")
   void theGuideIsRunAsItIsPrinted(@TempDir Path folder) throws Exception {
-    PrintedCommands page = PrintedCommands.of("docs/security.md");
+    PrintedCommands page = PrintedCommands.of("docs/security/security.md");
     try (TernCluster node =
         TernCluster.start(ClusterSpec.ofNodes("guide-closed", 1).withFlags("--access", "closed"))) {
       Path key = node.dataOf(node.node(0)).resolve("root-key");

@@ -29,7 +29,7 @@ class GuidesTest {
   @Test
   void quickStartInDocker() throws Exception {
     assumeTrue(Shell.attempt("docker", "info").isOk(), "no Docker daemon answers");
-    PrintedCommands page = PrintedCommands.of("docs/docker.md");
+    PrintedCommands page = PrintedCommands.of("docs/start/docker.md");
     String name = "tern-guide-" + UUID.randomUUID();
     try {
       docker(name, page.block("## One node"));

@@ -25,7 +25,7 @@ class ReadmeTest {
           readme.block("## A first session")
               + readme.block("### AWS CLI\n")
               + "echo 'SECTION'\n"
-              + PrintedCommands.of("docs/examples.md").block("## One message, many queues");
+              + PrintedCommands.of("docs/start/examples.md").block("## One message, many queues");
       String here = session.replace(PRINTED, node.endpoints().getFirst().toString());
       String[] output = PrintedCommands.run("readme", here, Map.of()).split("SECTION\n", -1);
       assertThat(output).hasSize(2);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/tls.md as they are printed, and a node's calls to its own ports. */
+/** The commands of docs/security/tls.md as they are printed, and a node's calls to its own ports. */
 @Tag("security")
 class TlsGuideTest {
   private static final String SCRIPT =
@@ -37,7 +37,7 @@ class TlsGuideTest {
 
   @Test
   void theGuideIsRunAsItIsPrinted(@TempDir Path folder) throws Exception {
-    PrintedCommands page = PrintedCommands.of("docs/tls.md");
+    PrintedCommands page = PrintedCommands.of("docs/security/tls.md");
     List<String> ports = FreePorts.find(5).stream().map(String::valueOf).toList();
     String commands =
         SCRIPT

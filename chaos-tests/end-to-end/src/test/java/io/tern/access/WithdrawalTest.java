@@ -96,7 +96,7 @@ class WithdrawalTest {
   /** The other half of the second is for the change to reach every node. */
   @Test
   void idleCallsAreCheckedOftenEnoughForTheManual() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/security.md")))
+    assertThat(Files.readString(Path.of("../docs/security/security.md")))
         .contains("Withdrawn access ends within a second");
     assertThat(2 * AccessLimits.RECHECK_MILLIS).isLessThanOrEqualTo(1_000);
   }

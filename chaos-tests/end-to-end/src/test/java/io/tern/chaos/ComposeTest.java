@@ -24,7 +24,7 @@ class ComposeTest {
   void survivesDockerKill() throws Exception {
     Optional<List<String>> program = Compose.program();
     assumeTrue(program.isPresent(), "no Docker Compose");
-    PrintedCommands page = PrintedCommands.of("docs/docker.md");
+    PrintedCommands page = PrintedCommands.of("docs/start/docker.md");
     List<String> killAndStart = page.block("Any of").lines().toList();
     try (Compose compose = Compose.of(program.orElseThrow())) {
       compose.runPrinted(page.block("## Three nodes"));

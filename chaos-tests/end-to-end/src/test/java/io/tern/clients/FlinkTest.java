@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example of docs/flink.md, as it is printed, and while Tern's leader and Flink are killed. */
+/** The example of docs/streams/flink.md, as it is printed, and while Tern's leader and Flink are killed. */
 @Tag("streams")
 class FlinkTest {
   private static final Path EXAMPLE = Path.of("../docs/examples/flink").toAbsolutePath();
   private static final String RUN = "## Run the example";
 
-  private final PrintedCommands page = PrintedCommands.of("docs/flink.md");
+  private final PrintedCommands page = PrintedCommands.of("docs/streams/flink.md");
   private final Path folder;
 
   FlinkTest(@TempDir Path folder) throws IOException {
@@ -39,7 +39,7 @@ class FlinkTest {
   static void build() throws Exception {
 
     String command =
-        PrintedCommands.of("docs/flink.md").block("The folder").lines().toList().getFirst();
+        PrintedCommands.of("docs/streams/flink.md").block("The folder").lines().toList().getFirst();
     PrintedCommands.run(
         "flink-build",
         "cd docs/examples/flink\n" + command.replace("mvn", "../../../mvnw"),

@@ -24,7 +24,7 @@ class KclResetTest {
   private static final Map<String, String> NAMES =
       Map.of("kcl2", "shop-kcl2-polling", "kcl3", "shop-kcl3-fan-out");
 
-  private final PrintedCommands page = PrintedCommands.of("docs/kinesis-applications.md");
+  private final PrintedCommands page = PrintedCommands.of("docs/streams/kinesis-applications.md");
   private final List<RewoundApplication> applications = new ArrayList<>();
   private final List<Process> workers = new ArrayList<>();
   private final ApplicationCluster cluster;

@@ -41,7 +41,7 @@ class KinesisApplicationsTest {
 
   private static final List<String> KCL = List.of("kcl2", "kcl3");
 
-  private final PrintedCommands page = PrintedCommands.of("docs/kinesis-applications.md");
+  private final PrintedCommands page = PrintedCommands.of("docs/streams/kinesis-applications.md");
   private final ApplicationCluster cluster;
   private final KinesisClient kinesis;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes with a master key: what their disks tell, and the commands of docs/encryption.md. */
+/** Real nodes with a master key: what their disks tell, and the commands of docs/security/encryption.md. */
 class EncryptionTest {
   private static final Duration PATIENT = Duration.ofMinutes(3);
 
@@ -249,7 +249,7 @@ class EncryptionTest {
             .formatted(System.getProperty("java.home"), folder);
     return PrintedCommands.run(
         "encryption",
-        before + PrintedCommands.of("docs/encryption.md").block(heading),
+        before + PrintedCommands.of("docs/security/encryption.md").block(heading),
         environment);
   }
 

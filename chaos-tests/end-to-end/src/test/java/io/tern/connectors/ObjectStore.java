@@ -22,7 +22,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * A real object store on loopback, set up as docs/webhooks.md says: it posts the events of its
+ * A real object store on loopback, set up as docs/connectors/webhooks.md says: it posts the events of its
  * bucket to the webhook "uploads" of a node.
  */
 final class ObjectStore implements AutoCloseable {
@@ -68,7 +68,7 @@ final class ObjectStore implements AutoCloseable {
   }
 
   private static String printed(String heading, String language, URI node) throws IOException {
-    return PrintedCommands.of("docs/webhooks.md")
+    return PrintedCommands.of("docs/connectors/webhooks.md")
         .block(heading, language, 1)
         .replace("http://localhost:9324", node.toString());
   }

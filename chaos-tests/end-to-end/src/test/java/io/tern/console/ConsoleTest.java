@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes.
  * By hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN
- * -Dconsole.slow=true}. Its nginx is that of docs/console-access.md.
+ * -Dconsole.slow=true}. Its nginx is that of docs/security/console-access.md.
  */
 class ConsoleTest {
   private static final Path CASES = Path.of("clients", "console");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // Set before all tests.
 class RealFunctionTest {
-  private static final String PAGE = "docs/mappings.md";
+  private static final String PAGE = "docs/connectors/mappings.md";
   private static final String QUEUES = "arn:aws:sqs:us-east-1:000000000000:";
 
   private final FunctionServer functions = new FunctionServer();

@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
 
-/** What docs/links.md promises, between two nodes. */
+/** What docs/connectors/links.md promises, between two nodes. */
 @Tag("connectors")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinksTest {

@@ -49,7 +49,7 @@ final class Dist {
 
   /** The first block of the page after a line that begins so. */
   static String printed(String words) throws IOException {
-    return PrintedCommands.of("docs/install.md").block(words);
+    return PrintedCommands.of("docs/start/install.md").block(words);
   }
 
   /** The same commands for the next version. */

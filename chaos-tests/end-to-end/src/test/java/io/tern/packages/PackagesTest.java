@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each package from its installation to its removal, by the commands of docs/install.md. Each also
+ * Each package from its installation to its removal, by the commands of docs/start/install.md. Each also
  * takes over the data of the first release.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -142,7 +142,7 @@ class PackagesTest {
   /** The timer is off at first, and survives an upgrade once it is on. */
   private static void backUpByTheTimer(EmptyMachine server, String upgrade, Caller caller)
       throws IOException {
-    PrintedCommands page = PrintedCommands.of("docs/backup.md");
+    PrintedCommands page = PrintedCommands.of("docs/operation/backup.md");
     server.run("! systemctl is-enabled tern-backup.timer");
     assertThat(
             server.run(

@@ -1,4 +1,4 @@
-/** The packages, installed on empty machines as docs/install.md prints it. */
+/** The packages, installed on empty machines as docs/start/install.md prints it. */
 @NullMarked
 package io.tern.packages;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * docs/java-client.md as it is printed: the library is published, and a project of a user runs on
+ * docs/queues/java-client.md as it is printed: the library is published, and a project of a user runs on
  * it.
  */
 class LibraryTest {
@@ -84,7 +84,7 @@ class LibraryTest {
       "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "target/classes:$(cat class-path)" Shop
       """;
 
-  private final PrintedCommands page = PrintedCommands.of("docs/java-client.md");
+  private final PrintedCommands page = PrintedCommands.of("docs/queues/java-client.md");
   private final Path folder;
   private final Path repository;
   private final Terminal terminal;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The examples of docs/testing.md as they are printed, in new projects outside the checkout. */
+/** The examples of docs/testing/testing.md as they are printed, in new projects outside the checkout. */
 @Tag("setup")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestingPageTest {
@@ -40,7 +40,7 @@ class TestingPageTest {
       </dependency>
       """;
 
-  private final PrintedCommands page = PrintedCommands.of("docs/testing.md");
+  private final PrintedCommands page = PrintedCommands.of("docs/testing/testing.md");
   private final Path folder;
   private final Terminal terminal;
   private boolean installed;

@@ -19,19 +19,19 @@ class ManualTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "authentication, security.md",
-    "authorization, security.md",
-    "OIDC, security.md",
-    "webhook, webhooks.md",
-    "schedule, schedules.md",
-    "bus, event-buses.md",
-    "HTTP subscription, delivery.md",
+    "authentication, security/security.md",
+    "authorization, security/security.md",
+    "OIDC, security/security.md",
+    "webhook, connectors/webhooks.md",
+    "schedule, events/schedules.md",
+    "bus, events/event-buses.md",
+    "HTTP subscription, topics/delivery.md",
     "latency, performance.md",
     "throughput, performance.md",
-    "rollback, upgrades.md",
-    "high availability, concepts.md",
-    "replication, concepts.md",
-    "disaster recovery, disaster-recovery.md",
+    "rollback, operation/upgrades.md",
+    "high availability, start/concepts.md",
+    "replication, start/concepts.md",
+    "disaster recovery, operation/disaster-recovery.md",
     "retention, limits.md",
     "quota, limits.md",
     "Prometheus, metrics.md"
@@ -48,13 +48,18 @@ class ManualTest {
   void theIndexNamesEveryPage(String folder) {
     List<String> named = page(folder + "README.md").links();
     assertThat(
-            PAGES.stream()
-                .map(Page::path)
-                .filter(path -> path.matches(folder + "[^/]+") && !named.contains(path)))
+            PAGES.stream().filter(page -> !page.text().startsWith("This page has moved"))
+.map(Page::path).filter(path -> path.matches(folder + "(?!decisions/).+") && !named.contains(path)))
         .containsExactly(folder + "README.md");
   }
 
-  @Test
+  @ParameterizedTest
+@ValueSource(strings = {"definitions", "encryption", "kubernetes", "moving", "operations", "scheduled-backups", "security", "tiered-storage"})
+void pagesThatEarlierReleasesNameStillExist(String name) {
+ assertThat(page("docs/" + name + ".md").links()).isNotEmpty();
+}
+
+@Test
   void troubleshootingQuotesTheProduct() {
     String product =
         new Repository()
@@ -64,7 +69,7 @@ class ManualTest {
                 .collect(Collectors.joining());
     List<String> quotes =
         Pattern.compile("(?m)^\\| `([^`]+)`")
-            .matcher(page("docs/troubleshooting.md").text())
+            .matcher(page("docs/operation/troubleshooting.md").text())
             .results()
             .flatMap(quote -> Stream.of(quote.group(1).split(" ?\\.{3} ?", -1)))
             .toList();

@@ -30,7 +30,7 @@ public record Page(String path, String text) {
    * A block of code.
    *
    * @param name a link to its heading, and from the second one under it a number: {@code
-   *     docs/tls.md#enable-tls.2}
+   *     docs/security/tls.md#enable-tls.2}
    */
   record Block(String name, String language, String code) {
     boolean isShell() {

@@ -28,7 +28,7 @@ class BackupCronJobTest {
 
   @Test
   void theManualsValuesBackUpToABucketWithItsOwnKey() throws IOException {
-    String page = Files.readString(Path.of("..", "..", "docs/backup.md"));
+    String page = Files.readString(Path.of("..", "..", "docs/operation/backup.md"));
     Map<String, Object> pod = pod(page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
     assertThat(String.join(" ", ofContainer(pod, "args")))
         .isEqualTo(

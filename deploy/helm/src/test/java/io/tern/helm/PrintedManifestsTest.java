@@ -25,7 +25,7 @@ class PrintedManifestsTest {
       Set.of("ScaledObject", "TriggerAuthentication", "HorizontalPodAutoscaler");
 
   @ParameterizedTest
-  @ValueSource(strings = {"kubernetes.md", "upgrades.md"})
+  @ValueSource(strings = {"operation/kubernetes.md", "operation/upgrades.md"})
   void theChartTakesWhatCommandsSet(String page) throws IOException {
     String text = Files.readString(DOCS.resolve(page)).replace("\\\n", " ");
     List<MatchResult> commands = found("(?m)^helm (?:install|upgrade) (\\S+) (\\S+) (.*)", text);
@@ -43,7 +43,7 @@ class PrintedManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kubernetes.md", "upgrades.md", "autoscaling.md", "cluster.md"})
+  @ValueSource(strings = {"operation/kubernetes.md", "operation/upgrades.md", "queues/autoscaling.md", "operation/cluster.md"})
   void objectsAndValuesFitTheirSchemas(String page, @TempDir Path folder) throws IOException {
     List<MatchResult> blocks = found("(?s)```yaml\n(.*?)```", Files.readString(DOCS.resolve(page)));
     assertThat(blocks).isNotEmpty();

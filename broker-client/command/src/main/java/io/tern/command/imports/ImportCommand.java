@@ -37,9 +37,9 @@ import picocli.CommandLine;
       "The file can be in Tern's own format, which begins with 'format: tern', or a"
           + " CloudFormation or SAM template. Existing resources then get the attributes that it"
           + " lists. It can also come from ElasticMQ or goaws, and then existing resources are left"
-          + " unchanged. The format is detected from the content. See docs/definitions.md.",
+          + " unchanged. The format is detected from the content. See docs/start/definitions.md.",
       "With --from instead of a file, it copies what 'tern export' would print for that server."
-          + " It copies no messages. See docs/moving.md."
+          + " It copies no messages. See docs/start/moving.md."
     },
     footer = {
       "  tern import elasticmq.conf --dry-run",

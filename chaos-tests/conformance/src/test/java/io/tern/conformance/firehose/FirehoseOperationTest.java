@@ -289,7 +289,7 @@ class FirehoseOperationTest {
 
   @Test
   void aDefinitionsFileCreatesAndUpdates(@TempDir Path folder) throws IOException {
-    String page = Files.readString(Path.of("../docs/firehose.md"));
+    String page = Files.readString(Path.of("../docs/connectors/firehose.md"));
     String yaml = page.split("```yaml\n", 2)[1].split("```", 2)[0];
     Path file = Files.writeString(folder.resolve("tern.yaml"), yaml);
 

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Pods with the AWS CLI and no secret: the one that docs/kubernetes.md prints. */
+/** Pods with the AWS CLI and no secret: the one that docs/operation/kubernetes.md prints. */
 record ClientPods(Kubectl kubectl, Path folder) {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(5);
 
   /** Runs an operation on the queue "orders" under that service account; returns what it said. */
   String run(String serviceAccount, String... operation) throws IOException {
     String pod =
-        PrintedCommands.of("docs/kubernetes.md")
+        PrintedCommands.of("docs/operation/kubernetes.md")
             .block("### Authenticate pods with OIDC", "yaml", 2)
             .replace("namespace: shop", "namespace: " + kubectl.namespace())
             .replace("tern.tern:", "tern:")
