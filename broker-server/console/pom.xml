@@ -12,7 +12,22 @@
     <!-- make console writes them, so that a build of the server needs no Node.js. -->
     <resources>
       <resource>
-        <directory>dist</directory>
+        <directory>dist/console</directory>
+        <targetPath>console</targetPath>
+      </resource>
+      <resource>
+        <directory>dist/manual</directory>
+        <targetPath>console/manual</targetPath>
+      </resource>
+      <resource>
+        <directory>../..</directory>
+        <targetPath>console/manual</targetPath>
+        <includes>
+          <include>README.md</include>
+          <include>SECURITY.md</include>
+          <include>docs/**/*.md</include>
+          <include>docs/pictures/*.png</include>
+        </includes>
       </resource>
     </resources>
   </build>

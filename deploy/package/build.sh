@@ -26,9 +26,18 @@ file_of() {
   esac
 }
 
+# The pages that a node also serves, for reading while none runs.
+copy_manual() {
+  find README.md SECURITY.md docs -name target -prune -o -type f -print | while read -r page; do
+    mkdir -p "$1/$(dirname "$page")"
+    install -m 644 "$page" "$1/$page"
+  done
+}
+
 make_jar() { mv "$work/jar/tern.jar" "$1"; }
 
 make_tar() {
+  copy_manual "$work/tar"
   mkdir "$work/tar/systemd"
   install -m 644 $here/tern.service $here/tern-backup.service $here/tern-backup.timer $here/tern-log-archive.service $here/tern.properties "$work/tar/systemd"
   mv "$work/tar" "$work/tern-$version"
@@ -47,6 +56,7 @@ make_deb() {
   mv "$work/deb" "$tree/usr/lib/tern"
   ln -s ../lib/tern/bin/tern "$tree/usr/bin/tern"
   install -m 644 $here/README.txt "$tree/usr/share/doc/tern"
+  copy_manual "$tree/usr/share/doc/tern"
   echo 'The files named here are in /usr/lib/tern/licences.' |
     cat - "$tree/usr/lib/tern/licences/INDEX.txt" >"$tree/usr/share/doc/tern/copyright"
   for unit in tern.service tern-backup.service tern-backup.timer tern-log-archive.service; do

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, parse, resolve } from "node:path";
 import { build } from "esbuild";
+import { licences } from "./licences.mjs";
 
 export const SERVED = "dist/console";
 const MAIN = "src/main.tsx";
@@ -53,23 +54,12 @@ async function styles() {
   return outputFiles[0].text;
 }
 
-function licences() {
-  return Object.entries(JSON.parse(readFileSync("package-lock.json", "utf8")).packages)
-    .filter(([path, { dev }]) => path && !dev)
-    .map(
-      ([path, { version }]) =>
-        `${path.replace("node_modules/", "")} ${version}\n\n${readFileSync(`${path}/LICENSE`, "utf8").trim()}\n`,
-    )
-    .join("\n\n")
-    .replaceAll("\r", "");
-}
-
 /** The text of each file, by name. */
 export async function bundle() {
   return new Map([
     ...(await scripts()),
     ["console.css", await styles()],
-    ["licences.txt", licences()],
+    ["licences.txt", licences("console")],
     ...["index.html", "icon.svg"].map((name) => [name, readFileSync(`src/${name}`, "utf8")]),
   ]);
 }

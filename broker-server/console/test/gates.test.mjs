@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { bundle, SERVED } from "../build/bundle.mjs";
+import { MANUAL, manual } from "../build/manual.mjs";
 
 const FIRST_LOAD = ["index.html", "icon.svg", "console.css", "console.js"];
 const MAKES_CODE =
@@ -29,9 +30,13 @@ test("no source makes markup or code of text", () => {
 test("no source receives a message", () => assert.deepEqual(sourcesWith(/"(sqs\.)?ReceiveMessage"/), []));
 
 test("the served files are those of a fresh build", async () => {
-  const fresh = await bundle();
-  assert.deepEqual(readdirSync(SERVED).sort(), [...fresh.keys()].sort(), "run make console");
-  for (const [name, text] of fresh) assert.ok(read(`${SERVED}/${name}`) === text, `${name} is old: run make console`);
+  for (const [folder, fresh] of [
+    [SERVED, await bundle()],
+    [MANUAL, await manual()],
+  ]) {
+    assert.deepEqual(readdirSync(folder).sort(), [...fresh.keys()].sort(), "run make console");
+    for (const [name, text] of fresh) assert.ok(read(`${folder}/${name}`) === text, `${name} is old: run make console`);
+  }
 });
 
 test("gzipped, the first load has 60 KB at most, and everything 150 KB", (t) => {

@@ -157,6 +157,8 @@ serviceMonitor:
 prometheusRule:
   enabled: false
   labels: {}
+  # Where your team opens the console. Each alert links to its runbook there. The default fits kubectl port-forward.
+  consoleUrl: http://localhost:9325/console/
 
 # Queues, topics and streams that a Job creates, and updates when you change them here. Attributes have the same names as
 # in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams, mappings, webhooks, tables, remotes,

@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -12,8 +13,7 @@ import java.util.zip.ZipFile;
  */
 final class Licences {
   private static final Path KNOWN = Path.of("deploy/package/licences");
-  private static final Path OF_CONSOLE =
-      Path.of("broker-server/console/dist/console/licences.txt");
+  private static final Path SERVED = Path.of("broker-server/console/dist");
   private static final Pattern LEGAL =
       Pattern.compile("META-INF/.*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
 
@@ -22,7 +22,7 @@ final class Licences {
       Tern is under the Apache License 2.0, see Apache-2.0.txt. It contains the libraries below.
       A folder of a library's name has the licences and notices that come with it; others are in NOTICES.txt.
       Their sources are published at Maven Central, under the same names and versions.
-      The libraries in the console's scripts are named with their licences in CONSOLE.txt.
+      The libraries in the scripts of the console and the manual are named with their licences in CONSOLE.txt and MANUAL.txt.
 
       """;
 
@@ -47,7 +47,11 @@ final class Licences {
       }
     }
     Files.writeString(folder.resolve("INDEX.txt"), index);
-    Files.write(folder.resolve("CONSOLE.txt"), Files.readAllBytes(OF_CONSOLE));
+    for (String part : List.of("console", "manual")) {
+      Files.write(
+          folder.resolve(part.toUpperCase(Locale.ROOT) + ".txt"),
+          Files.readAllBytes(SERVED.resolve(part).resolve("licences.txt")));
+    }
     Files.write(folder.resolve("Apache-2.0.txt"), Files.readAllBytes(Path.of("LICENSE")));
     Files.write(folder.resolve("NOTICES.txt"), Files.readAllBytes(KNOWN.resolve("NOTICES.txt")));
   }

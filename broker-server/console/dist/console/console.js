@@ -2507,9 +2507,10 @@ function Trouble({ told, alike: [first, ...others] }) {
         " ·",
         " "
       ] }),
-      "See ",
-      first.name,
-      " in docs/operations.md"
+      a3("a", { href: `manual/#/docs/operations?id=${first.name.toLowerCase()}`, children: [
+        "Runbook for ",
+        first.name
+      ] })
     ] })
   ] }) : null;
 }
@@ -3613,6 +3614,10 @@ function Frame() {
       a3("div", { class: "skip", children: a3(Button, { onClick: () => main.current?.focus(), children: "Skip to content" }) }),
       a3(Brand, {}),
       places.map((place) => a3(PlaceLink, { place, current: place.path === (path[0] ?? "") }, place.path)),
+      a3("a", { href: "manual/", class: "hide-narrow", children: [
+        a3(Icon, { name: "help" }),
+        "Manual"
+      ] }),
       a3("p", { class: "hint", children: [
         "Connected to ",
         session.node,

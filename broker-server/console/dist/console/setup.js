@@ -281,7 +281,10 @@ function Encryption({ encrypted, children }) {
   return a($, { children: [
     a("div", { class: "queue-setting", children: a("div", { children: [
       encrypted !== void 0 && a("h3", { children: a(Status, { severity: encrypted ? "WELL" : "LOOK", children: encrypted ? "Encrypted at rest with the cluster's master key" : "Not encrypted: the cluster has no master key" }) }),
-      a("p", { class: "muted", children: "Encryption at rest applies to the whole cluster. See docs/security/encryption.md." })
+      a("p", { class: "muted", children: [
+        a("a", { href: "manual/#/docs/security/encryption", children: "Encryption at rest" }),
+        " applies to the whole cluster."
+      ] })
     ] }) }),
     a(
       "details",

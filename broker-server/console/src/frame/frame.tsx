@@ -60,6 +60,10 @@ export function Frame() {
         {places.map((place) => (
           <PlaceLink key={place.path} place={place} current={place.path === (path[0] ?? "")} />
         ))}
+        <a href="manual/" class="hide-narrow">
+          <Icon name="help" />
+          Manual
+        </a>
         <p class="hint">
           Connected to {session.node}
           <br />

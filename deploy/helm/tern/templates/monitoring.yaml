@@ -50,5 +50,10 @@ spec:
     - name: {{ $name }}
       rules:
         {{- $nodes := printf "namespace=%q,job=%q" .Release.Namespace (printf "%s-nodes" $name) }}
-        {{- .Files.Get "alerts.yaml" | replace "NODES" $nodes | nindent 8 }}
+        {{- $console := .Values.prometheusRule.consoleUrl | default "http://localhost:9325/console/" | trimSuffix "/" }}
+        {{- $rules := .Files.Get "alerts.yaml" | replace "NODES" $nodes | fromYamlArray }}
+        {{- range $rules }}
+        {{- $_ := set .annotations "runbook_url" (printf "%s/manual/#/docs/operations?id=%s" $console (lower .alert)) }}
+        {{- end }}
+        {{- toYaml $rules | nindent 8 }}
 {{- end -}}

@@ -125,7 +125,7 @@ function Trouble({ told, alike: [first, ...others] }: { told: string; alike: Con
             Started <Time millis={first.sinceMillis} /> ·{" "}
           </>
         )}
-        See {first.name} in docs/operations.md
+        <a href={`manual/#/docs/operations?id=${first.name.toLowerCase()}`}>Runbook for {first.name}</a>
       </p>
     </div>
   );

@@ -64,7 +64,9 @@ function Encryption({ encrypted, children }: { encrypted?: boolean; children: Co
               </Status>
             </h3>
           )}
-          <p class="muted">Encryption at rest applies to the whole cluster. See docs/security/encryption.md.</p>
+          <p class="muted">
+            <a href="manual/#/docs/security/encryption">Encryption at rest</a> applies to the whole cluster.
+          </p>
         </div>
       </div>
       <details

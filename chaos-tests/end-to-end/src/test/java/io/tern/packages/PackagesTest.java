@@ -280,19 +280,20 @@ class PackagesTest {
   }
 
   @Test
-  void packagesHaveAReadmeAndTheLicence() throws IOException {
+  void packagesHaveAReadmeTheManualAndTheLicence() throws IOException {
     try (ZipFile jar = new ZipFile(Dist.folder().resolve(Dist.JAR).toFile())) {
       assertThat(text(jar, "META-INF/README.txt")).contains("Start a node");
+assertThat(text(jar, "console/manual/docs/operations.md")).contains("TernNoLeader");
       assertThat(text(jar, "META-INF/LICENSE")).contains("Apache License");
     }
     String top = "tern-" + Dist.VERSION;
     assertThat(Dist.host("tar -tf \"$1\"", Dist.folder().resolve(Dist.TAR).toString()).lines())
-        .contains(top + "/README.txt", top + "/LICENSE");
+        .contains(top + "/README.txt", top + "/LICENSE", top + "/docs/queues/queues.md");
     assertThat(
             Dist.host(
                 "dpkg-deb -I \"$1\"; dpkg-deb -c \"$1\"",
                 Dist.folder().resolve(Dist.DEB).toString()))
-        .contains("/usr/share/doc/tern/README.txt", "/usr/lib/tern/LICENSE")
+        .contains("/usr/share/doc/tern/README.txt", "/usr/lib/tern/LICENSE", "/usr/share/doc/tern/docs/operations.md")
         .doesNotContain("example.org");
   }
 

@@ -1,4 +1,5 @@
 package io.tern.helm;
+import java.util.Locale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,8 @@ class AlertsTest {
     for (Object each : rules) {
       Map<String, Object> rule = Chart.map(each);
       assertThat(page).contains("\n### " + rule.get("alert") + "\n");
-      String expression = String.valueOf(rule.get("expr"));
+      assertThat(Chart.map(rule.get("annotations"))).containsEntry("runbook_url", "http://localhost:9325/console/manual/#/docs/operations?id=" + String.valueOf(rule.get("alert")).toLowerCase(Locale.ROOT));
+String expression = String.valueOf(rule.get("expr"));
       assertThat(expression).contains("namespace=\"tern\"").doesNotContain("NODES");
       assertThat(METRIC.matcher(expression).results().map(match -> match.group()))
           .allSatisfy(metric -> assertThat(metrics).contains("`" + metric + "`"));

@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The console's page, scripts and style from the jar. Each is read and compressed once, when a
+ * The files of the console and the manual, from the jar. Each is read and compressed once, when a
  * browser first asks for it, so a start pays nothing. For {@link ConsolePages}.
  */
 final class ConsoleFiles {
-  private static final Pattern NAME = Pattern.compile("[\\w-]+\\.(\\w+)");
+  private static final Pattern NAME = Pattern.compile("(?:[\\w-]+/){0,3}[\\w-]+\\.(\\w+)");
   private static final Map<String, String> TYPES =
       Map.of(
           "html",
@@ -36,7 +36,7 @@ final class ConsoleFiles {
           "txt",
           "text/plain; charset=utf-8",
           "svg",
-          "image/svg+xml");
+          "image/svg+xml", "md", "text/plain; charset=utf-8", "png", "image/png");
 
   private record Content(Buffer plain, Buffer compressed, String tag) {}
 

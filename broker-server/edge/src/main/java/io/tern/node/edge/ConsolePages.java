@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConsolePages {
   private static final String FILES = "/console/";
   private static final String CALLS = FILES + "api/";
+private static final String MANUAL = FILES + "manual/";
 
   /** What a node has from its start. */
   public record Parts(
@@ -79,6 +80,7 @@ public final class ConsolePages {
       return false;
     }
     ConsoleGuard.protect(request);
+if (path.equals(MANUAL) || path.equals(MANUAL + "index.html")) { ConsoleGuard.allowMarkup(request); }
     boolean isCall = path.startsWith(CALLS);
     boolean isClosed = node.isClosed().getAsBoolean();
     Optional<WireResponse> refusal =
@@ -89,11 +91,13 @@ public final class ConsolePages {
     } else if (isEntrance) {
       // Relative, so that the path of a proxy stays.
       var _ = request.response().setStatusCode(302).putHeader("Location", "console/").end();
-    } else if (isCall) {
+    } else if (MANUAL.equals(path + "/")) {
+var _ = request.response().setStatusCode(302).putHeader("Location", "manual/").end();
+} else if (isCall) {
       call(request, path.substring(CALLS.length()), isClosed);
     } else {
-      var _ =
-          files.answer(request, path.equals(FILES) ? "index.html" : path.substring(FILES.length()));
+      String name = path.substring(FILES.length());
+var _ = files.answer(request, path.endsWith("/") ? name + "index.html" : name);
     }
     return true;
   }

@@ -1,0 +1,35 @@
+// Configures Docsify, which renders and searches the manual's Markdown in the browser.
+
+/** As in pom.xml. */
+const SHIPPED = /^\/(README|SECURITY|docs\/.+)\.(md|png)$/;
+const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[\w-]+)?\)/g;
+const NOT_FOUND = "# Page not found\n\nSearch the manual, or open [the index](/docs/README.md).";
+
+type Hooks = { beforeEach(edit: (markdown: string) => string): void };
+
+/** A node has no source code, so links to it become the file's path. */
+function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
+  hooks.beforeEach((markdown) =>
+    markdown.replace(RELATIVE_LINK, (link, text: string, target: string) => {
+      const path = new URL(target, `file://${site.route.path}`).pathname;
+      return SHIPPED.test(path) ? link : `${text} (\`${path.slice(1)}\` in the source code)`;
+    }),
+  );
+}
+
+Object.assign(window, {
+  $docsify: {
+    name: "Tern manual",
+    loadSidebar: "sidebar.md",
+    alias: { "/.*/sidebar.md": "/sidebar.md" },
+    relativePath: true,
+    auto2top: true,
+    subMaxLevel: 2,
+    // It would load their pictures from the internet.
+    noEmoji: true,
+    // Otherwise a crafted link could have any other response of the node rendered as HTML.
+    routes: { "(?!(/[\\w-]+)*/?$)[^]*": NOT_FOUND },
+    search: { depth: 3, maxAge: 600_000, placeholder: "Search", noData: "No results", resultSource: "page" },
+    plugins: [nameSourceFiles],
+  },
+});
