@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * their names of the API. What it says of access is for {@code tern access apply}. For
  * ConfigurationFile.
  */
-final class TernFile {
+public final class TernFile {
   static final String FORMAT = "tern";
   static final String ORIGIN = "exportedFrom";
 
-  private static final List<String> KEYS =
+  /** All keys at the top of the file. */
+  public static final List<String> KEYS =
       List.of(
           "format",
           ORIGIN,
@@ -43,6 +44,7 @@ final class TernFile {
           "rules",
           "scheduleGroups",
           "schedules");
+
   private static final List<String> TABLE_MEMBERS =
       List.of(
           "AttributeDefinitions",

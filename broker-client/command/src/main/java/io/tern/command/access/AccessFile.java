@@ -1,5 +1,6 @@
 package io.tern.command.access;
 
+import io.tern.definitions.TernFile;
 import io.tern.definitions.YamlDocument;
 import io.tern.proto.access.AccessKey;
 import io.tern.proto.access.Account;
@@ -65,9 +66,7 @@ final class AccessFile {
   /** What is indented too little must not count as removed. */
   private static void checkTopKey(String name) {
     // All but access are for tern import, which reads the same file.
-    if (name.matches(
-        "format|access|queues|topics|streams|deliveryStreams|mappings|"
-            + "webhooks|buses|rules|scheduleGroups|schedules|exportedFrom|(?s)x-.*")) {
+    if (TernFile.KEYS.contains(name) || name.startsWith("x-")) {
       return;
     }
     throw new IllegalArgumentException(

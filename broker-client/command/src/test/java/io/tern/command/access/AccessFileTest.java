@@ -65,4 +65,12 @@ class AccessFileTest {
   private static Declaration read(String text) throws IOException {
     return AccessFile.read(text, Path.of(""), Map.of());
   }
+
+  @Test
+  void theFileMayHaveEverySectionOfAnImport() throws IOException {
+    assertThat(
+            read("format: tern\ntables: {}\nremotes: {}\nlinks: {}\naccess: {users: {u: {}}}")
+                .getUsersCount())
+        .isOne();
+  }
 }
