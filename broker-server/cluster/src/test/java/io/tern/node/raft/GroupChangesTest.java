@@ -205,6 +205,55 @@ class GroupChangesTest {
     }
   }
 
+  /** The former leader needs the vote of a replica that has not heard that it has one. */
+  @Test
+  void aListenerThatMissedItsPromotionStillVotes() throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
+      cluster.write(TestNode::installQueue);
+      TestNode first = cluster.leader();
+      Peer second = TestCluster.peers("m", 1).getFirst();
+      GroupChanges changes = listen(cluster, List.of(second));
+      until(() ->
+          cluster.running("m0").raft().status(PARTITION).role() == ReplicaStatus.Role.LISTENER);
+      cluster.stop(cluster.running("m0"));
+      var _ = changes.setMembers(PARTITION, List.of(cluster.peers().getFirst(), second), List.of());
+      until(() -> !first.leads());
+
+      TestNode again = cluster.startNewcomer(second);
+      cluster.write(leader -> leader.send(new byte[1_000]));
+      until(() -> again.raft().changes().listeners(PARTITION).isEmpty());
+      assertThat(again.raft().changes().voters(PARTITION)).containsExactly("m0", "n0");
+    }
+  }
+
+  @Test
+  void aLeaderIsElectedWhileAVoterBecomesAListener() throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
+      cluster.write(TestNode::installQueue);
+      TestNode leader = cluster.leader();
+      List<TestNode> followers = cluster.followers(leader);
+      String demoted = followers.getFirst().id;
+      String staying = followers.getLast().id;
+      List<Peer> voters =
+          cluster.peers().stream().filter(peer -> !peer.id().equals(demoted)).toList();
+      List<Peer> listeners =
+          cluster.peers().stream().filter(peer -> !voters.contains(peer)).toList();
+      cluster.stop(followers.getLast());
+      var _ = leader.raft().changes().setMembers(PARTITION, voters, listeners);
+      until(() -> !leader.leads());
+
+      cluster.start(staying);
+      cluster.write(next -> next.send(new byte[1_000]));
+      until(() -> cluster.leader().raft().changes().voters(PARTITION).size() == 2);
+      // As the catalogue's leader does for a listener that it lacks.
+      cluster.setMembers(voters, listeners);
+      cluster.write(next -> next.send(new byte[1_000]));
+      cluster.untilEqual();
+      assertThat(cluster.leader().raft().changes().listeners(PARTITION)).containsExactly(demoted);
+      assertThat(cluster.nodes()).allSatisfy(node -> assertThat(node.fatal).isEmpty());
+    }
+  }
+
   /** Ratis cannot list the members of such a moment. */
   @Test
   @Tag("cluster")

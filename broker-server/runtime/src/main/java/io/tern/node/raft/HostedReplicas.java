@@ -200,7 +200,8 @@ final class HostedReplicas {
       return;
     }
     boolean listens =
-        division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) != null;
+        division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) != null
+            && division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null;
     if (replica.end().isOver()
         || (listens && division.getInfo().getCurrentRole() != RaftPeerRole.LISTENER)) {
       LOG.info("Reopening the replica of partition {}", partition.number());

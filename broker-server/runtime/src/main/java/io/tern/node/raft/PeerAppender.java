@@ -237,6 +237,10 @@ final class PeerAppender extends GrpcLogAppender {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+      if (server.getInfo().getLeaderId() == null) {
+        // The term is only beginning.
+        RoleChanges.prepareLeader(server.getRaftConf());
+      }
       return new PeerAppender(
           server, leader, follower, terms.computeIfAbsent(leader, _ -> new QuickerFollower()));
     }

@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -130,6 +131,13 @@ final class PeersOnly
         : request;
   }
 
+  private void prepareVote(RaftRpcRequestProto head) {
+    RaftServer.Division replica = replicas.apply(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+    if (replica != null) {
+      RoleChanges.prepareVote(replica, RaftPeerId.valueOf(head.getRequestorId()));
+    }
+  }
+
   /** Ends a call at the first request that cannot be taken. */
   private final class OwnRequests<Q> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, ?> call;
@@ -147,6 +155,9 @@ final class PeersOnly
       }
       String why = refusal(request);
       if (why == null) {
+        if (request instanceof RequestVoteRequestProto vote) {
+          prepareVote(vote.getServerRequest());
+        }
         super.onMessage(asRatisTakesIt(request));
         return;
       }

@@ -1,0 +1,94 @@
+package io.tern.node.raft;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ServerImplUtils;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * Lets a partition elect a leader while a replica gains or loses its vote. Ratis has no API for
+ * either correction, hence the reflection; see decision 0042.
+ */
+final class RoleChanges {
+  private RoleChanges() {}
+
+  /**
+   * Called before a new leader connects to its listeners. Ratis fails if the joint configuration
+   * has a replica both as a voter and as a listener, so only the voter is kept. No majority
+   * changes.
+   */
+  static void prepareLeader(RaftConfiguration members) {
+    Predicate<RaftPeer> onlyListens = peer -> members.getPeer(peer.getId()) == null;
+    if (members.getAllPeers(RaftPeerRole.LISTENER).stream().allMatch(onlyListens)) {
+      return;
+    }
+    RaftConfiguration corrected =
+        ServerImplUtils.newRaftConfiguration(
+            List.copyOf(members.getCurrentPeers()),
+            members.getCurrentPeers(RaftPeerRole.LISTENER).stream().filter(onlyListens).toList(),
+            members.getLogEntryIndex(),
+            List.copyOf(members.getPreviousPeers()),
+            members.getPreviousPeers(RaftPeerRole.LISTENER).stream().filter(onlyListens).toList());
+    try {
+      for (String name : List.of("conf", "oldConf")) {
+        Field field = open(members.getClass().getDeclaredField(name));
+        field.set(members, field.get(corrected));
+      }
+    } catch (ReflectiveOperationException changed) {
+      throw unsupported(changed);
+    }
+  }
+
+  /**
+   * Called before Ratis decides on a vote. It grants none as a listener, or after a start in the
+   * middle of a change, until a leader has reached it. But the only other voter cannot lead without
+   * that vote. It is safe, because that candidate has every committed entry.
+   */
+  static void prepareVote(RaftServer.Division replica, RaftPeerId candidate) {
+    RaftConfiguration members = replica.getRaftConf();
+    List<RaftPeerId> others =
+        members.getAllPeers(RaftPeerRole.FOLLOWER).stream()
+            .map(RaftPeer::getId)
+            .filter(id -> !id.equals(replica.getId()))
+            .toList();
+    if (!others.equals(List.of(candidate))) {
+      return;
+    }
+    try {
+      // Ratis changes roles under this lock.
+      synchronized (replica) {
+        Class<?> type = replica.getClass();
+        if (!((AtomicBoolean) open(type.getDeclaredField("startComplete")).get(replica)).get()) {
+          return;
+        }
+        if (replica.getInfo().isListener()) {
+          open(type.getDeclaredMethod("setRole", RaftPeerRole.class, Object.class))
+              .invoke(replica, RaftPeerRole.FOLLOWER, "asked for a vote");
+        } else if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+          open(type.getDeclaredMethod("startAsPeer", RaftPeerRole.class))
+              .invoke(replica, RaftPeerRole.FOLLOWER);
+        }
+      }
+    } catch (ReflectiveOperationException changed) {
+      throw unsupported(changed);
+    }
+  }
+
+  private static <T extends AccessibleObject> T open(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+
+  private static IllegalStateException unsupported(ReflectiveOperationException cause) {
+    return new IllegalStateException(
+        "Cannot change a replica's role in this version of Ratis", cause);
+  }
+}
