@@ -119,7 +119,7 @@ class ServiceDefinitionsTest {
     for (String name : List.of("a", "/a", "01/a", "-1/a", "99999999999/a")) {
       bad.add(new PutResource(new ResourceKey(A.kind(), "", "", name), 0, placed("x")));
     }
-    bad.add(new PutResource(A, 0, text("x".repeat(ServiceLimits.CROSSING_BYTES))));
+    bad.add(new PutResource(A, 0, text("x".repeat(ServiceLimits.DEFINITION_BYTES))));
 
     for (Command command : bad) {
       assertThat(ask(command))

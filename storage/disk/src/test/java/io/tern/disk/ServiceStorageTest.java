@@ -229,8 +229,8 @@ class ServiceStorageTest {
   @Test
   void aFullOutboxRefusesSends() {
     replica.reachLevel();
-    String send = "send 2 " + "x".repeat(ServiceLimits.CROSSING_BYTES);
-    for (long i = 0; i < ServiceLimits.OUTBOX_BYTES / ServiceLimits.CROSSING_BYTES; i++) {
+    String send = "send 2 " + "x".repeat(ServiceLimits.DEFINITION_BYTES);
+    for (long i = 0; i < ServiceLimits.OUTBOX_BYTES / ServiceLimits.DEFINITION_BYTES; i++) {
       replica.ask(send);
     }
 

@@ -140,7 +140,8 @@ class ServiceGateTest {
 
   @Test
   void aCallCarriesNoMoreCrossingsThanFitIntoAnEntry() {
-    Crossing large = new ServiceCrossing.Sent(1, Bytes.of(new byte[ServiceLimits.CROSSING_BYTES]));
+    Crossing large =
+        new ServiceCrossing.Sent(1, Bytes.of(new byte[ServiceLimits.DEFINITION_BYTES]));
     List<OutboxEntry> waiting =
         IntStream.rangeClosed(1, 20).mapToObj(number -> new OutboxEntry(number, large)).toList();
 

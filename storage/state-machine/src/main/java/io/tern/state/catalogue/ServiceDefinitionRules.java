@@ -49,7 +49,7 @@ final class ServiceDefinitionRules {
         return ResourceRules.remove(state, new RemoveResource(key));
       }
     }
-    if (crossing(asked).bytes() > ServiceLimits.CROSSING_BYTES) {
+    if (crossing(asked).bytes() > ServiceLimits.DEFINITION_BYTES) {
       return Rejections.of(ErrorCode.INVALID_PARAMETER_VALUE, "The definition is too large.");
     }
     SortedMap<String, String> attributes = new TreeMap<>(asked.attributes());
