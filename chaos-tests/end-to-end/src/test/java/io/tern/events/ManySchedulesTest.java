@@ -54,6 +54,9 @@ class ManySchedulesTest {
       tern.call(
           SqsGrpc.getCreateQueueMethod(),
           CreateQueueRequest.newBuilder().setQueueName("q").build());
+      assertThat(jcmd(cluster, "Thread.print"))
+          .as("before the first use")
+          .doesNotContain("timers-");
       Instant later = Instant.now().plus(Duration.ofDays(30));
       create(tern, 0, DUE, later);
       report(cluster, DUE);
@@ -150,15 +153,18 @@ class ManySchedulesTest {
   private static void report(TernCluster cluster, int schedules) {
     NodeProcess node = cluster.node(0);
     long startMillis = restart(node);
-    String histogram =
-        Shell.run(
-                System.getProperty("java.home") + "/bin/jcmd",
-                Long.toString(cluster.node(1).pid()),
-                "GC.class_histogram")
-            .strip();
+    String histogram = jcmd(cluster, "GC.class_histogram");
     System.out.printf(
         "%d schedules: start %d ms, live heap %s bytes%n",
         schedules, startMillis, histogram.substring(histogram.lastIndexOf(' ') + 1));
+  }
+
+  private static String jcmd(TernCluster cluster, String command) {
+    return Shell.run(
+            System.getProperty("java.home") + "/bin/jcmd",
+            Long.toString(cluster.node(1).pid()),
+            command)
+        .strip();
   }
 
   private static long restart(NodeProcess node) {
