@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/security/tls.md as they are printed, and a node's calls to its own ports. */
+/**
+ * The commands of docs/security/tls.md as they are printed, and a node's calls to its own ports.
+ */
 @Tag("security")
 class TlsGuideTest {
   private static final String SCRIPT =

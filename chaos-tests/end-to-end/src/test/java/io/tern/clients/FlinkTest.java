@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example of docs/streams/flink.md, as it is printed, and while Tern's leader and Flink are killed. */
+/**
+ * The example of docs/streams/flink.md, as it is printed, and while Tern's leader and Flink are
+ * killed.
+ */
 @Tag("streams")
 class FlinkTest {
   private static final Path EXAMPLE = Path.of("../docs/examples/flink").toAbsolutePath();

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes with a master key: what their disks tell, and the commands of docs/security/encryption.md. */
+/**
+ * Real nodes with a master key: what their disks tell, and the commands of
+ * docs/security/encryption.md.
+ */
 class EncryptionTest {
   private static final Duration PATIENT = Duration.ofMinutes(3);
 

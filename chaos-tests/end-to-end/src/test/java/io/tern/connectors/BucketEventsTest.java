@@ -34,8 +34,8 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
- * The events of real MinIO and SeaweedFS servers, set up as in docs/connectors/webhooks.md, arrive in a queue
- * as S3's notifications.
+ * The events of real MinIO and SeaweedFS servers, set up as in docs/connectors/webhooks.md, arrive
+ * in a queue as S3's notifications.
  */
 @Tag("connectors")
 class BucketEventsTest {

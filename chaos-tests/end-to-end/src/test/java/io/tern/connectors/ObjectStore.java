@@ -22,8 +22,8 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * A real object store on loopback, set up as docs/connectors/webhooks.md says: it posts the events of its
- * bucket to the webhook "uploads" of a node.
+ * A real object store on loopback, set up as docs/connectors/webhooks.md says: it posts the events
+ * of its bucket to the webhook "uploads" of a node.
  */
 final class ObjectStore implements AutoCloseable {
   static final String MINIO = "minio-server=2025.01.20.14.49.07";

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each package from its installation to its removal, by the commands of docs/start/install.md. Each also
- * takes over the data of the first release.
+ * Each package from its installation to its removal, by the commands of docs/start/install.md. Each
+ * also takes over the data of the first release.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("packages")
@@ -283,7 +283,7 @@ class PackagesTest {
   void packagesHaveAReadmeTheManualAndTheLicence() throws IOException {
     try (ZipFile jar = new ZipFile(Dist.folder().resolve(Dist.JAR).toFile())) {
       assertThat(text(jar, "META-INF/README.txt")).contains("Start a node");
-assertThat(text(jar, "console/manual/docs/operations.md")).contains("TernNoLeader");
+      assertThat(text(jar, "console/manual/docs/operations.md")).contains("TernNoLeader");
       assertThat(text(jar, "META-INF/LICENSE")).contains("Apache License");
     }
     String top = "tern-" + Dist.VERSION;
@@ -293,7 +293,10 @@ assertThat(text(jar, "console/manual/docs/operations.md")).contains("TernNoLeade
             Dist.host(
                 "dpkg-deb -I \"$1\"; dpkg-deb -c \"$1\"",
                 Dist.folder().resolve(Dist.DEB).toString()))
-        .contains("/usr/share/doc/tern/README.txt", "/usr/lib/tern/LICENSE", "/usr/share/doc/tern/docs/operations.md")
+        .contains(
+            "/usr/share/doc/tern/README.txt",
+            "/usr/lib/tern/LICENSE",
+            "/usr/share/doc/tern/docs/operations.md")
         .doesNotContain("example.org");
   }
 

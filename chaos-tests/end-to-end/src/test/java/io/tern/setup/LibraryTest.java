@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * docs/queues/java-client.md as it is printed: the library is published, and a project of a user runs on
- * it.
+ * docs/queues/java-client.md as it is printed: the library is published, and a project of a user
+ * runs on it.
  */
 class LibraryTest {
   private static final String PRINTED_FOLDER = "/srv/tern-repository";

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The examples of docs/testing/testing.md as they are printed, in new projects outside the checkout. */
+/**
+ * The examples of docs/testing/testing.md as they are printed, in new projects outside the
+ * checkout.
+ */
 @Tag("setup")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestingPageTest {

@@ -12,7 +12,11 @@ import java.util.regex.Pattern;
 final class PageRules {
   /** The pages that hold current measurements. */
   static final Set<String> WITH_FIGURES =
-      Set.of("docs/performance.md", "docs/reliability.md", "docs/queues/scale.md", "docs/start/install.md");
+      Set.of(
+          "docs/performance.md",
+          "docs/reliability.md",
+          "docs/queues/scale.md",
+          "docs/start/install.md");
 
   /** Three digits tell a figure from others; one with two needs the word behind it. */
   private static final Pattern FIGURE =

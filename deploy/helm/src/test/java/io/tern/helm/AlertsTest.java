@@ -1,5 +1,4 @@
 package io.tern.helm;
-import java.util.Locale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,12 @@ class AlertsTest {
     for (Object each : rules) {
       Map<String, Object> rule = Chart.map(each);
       assertThat(page).contains("\n### " + rule.get("alert") + "\n");
-      assertThat(Chart.map(rule.get("annotations"))).containsEntry("runbook_url", "http://localhost:9325/console/manual/#/docs/operations?id=" + String.valueOf(rule.get("alert")).toLowerCase(Locale.ROOT));
-String expression = String.valueOf(rule.get("expr"));
+      assertThat(Chart.map(rule.get("annotations")))
+          .containsEntry(
+              "runbook_url",
+              "http://localhost:9325/console/manual/#/docs/operations?id="
+                  + String.valueOf(rule.get("alert")).toLowerCase(Locale.ROOT));
+      String expression = String.valueOf(rule.get("expr"));
       assertThat(expression).contains("namespace=\"tern\"").doesNotContain("NODES");
       assertThat(METRIC.matcher(expression).results().map(match -> match.group()))
           .allSatisfy(metric -> assertThat(metrics).contains("`" + metric + "`"));

@@ -43,7 +43,13 @@ class PrintedManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"operation/kubernetes.md", "operation/upgrades.md", "queues/autoscaling.md", "operation/cluster.md"})
+  @ValueSource(
+      strings = {
+        "operation/kubernetes.md",
+        "operation/upgrades.md",
+        "queues/autoscaling.md",
+        "operation/cluster.md"
+      })
   void objectsAndValuesFitTheirSchemas(String page, @TempDir Path folder) throws IOException {
     List<MatchResult> blocks = found("(?s)```yaml\n(.*?)```", Files.readString(DOCS.resolve(page)));
     assertThat(blocks).isNotEmpty();

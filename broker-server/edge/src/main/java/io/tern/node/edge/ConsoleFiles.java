@@ -36,7 +36,11 @@ final class ConsoleFiles {
           "txt",
           "text/plain; charset=utf-8",
           "svg",
-          "image/svg+xml", "md", "text/plain; charset=utf-8", "png", "image/png");
+          "image/svg+xml",
+          "md",
+          "text/plain; charset=utf-8",
+          "png",
+          "image/png");
 
   private record Content(Buffer plain, Buffer compressed, String tag) {}
 

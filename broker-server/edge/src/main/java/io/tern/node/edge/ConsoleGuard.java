@@ -57,12 +57,17 @@ final class ConsoleGuard {
   }
 
   /** The manual's page makes HTML of its Markdown files. It still runs no inline script. */
-static void allowMarkup(HttpServerRequest request) {
- request.response().putHeader("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
- + " img-src 'self' data:; connect-src 'self'; form-action 'none'; base-uri 'none';" + " frame-ancestors 'none'");
-}
+  static void allowMarkup(HttpServerRequest request) {
+    request
+        .response()
+        .putHeader(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
+                + " img-src 'self' data:; connect-src 'self'; form-action 'none'; base-uri 'none';"
+                + " frame-ancestors 'none'");
+  }
 
-/**
+  /**
    * Refuses a name whose owner may have let it lead here after his page was loaded. Where one must
    * sign in there is no need: that page has no cookie.
    */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConsolePages {
   private static final String FILES = "/console/";
   private static final String CALLS = FILES + "api/";
-private static final String MANUAL = FILES + "manual/";
+  private static final String MANUAL = FILES + "manual/";
 
   /** What a node has from its start. */
   public record Parts(
@@ -80,7 +80,9 @@ private static final String MANUAL = FILES + "manual/";
       return false;
     }
     ConsoleGuard.protect(request);
-if (path.equals(MANUAL) || path.equals(MANUAL + "index.html")) { ConsoleGuard.allowMarkup(request); }
+    if (path.equals(MANUAL) || path.equals(MANUAL + "index.html")) {
+      ConsoleGuard.allowMarkup(request);
+    }
     boolean isCall = path.startsWith(CALLS);
     boolean isClosed = node.isClosed().getAsBoolean();
     Optional<WireResponse> refusal =
@@ -92,12 +94,12 @@ if (path.equals(MANUAL) || path.equals(MANUAL + "index.html")) { ConsoleGuard.al
       // Relative, so that the path of a proxy stays.
       var _ = request.response().setStatusCode(302).putHeader("Location", "console/").end();
     } else if (MANUAL.equals(path + "/")) {
-var _ = request.response().setStatusCode(302).putHeader("Location", "manual/").end();
-} else if (isCall) {
+      var _ = request.response().setStatusCode(302).putHeader("Location", "manual/").end();
+    } else if (isCall) {
       call(request, path.substring(CALLS.length()), isClosed);
     } else {
       String name = path.substring(FILES.length());
-var _ = files.answer(request, path.endsWith("/") ? name + "index.html" : name);
+      var _ = files.answer(request, path.endsWith("/") ? name + "index.html" : name);
     }
     return true;
   }

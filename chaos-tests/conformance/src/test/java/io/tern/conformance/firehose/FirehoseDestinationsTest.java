@@ -58,7 +58,8 @@ class FirehoseDestinationsTest {
   private static final int MEGABYTES = Integer.getInteger("tern.destinations.megabytes", 120);
   private static final int RECORDS_PER_PUT = 500;
 
-  private final PrintedCommands page = PrintedCommands.of("docs/connectors/firehose-destinations.md");
+  private final PrintedCommands page =
+      PrintedCommands.of("docs/connectors/firehose-destinations.md");
   private final FunctionServer functions = new FunctionServer();
   private final Lake lake;
   private final TernCluster cluster;

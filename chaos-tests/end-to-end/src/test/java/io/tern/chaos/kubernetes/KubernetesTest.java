@@ -20,7 +20,9 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
-/** What docs/operation/kubernetes.md promises. Every case begins and ends with three ready nodes. */
+/**
+ * What docs/operation/kubernetes.md promises. Every case begins and ends with three ready nodes.
+ */
 @Tag("alone")
 @Tag("kubernetes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
- * The procedures of docs/operation/upgrades.md, besides the plain rolling one. A changed annotation stands
- * for the new version: what versions mean to each other is tested by MixedVersionsTest. Every case
- * begins and ends with three ready nodes.
+ * The procedures of docs/operation/upgrades.md, besides the plain rolling one. A changed annotation
+ * stands for the new version: what versions mean to each other is tested by MixedVersionsTest.
+ * Every case begins and ends with three ready nodes.
  */
 @Tag("alone")
 @Tag("kubernetes")
