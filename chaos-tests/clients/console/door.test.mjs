@@ -70,7 +70,7 @@ async function tour(page, name, atEach) {
     ["topics", name],
     [`topics/${name}`, /all messages/i],
     ["topology", name],
-    ["cluster", "Encryption at rest"],
+    ["cluster", "Production checklist"],
   ];
   for (const [route, text] of stops) {
     await page.goto(new URL(`#/${route}`, page.url()).href);
