@@ -66,6 +66,25 @@ final class PeerAppender extends GrpcLogAppender {
             : new AppendThrottle(follower.getId(), quicker, clock.monotonicNanos());
   }
 
+  /**
+   * A leader that is elected during a removal completes it, but keeps its appender for the former
+   * member. Adding that member again would then block all changes for the rest of the term.
+   */
+  @Override
+  public void start() {
+    boolean isMember =
+        getServer()
+                .getRaftConf()
+                .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+            != null;
+    if (isMember || getLeaderState().isFollowerBootstrapping(getFollower())) {
+      super.start();
+    } else {
+      // Removes this appender, and makes another only for a member.
+      getLeaderState().restart(this);
+    }
+  }
+
   @Override
   public AwaitForSignal getEventAwaitForSignal() {
     return signal;
