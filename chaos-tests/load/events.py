@@ -58,7 +58,8 @@ def cpu_micros(server: Server, request: Request, calls: int) -> float:
 def lateness(server: Server, name: str, seconds: int) -> list[float]:
     """Milliseconds from each occurrence until a consumer has its message, sorted."""
     queue = call(connect(server.urls[0]), "AmazonSQS.CreateQueue", QueueName=name)["QueueUrl"]
-    first, count = time.time() + 2 + seconds / 2, RATE * seconds
+    # Consumers begin when they have created their schedules, which must be before the first is due.
+    first, count = time.time() + 5 + seconds * 1.5, RATE * seconds
     late: list[float] = []
 
     def work(worker: int) -> None:

@@ -131,8 +131,8 @@ final class Services implements AutoCloseable {
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
     timers = new Timers(node, sqs.queues(), parts.peers());
-    services.addAll(
-        List.of(timers, new SchedulerService(node, timers), new EventsService(node, timers)));
+    services.addAll(List.of(timers, new SchedulerService(node, timers)));
+    services.add(new EventsService(node, timers, parts.peers()));
     services.add(new WebhookService(node, access.webhooks(node)));
     services.add(new CloudWatchService());
     services.add(new Applications(kinesis.streams()));

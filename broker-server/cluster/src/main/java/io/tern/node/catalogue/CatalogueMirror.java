@@ -102,7 +102,7 @@ public final class CatalogueMirror {
   }
 
   /** The mirror shows nothing of a later entry than this. */
-  long index() {
+  public long index() {
     return index;
   }
 

@@ -125,9 +125,9 @@ final class Replica extends BaseStateMachine {
     AppliedIndex restored = live.restored();
     setLastAppliedTermIndex(TermIndex.valueOf(restored.term(), restored.index()));
     logBytesSinceCheckpoint = 0;
-    applied = new AppliedState(restored, live.hash());
     memory.holds(live.machine().heldBytes());
     events.machineOpened(restored, live.machine());
+    applied = new AppliedState(restored, live.hash());
   }
 
   @Override

@@ -60,7 +60,7 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
   /** Changes a definition, and returns it as it is then. */
   public CompletableFuture<D> edit(
       Caller caller, DefinitionName name, Function<D, CompletableFuture<D>> change) {
-    return edits.edit(
+    return commit(
         caller,
         () ->
             upToDate(caller.home())
@@ -82,7 +82,7 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
 
   /** Runs an edit of what exists, which is decided on a mirror that is up to date. */
   public <T> CompletableFuture<T> replace(Caller caller, Supplier<Edit<T>> decision) {
-    return edits.edit(caller, () -> upToDate(caller.home()).thenApply(_ -> decision.get()));
+    return commit(caller, () -> upToDate(caller.home()).thenApply(_ -> decision.get()));
   }
 
   /** The same for any edit. A new cluster reaches the level in a moment, so this waits for that. */
@@ -90,7 +90,13 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
     RetryingBarrier level =
         new RetryingBarrier(
             () -> upToDate(caller.home()).thenRun(this::requireLevel), node.clock().real());
-    return edits.edit(caller, () -> caller.bringHome(level.get()).thenApply(_ -> decision.get()));
+    return commit(caller, () -> caller.bringHome(level.get()).thenApply(_ -> decision.get()));
+  }
+
+  /** Every edit ends here. */
+  protected <T> CompletableFuture<T> commit(
+      Caller caller, Supplier<CompletableFuture<Edit<T>>> decision) {
+    return edits.edit(caller, decision);
   }
 
   /** An older leader must not be sent the definition. */

@@ -1,7 +1,7 @@
 package io.tern.node.events;
 
 import io.tern.node.api.Caller;
-import io.tern.node.service.Definitions;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.buses.StoredBus;
 import io.tern.state.Logic;
@@ -13,10 +13,11 @@ import java.util.function.Consumer;
 /**
  * The definitions of buses. The default bus always exists, and is stored when it is first changed.
  */
-final class Buses extends Definitions<Bus> {
-  Buses(NodeContext node) {
+final class Buses extends LeasedDefinitions<Bus> {
+  Buses(NodeContext node, PeerClient peers) {
     super(
         node,
+        peers,
         new Storage(
             ServiceDefinitions.prefix(EventsService.NUMBER) + BusName.KEY_PREFIX,
             Logic.TIMERS,

@@ -62,6 +62,7 @@ final class EventApi {
   private final NodeContext node;
   private final Timers timers;
   private final Rules rules;
+  private final MirrorLease lease;
   private final AtomicLong events = new AtomicLong();
   private final AtomicLong withoutBus = new AtomicLong();
   private final ConnectorHealth drops;
@@ -70,6 +71,7 @@ final class EventApi {
     this.node = node;
     this.timers = timers;
     this.rules = rules;
+    this.lease = new MirrorLease(timers::upToDate, node.clock().real()::monotonicNanos);
     this.drops =
         new ConnectorHealth(
             node.clock(),
@@ -111,7 +113,7 @@ final class EventApi {
   private CompletableFuture<Message> aside(
       Caller caller, Message request, Supplier<Message> blocking) {
     Supplier<CompletableFuture<Message>> work =
-        () -> timers.upToDate().thenApplyAsync(_ -> blocking.get(), Thread::startVirtualThread);
+        () -> lease.acquire().thenApplyAsync(_ -> blocking.get(), Thread::startVirtualThread);
     int bytes = request.getSerializedSize();
     if (bytes > EventsLimits.PAYLOAD_BYTES) {
       throw EntryChecks.tooLarge();

@@ -3,6 +3,7 @@ package io.tern.node.events;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
@@ -31,11 +32,11 @@ public final class EventsService implements Service {
   private final Rules rules;
   private final EventApi events;
 
-  public EventsService(NodeContext node, Timers timers) {
+  public EventsService(NodeContext node, Timers timers, PeerClient peers) {
     this.node = node;
     this.timers = timers;
-    this.buses = new Buses(node);
-    this.rules = new Rules(node, buses);
+    this.buses = new Buses(node, peers);
+    this.rules = new Rules(node, peers, buses);
     this.events = new EventApi(node, timers, rules);
     timers.addOwners(rules);
     timers.targets().putEventsWith(events::receive);

@@ -3,7 +3,7 @@ package io.tern.node.events;
 import com.google.common.base.Suppliers;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
-import io.tern.node.service.Definitions;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.events.EmptyResult;
 import io.tern.state.Logic;
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The definitions of rules, and for each bus an index of their patterns. */
-final class Rules extends Definitions<EventRule> {
+final class Rules extends LeasedDefinitions<EventRule> {
   private final NodeContext node;
   private final Buses buses;
   private volatile Indexes indexes = new Indexes(-1, Map.of());
@@ -28,9 +28,10 @@ final class Rules extends Definitions<EventRule> {
 
   private record Indexes(long changes, Map<BusName, Index> byBus) {}
 
-  Rules(NodeContext node, Buses buses) {
+  Rules(NodeContext node, PeerClient peers, Buses buses) {
     super(
         node,
+        peers,
         new Storage(
             ServiceDefinitions.prefix(EventsService.NUMBER) + RuleName.KEY_PREFIX,
             Logic.TIMERS,
