@@ -1,9 +1,12 @@
 package io.tern.node;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -19,6 +22,7 @@ final class CommandPages {
 
       `tern serve` runs a node. Most other commands connect to a running node. Every command accepts `--help` and `--version`.
       In a source checkout, the command is `deploy/local/tern`. `make cli-docs` generates this page from the help texts.
+      Arguments that several subcommands share are explained once, under their command.
 
       """;
   private static final String COMMON =
@@ -42,15 +46,19 @@ final class CommandPages {
     }
     page.append(examples(root.getCommandSpec())).append(COMMON);
     CommandSpec any = Objects.requireNonNull(root.getSubcommands().get("import")).getCommandSpec();
-    page.append(table(mixedIn(any, "client"))).append("\n| Exit code | Meaning |\n|---|---|\n");
+    page.append(table("Argument", rows(mixedIn(any, "client"))))
+        .append("\n| Exit code | Meaning |\n|---|---|\n");
     any.usageMessage()
         .exitCodeList()
         .forEach((code, meaning) -> page.append("| %s | %s |\n".formatted(code.strip(), meaning)));
     for (CommandLine word : root.getSubcommands().values()) {
-      page.append("\n## ").append(section(word.getCommandSpec()));
-      word.getSubcommands()
-          .values()
-          .forEach(each -> page.append("\n### ").append(section(each.getCommandSpec())));
+      List<CommandSpec> below =
+          word.getSubcommands().values().stream().map(CommandLine::getCommandSpec).toList();
+      List<String> shared = sharedRows(below);
+      page.append("\n## ")
+          .append(section(word.getCommandSpec(), List.of()))
+          .append(table("Shared argument", shared));
+      below.forEach(each -> page.append("\n### ").append(section(each, shared)));
     }
     return page.toString();
   }
@@ -65,7 +73,30 @@ final class CommandPages {
         .formatted(command.getCommandName(), command.getCommandSpec().qualifiedName("-"));
   }
 
-  private static String section(CommandSpec command) {
+  /** The rows of arguments that several of these commands have with the same meaning. */
+  private static List<String> sharedRows(List<CommandSpec> commands) {
+    return commands.stream()
+        .flatMap(each -> ownArguments(each).stream())
+        .collect(
+            Collectors.groupingBy(CommandPages::typed, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(CommandPages::rows)
+        .flatMap(rows -> rows.stream().filter(row -> Collections.frequency(rows, row) > 1).limit(1))
+        .toList();
+  }
+
+  private static List<ArgSpec> ownArguments(CommandSpec command) {
+    List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
+    command.options().stream()
+        .filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
+        .forEach(own::add);
+    own.removeAll(mixedIn(command, "client"));
+    own.removeAll(mixedIn(command, "masterKey"));
+    return own;
+  }
+
+  private static String section(CommandSpec command, List<String> shared) {
     String[] description = command.usageMessage().description();
     String name = command.qualifiedName();
     if (command.name().equals("serve")) {
@@ -76,27 +107,26 @@ final class CommandPages {
     if (!command.subcommands().isEmpty()) {
       return head;
     }
-    List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
-    command.options().stream()
-        .filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
-        .forEach(own::add);
-    boolean asksNode = own.removeAll(mixedIn(command, "client"));
-    boolean hasKey = own.removeAll(mixedIn(command, "masterKey"));
+    List<ArgSpec> own = ownArguments(command);
+    boolean asksNode = !mixedIn(command, "client").isEmpty();
+    boolean hasKey = !mixedIn(command, "masterKey").isEmpty();
     return head
         + "\n`"
-        + usage(name, own)
+        + usage(name, own, shared)
         + (asksNode ? " [COMMON]`" : "`")
         + (hasKey ? ", with [the options of the master key](configuration.md#master-key)\n" : "\n")
-        + table(own)
+        + table("Argument", rows(own).stream().filter(row -> !shared.contains(row)).toList())
         + examples(command);
   }
 
-  private static String usage(String name, List<ArgSpec> arguments) {
+  private static String usage(String name, List<ArgSpec> arguments, List<String> shared) {
+    Predicate<ArgSpec> isNamed =
+        each -> each.isPositional() || each.required() || shared.contains(row(each));
     Stream<String> words =
         arguments.stream()
-            .filter(each -> each.isPositional() || each.required())
+            .filter(isNamed)
             .map(each -> each.required() ? typed(each) : "[" + typed(each) + "]");
-    boolean hasMore = arguments.stream().anyMatch(each -> each.isOption() && !each.required());
+    boolean hasMore = !arguments.stream().allMatch(isNamed);
     return Stream.concat(Stream.of(name), words).collect(Collectors.joining(" "))
         + (hasMore ? " [OPTIONS]" : "");
   }
@@ -105,14 +135,19 @@ final class CommandPages {
     return command.mixins().getOrDefault(mixin, CommandSpec.create()).args();
   }
 
-  private static String table(List<ArgSpec> arguments) {
-    return arguments.isEmpty()
+  private static String table(String title, List<String> rows) {
+    return rows.isEmpty()
         ? ""
-        : arguments.stream()
-            .map(each ->
-                "| `%s` | %s |\n"
-                    .formatted(typed(each), prose(String.join(" ", each.description()))))
-            .collect(Collectors.joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
+        : "\n| " + title + " | Meaning |\n|---|---|\n" + String.join("", rows);
+  }
+
+  private static List<String> rows(List<ArgSpec> arguments) {
+    return arguments.stream().map(CommandPages::row).toList();
+  }
+
+  private static String row(ArgSpec argument) {
+    return "| `%s` | %s |\n"
+        .formatted(typed(argument), prose(String.join(" ", argument.description())));
   }
 
   private static String typed(ArgSpec argument) {
