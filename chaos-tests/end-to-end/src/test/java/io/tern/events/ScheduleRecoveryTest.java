@@ -58,6 +58,10 @@ class ScheduleRecoveryTest {
               aws.schedule(
                   "now" + i, at(Instant.now().plusSeconds(2)), target(queue).input("today")));
       assertThat(collect(aws, 20)).hasSize(20).containsOnly("today");
+      assertThat(cluster.node(0).log())
+          .as("the first call waits for the logic level")
+          .content()
+          .doesNotContainPattern("/late0 .*Throttling");
     }
   }
 

@@ -3,29 +3,23 @@ package io.tern.node.streams;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.CommandSender;
+import io.tern.node.service.LevelSender;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamReply;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
-import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Sends the commands of streams to the catalogue and to data partitions. */
 public final class StreamCommands {
-  private static final long LEVEL_PAUSE_MILLIS = 50;
-  private static final Reply BELOW_LEVEL = Rejections.belowLevel(Logic.STREAMS);
-
-  private final CatalogueMirror mirror;
-  private final CommandSender router;
+  private final LevelSender sender;
 
   public StreamCommands(CatalogueMirror mirror, CommandSender router) {
-    this.mirror = mirror;
-    this.router = router;
+    this.sender = new LevelSender(Logic.STREAMS, mirror, router);
   }
 
   /** Sends a command to a data partition. The future completes on that executor. */
@@ -50,21 +44,6 @@ public final class StreamCommands {
 
   /** Sends any command that needs the level of streams, which a new cluster reaches in a moment. */
   public CompletableFuture<Reply> send(PartitionId partition, Command command, Executor home) {
-    return send(partition, command, StreamLimits.LEVEL_WAIT_MILLIS)
-        .whenCompleteAsync((_, _) -> {}, home);
-  }
-
-  private CompletableFuture<Reply> send(PartitionId partition, Command command, long waitMillis) {
-    // An older leader could not even decode the command.
-    CompletableFuture<Reply> reply =
-        Logic.STREAMS.in(mirror.cluster().logic())
-            ? router.send(partition, command)
-            : CompletableFuture.completedFuture(BELOW_LEVEL);
-    return reply.thenCompose(answer ->
-        waitMillis <= 0 || !answer.equals(BELOW_LEVEL)
-            ? reply
-            : new CompletableFuture<Reply>()
-                .completeOnTimeout(answer, LEVEL_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                .thenCompose(_ -> send(partition, command, waitMillis - LEVEL_PAUSE_MILLIS)));
+    return sender.send(partition, command).whenCompleteAsync((_, _) -> {}, home);
   }
 }

@@ -73,9 +73,6 @@ public final class StreamLimits {
   /** How often a request follows a stream that changes under it. */
   static final int ATTEMPTS = 16;
 
-  /** How long a request waits for a new cluster to reach the level of logic for streams. */
-  static final long LEVEL_WAIT_MILLIS = 5_000;
-
   /** The pause between two rounds of a leader's upkeep. */
   static final long UPKEEP_MILLIS = 5_000;
 

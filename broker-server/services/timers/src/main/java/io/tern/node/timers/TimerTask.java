@@ -7,6 +7,7 @@ import io.tern.node.config.Backoff;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.service.LevelSender;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.node.timerstore.TimerMachine;
@@ -16,6 +17,7 @@ import io.tern.proto.timers.Usage;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
+import io.tern.state.Logic;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -271,8 +273,8 @@ final class TimerTask implements LeaderTask {
   /** Throws unless the batch has been applied. */
   void commit(TimerBatch batch) {
     Reply reply =
-        term.submit(TimerMachine.STORAGE.command(batch.toCommand()))
-            .copy()
+        new LevelSender(Logic.TIMERS, timers.node().mirror(), (_, command) -> term.submit(command))
+            .send(term.partition(), TimerMachine.STORAGE.command(batch.toCommand()))
             .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
             .join();
     if (!TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied()) {

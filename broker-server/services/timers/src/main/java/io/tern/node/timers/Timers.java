@@ -14,6 +14,7 @@ import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.DefinitionReader;
+import io.tern.node.service.LevelSender;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.targets.Targets;
@@ -25,6 +26,7 @@ import io.tern.proto.timers.TimerCommand;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ErrorCode;
 import java.util.HashMap;
@@ -93,7 +95,7 @@ public final class Timers implements Service, Tenant {
 
   /** Stores deliveries in a partition: that of their queue, if they have one. */
   public CompletableFuture<Void> append(PartitionId partition, List<NewDelivery> deliveries) {
-    return node.router()
+    return new LevelSender(Logic.TIMERS, node.mirror(), node.router())
         .send(
             partition,
             TimerMachine.STORAGE.command(
