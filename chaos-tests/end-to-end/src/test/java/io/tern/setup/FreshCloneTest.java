@@ -105,6 +105,6 @@ class FreshCloneTest {
     assertThat(terminal.run(file + "echo older >$file; touch -t 200101010000 $file" + built))
         .endsWith("older\n");
     assertThat(terminal.run(file + "rm $file" + built)).endsWith("is gone\n");
-    assertThat(terminal.run(IN_CLONE + "touch pom.xml; echo >>README.md; make build")).isEmpty();
+    assertThat(terminal.run(IN_CLONE + "touch pom.xml; echo >>STYLE.md; make build")).isEmpty();
   }
 }
