@@ -3,7 +3,8 @@
 /** As in pom.xml. */
 const SHIPPED = /^\/(README|SECURITY|docs\/.+)\.(md|png)$/;
 const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[\w-]+)?\)/g;
-const NOT_FOUND = "# Page not found\n\nSearch the manual, or open [the index](/docs/README.md).";
+/** HTML, because Docsify converts no Markdown for a route that ends in .html. */
+const NOT_FOUND = '<h1>Page not found</h1><p>Search the manual, or open <a href="#/docs/README">the index</a>.</p>';
 
 type Hooks = { beforeEach(edit: (markdown: string) => string): void };
 
@@ -20,6 +21,8 @@ function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
 Object.assign(window, {
   $docsify: {
     name: "Tern manual",
+    // Without it, no page is found if the URL names index.html.
+    basePath: new URL(".", location.href).pathname,
     loadSidebar: "sidebar.md",
     alias: { "/.*/sidebar.md": "/sidebar.md" },
     relativePath: true,

@@ -26,6 +26,10 @@ test("the manual renders nothing but its own pages", async ({ page, open }) => {
     await open(`manual/#${route}`);
     await heading(page, "Page not found").waitFor();
   }
+  // Docsify itself returns to the first page for another host.
+  await open("manual/index.html#//other.example/page");
+  await page.waitForURL(/index\.html#\/$/);
+  await heading(page, "A first session").waitFor();
 });
 
 test("every link and picture of the manual has its target", { slow: true }, async ({ page, open }) => {

@@ -1,7 +1,7 @@
 (() => {
   const SHIPPED = /^\/(README|SECURITY|docs\/.+)\.(md|png)$/;
   const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[\w-]+)?\)/g;
-  const NOT_FOUND = "# Page not found\n\nSearch the manual, or open [the index](/docs/README.md).";
+  const NOT_FOUND = '<h1>Page not found</h1><p>Search the manual, or open <a href="#/docs/README">the index</a>.</p>';
   function nameSourceFiles(hooks, site) {
     hooks.beforeEach(
       (markdown) => markdown.replace(RELATIVE_LINK, (link, text, target) => {
@@ -13,6 +13,8 @@
   Object.assign(window, {
     $docsify: {
       name: "Tern manual",
+      // Without it, no page is found if the URL names index.html.
+      basePath: new URL(".", location.href).pathname,
       loadSidebar: "sidebar.md",
       alias: { "/.*/sidebar.md": "/sidebar.md" },
       relativePath: true,
