@@ -16,7 +16,7 @@ fi
 $here/cluster.sh install
 chaos-tests/clients/install.sh
 deploy/local/build.sh --tests
-images=$($here/images.sh current aws 90938bb5 c0cdcc6d)
+images=$($here/images.sh current aws-cli 90938bb5 c0cdcc6d)
 mapfile -t images <<<"$images"
 
 $here/cluster.sh up
