@@ -21,7 +21,6 @@
     <module>services/iam</module>
     <module>services/sqs</module>
     <module>services/sns</module>
-    <module>services/cloudwatch</module>
     <module>services/dynamodb</module>
     <module>services/kinesis</module>
     <module>services/applications</module>
@@ -30,6 +29,7 @@
     <module>services/timers</module>
     <module>services/scheduler</module>
     <module>services/events</module>
+    <module>services/cloudwatch</module>
     <module>services/webhooks</module>
     <module>services/links</module>
     <module>admin</module>

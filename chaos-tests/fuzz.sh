@@ -5,7 +5,7 @@ set -eu
 cd "$(dirname "$0")"
 seconds=$1 inputs=$2 seed=$3
 shift 3
-[ $# -gt 0 ] || set -- json query kinesis cbor cloudwatch tables jq firehose lambda remotes policies filters search names handles imports replies records listings events archive access
+[ $# -gt 0 ] || set -- json query kinesis cbor cloudwatch tables jq firehose lambda schedules transformers remotes policies filters search names handles imports replies records listings events archive access
 ../deploy/local/build.sh --tests
 export JAVA_TOOL_OPTIONS=
 for parser in "$@"; do

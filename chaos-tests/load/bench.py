@@ -62,6 +62,7 @@ def parse_arguments():
     parser.add_argument("--warmup", type=float, metavar="S", help="the longest warm-up of a server (900)")
     parser.add_argument("--repeat", type=int, metavar="N", help="runs of each row; the median counts (5)")
     parser.add_argument("--cold", type=int, metavar="S", help="seconds of the first run of cold; others take 10 (60)")
+    parser.add_argument("--alarms", type=int, default=0, help="alarms on the queue of ordinary, for Tern only (0)")
     parser.add_argument("--ordinary", type=int, metavar="S", help="seconds of the one run of ordinary (600)")
     parser.add_argument("--rolls", type=int, metavar="N", default=1, help="runs of rolling-restart; all count (1)")
     parser.add_argument("--pause", type=float, metavar="S", help="between a node's ready and the next one's stop (10)")
@@ -194,7 +195,7 @@ class Bench:
     def measure_ordinary(self):
         for row in self.chosen("ordinary"):
             for server in self.turns(row, 0):
-                self.run(starts.ordinary, row, server, 1, self.plan.ordinary)
+                self.run(starts.ordinary, row, server, 1, self.plan.ordinary, self.plan.alarms)
 
 
 def run_plan(plan, data_root):

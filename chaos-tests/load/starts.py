@@ -2,8 +2,10 @@
 
 import concurrent.futures
 import contextlib
+import json
 import threading
 import time
+import urllib.request
 
 import loads
 
@@ -46,12 +48,25 @@ def usage_by_period(server, duration, ended):
     return periods
 
 
-def ordinary(row, server, queue, duration):
+def put_alarm(url: str, name: str, queue: str) -> None:
+    members = {
+        "AlarmName": name, "Namespace": "AWS/SQS", "MetricName": "ApproximateAgeOfOldestMessage",
+        "Dimensions": [{"Name": "QueueName", "Value": queue}], "Statistic": "Maximum", "Period": 60, "EvaluationPeriods": 5,
+        "Threshold": 60, "ComparisonOperator": "GreaterThanThreshold",
+    }  # fmt: skip
+    headers = {"x-amz-target": "GraniteServiceVersion20100801.PutMetricAlarm", "content-type": "application/x-amz-json-1.0"}
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    direct.open(urllib.request.Request(url, json.dumps(members).encode(), headers), timeout=30).close()
+
+
+def ordinary(row, server, queue, duration, alarms=0):
     """A new cluster, under a light and steady load from the moment at which all its nodes are ready."""
     server.forget()
     ended = threading.Event()
     try:
         server.start()
+        for number in range(alarms):
+            put_alarm(server.urls[0], f"age-{number}", queue)
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
             periods = pool.submit(usage_by_period, server, duration, ended)
             try:

@@ -6,6 +6,8 @@ import { licences } from "./licences.mjs";
 
 export const SERVED = "dist/console";
 const MAIN = "src/main.tsx";
+/** The comments that esbuild adds. */
+const BUNDLER_NOTES = /\/\* @__PURE__ \*\/ |^\/\/ (src|target|node_modules)\/\S+\n/gm;
 const OPTIONS = { bundle: true, write: false, outdir: "target", charset: "utf8", legalComments: "none" };
 
 /** Lets what import() loads depend on all of the first load, which esbuild then keeps in one file. */
@@ -41,7 +43,7 @@ async function scripts() {
   const renamed = (text) =>
     [...names].reduce((all, [made, stable]) => all.replaceAll(`./${made}`, `./${stable}`), text);
   return outputFiles
-    .map((file) => [names.get(basename(file.path)), renamed(file.text).replaceAll("/* @__PURE__ */ ", "")])
+    .map((file) => [names.get(basename(file.path)), renamed(file.text).replaceAll(BUNDLER_NOTES, "")])
     .filter(([name]) => name !== "main.js");
 }
 

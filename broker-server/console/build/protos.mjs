@@ -14,9 +14,10 @@ const SERVICES = [
   "trace.Trace",
   "scheduler.Scheduler",
   "events.Events",
+  "cloudwatch.CloudWatch",
 ];
 /** The types of these packages begin with its name. */
-const PREFIXED = ["sqs", "sns", "kinesis", "scheduler", "events"];
+const PREFIXED = ["sqs", "sns", "kinesis", "scheduler", "events", "cloudwatch"];
 /** The operations of these are always called by their key, as kinesis.PutRecord. */
 const QUALIFIED = ["kinesis", "scheduler", "events"];
 const ZEROS = { string: "", bytes: "", bool: false };
@@ -70,6 +71,8 @@ export function writeTypes() {
   }
   const methods = SERVICES.flatMap((name) => root.lookupService(`tern.${name}`).methodsArray)
     .filter((method) => !method.requestStream && !method.responseStream)
+    // CloudWatch has operations on tags too, which would make those of topics ambiguous.
+    .filter(({ name, parent }) => parent.name !== "CloudWatch" || name.includes("Alarm"))
     .map((method) => method.resolve());
   const plain = methods.filter(({ parent }) => !QUALIFIED.includes(parent.parent.name));
   // Only the operations that a source names, because the shapes of their answers are part of the first load.

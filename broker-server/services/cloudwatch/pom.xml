@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>
-      <artifactId>tern-service-api</artifactId>
+      <artifactId>tern-timers</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -171,3 +171,32 @@ test("a group shows its next occurrences, and a rule says why an event does not 
   await page.getByText("Matches", { exact: true }).waitFor();
   await axe(page);
 });
+
+test("notify me creates an alarm, whose state is on the queue's page and the overview", { control: true }, async ({
+  t,
+  page,
+  open,
+}) => {
+  const name = unique("watched");
+  const alarm = `${name}-backlog`;
+  const { QueueUrl } = await sqs.createQueue({ QueueName: name });
+  t.after(() => sqs.deleteQueue({ QueueUrl }));
+  await sqs.sendMessage({ QueueUrl, MessageBody: "tea" });
+  await open(`#/queues/${name}`);
+  await page.getByRole("button", { name: "Notify me" }).click();
+  await page.getByRole("dialog").getByLabel("Topic").fill(name);
+  await axe(page);
+  await picture(page, "views/notify");
+  await page.getByRole("button", { name: "Save alarm" }).click();
+  t.after(() => tern("alarm", "delete", alarm));
+  t.after(() => tern("topic", "delete", name));
+  await refreshedUntil(row(page, "Alarms", alarm));
+  await open("#/");
+  const problem = row(page, "Needs attention", alarm);
+  await tern("alarm", "set-state", alarm, "ALARM");
+  await refreshedUntil(problem.getByText(/ALARM: /));
+  await picture(page, "views/alarm-overview");
+  await link(problem, alarm).click();
+  await page.getByText("Maximum of ApproximateNumberOfMessagesVisible is greater than 0").waitFor();
+  await axe(page);
+});

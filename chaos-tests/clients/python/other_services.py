@@ -34,5 +34,6 @@ missing("s3", lambda s3: s3.put_object(Bucket="shop", Key="orders/1", Body=b"tea
 
 cloudwatch = client("cloudwatch")
 cloudwatch.put_metric_data(Namespace="shop", MetricData=[{"MetricName": "Orders", "Values": [1, 2, 3, 4]}] * 1000)
-refused(cloudwatch.list_metrics, "InvalidAction", "Tern does not support ListMetrics")
+assert cloudwatch.list_metrics(Namespace="shop")["Metrics"] == [{"Namespace": "shop", "MetricName": "Orders", "Dimensions": []}]
+refused(cloudwatch.list_dashboards, "InvalidAction", "Tern does not support ListDashboards")
 print("all errors name their cause")

@@ -162,7 +162,7 @@ prometheusRule:
 
 # Queues, topics and streams that a Job creates, and updates when you change them here. Attributes have the same names as
 # in the SQS and SNS APIs. The Job never deletes anything. The keys deliveryStreams, mappings, webhooks, tables, remotes,
-# links, buses, rules, scheduleGroups and schedules work as in a definitions file.
+# links, buses, rules, scheduleGroups, schedules and alarms work as in a definitions file.
 #   queues:
 #     orders: {attributes: {VisibilityTimeout: 60}, deadLetters: {queue: failed, maxReceives: 5}, tags: {team: tea}}
 #     failed: {}

@@ -29,7 +29,6 @@ import {
   usePoll
 } from "./console.js";
 
-// src/screens/access/decisions.tsx
 function TwoLines({ first, second }) {
   return a($, { children: [
     a(Text, { children: first }),
@@ -124,7 +123,6 @@ function Check({ users }) {
   ] }) });
 }
 
-// src/screens/access/lists.tsx
 function Listing({
   title,
   rows,
@@ -275,7 +273,6 @@ function Policies({ declared: { policies, users, groups, roles } }) {
   );
 }
 
-// src/screens/access/access.lazy.tsx
 var TABS = [
   ["", "Users"],
   ["keys", "Access keys"],

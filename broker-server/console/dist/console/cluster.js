@@ -32,7 +32,6 @@ import {
   visible
 } from "./console.js";
 
-// src/screens/cluster/standing.ts
 var membersOf = ({ cluster, nodes }) => (cluster?.nodes ?? []).map((node) => ({ ...nodes.find((each) => each.id === node.id), ...node })).sort(
   (one, other) => one.zone.localeCompare(other.zone) || one.id.localeCompare(other.id, "en", { numeric: !0 })
 ), partitionName = ({ number }) => number ? `Partition ${number}` : "Catalogue";
@@ -58,7 +57,6 @@ function stateOf(node) {
 }
 var heldBy = (cluster, node) => cluster.partitions.filter((partition) => partition.replicas.some((replica) => replica.nodeId === node)), needing = (cluster, node) => heldBy(cluster, node).filter(({ replicas }) => replicas.length < 3);
 
-// src/screens/cluster/acts.tsx
 var plans = (nodeId, name = visible(nodeId)) => ({
   drain: {
     title: `Drain and stop ${name}`,
@@ -165,7 +163,6 @@ function SettingsDialog({ cluster, zones, may, onClose }) {
   );
 }
 
-// src/screens/cluster/backups.tsx
 function Backups({ status }) {
   let newest = status?.newest, maxAgeSeconds = status?.maxAgeSeconds ?? 0, overdue = !!newest && maxAgeSeconds > 0 && Date.now() - newest.markMillis > maxAgeSeconds * 1e3;
   return a(Card, { title: "Backups", children: a(Facts, { children: [
@@ -179,7 +176,6 @@ function Backups({ status }) {
   ] }) });
 }
 
-// src/screens/cluster/checklist.tsx
 function Checklist({ checks }) {
   return a(Card, { title: "Production checklist", children: a(Facts, { children: checks.map(({ name, passed, detail, fix }) => a(Fact, { label: name, children: [
     a(Status, { severity: passed ? "WELL" : "LOOK", children: a(Text, { children: detail }) }),
@@ -187,7 +183,6 @@ function Checklist({ checks }) {
   ] }, name)) }) });
 }
 
-// src/screens/cluster/log-readers.tsx
 var BEHIND_MILLIS = 6e4;
 function LogReaders({ readers }) {
   return a($, { children: readers.map((reader) => a(Card, { title: "Log archive", children: a(Facts, { children: [
@@ -198,7 +193,6 @@ function LogReaders({ readers }) {
   ] }) }, reader.name)) });
 }
 
-// src/screens/cluster/node.tsx
 var LABELS = { drain: "Drain and stop", add: "Add back", rest: "Remove temporarily", remove: "Remove permanently" }, LEAST_FREE = 0.2, MOST_INDEX = 0.8;
 function actsOf({ node, cluster }) {
   if (cluster.nodes.length === 1) return [];
@@ -277,7 +271,6 @@ function Restart({ node, cluster }) {
   ] });
 }
 
-// src/screens/cluster/replicas.tsx
 var RING = "M6 1.75a4.25 4.25 0 1 0 0 8.5 4.25 4.25 0 0 0 0-8.5", LOOKS = {
   leads: ["Leader", "cluster-leads", RING],
   follows: ["Follower", "muted", RING],
@@ -330,7 +323,6 @@ function Replicas({ cluster, members }) {
   return a("div", { class: "cluster-map", children: a(Card, { flush: !0, title: "Replicas", about: members.length > 1 && a(Text, { children: about }), children: a(Table, { label: "Replicas", columns, rows: cluster.partitions, rowKey: (row) => row.number }) }) });
 }
 
-// src/screens/cluster/cluster.lazy.tsx
 var RIGHTS = {
   drain: "tern:DrainNode",
   rest: "tern:RemoveNode",

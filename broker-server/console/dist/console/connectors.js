@@ -35,7 +35,6 @@ import {
   useRoute
 } from "./console.js";
 
-// src/screens/connectors/events.tsx
 var SCHEDULE_COLUMNS = [
   { label: "Name", kind: "wrap", cell: ({ name }) => a(Text, { children: name }) },
   { label: "Expression", kind: "wrap", hide: "narrow", cell: (each) => `${each.expression} in ${each.timeZone}` },
@@ -76,7 +75,6 @@ function TestEvent({ eventBusName }) {
   ] }) });
 }
 
-// src/screens/connectors/connectors.lazy.tsx
 var PARENT = { label: "Connectors", href: "#/connectors" };
 function All({ name = "" }) {
   let { params } = useRoute(), [find, page] = [params.find ?? name, pageOf(params.page)], poll = usePoll("ListResources", { connectorsOnly: !0, contains: find.trim(), page }, { keep: !0 }), search = (text) => name ? go(href(["connectors"], { find: text })) : setParams({ find: text, page: 0 }, "replace");
@@ -117,7 +115,7 @@ function Details({
         ([label, addresses]) => addresses[0] && a(Fact, { label, children: addresses.map(named) }, label)
       ),
       !!status?.lastDeliveryMillis && a(Fact, { label: "Last delivery", children: a(Time, { millis: status.lastDeliveryMillis }) }),
-      Object.entries({ ...details, ARN: arn }).map(
+      Object.entries({ Reason: status?.reason !== status?.lastError && status?.reason, ...details, ARN: arn }).map(
         ([label, text]) => text && a(Fact, { label, children: a(Text, { children: text }) }, label)
       )
     ] }) }),

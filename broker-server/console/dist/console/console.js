@@ -1,4 +1,3 @@
-// node_modules/preact/dist/preact.mjs
 var n, t, r, i, f, u, o, e, l, c, a, s, h = Symbol.for("pv"), p = {}, y = [], v = /^m(i|n|o|s|text|space)$/, w = Array.isArray, d = y.slice, _ = Object.assign;
 function g(n2) {
   n2 && n2.parentNode && n2.remove();
@@ -243,7 +242,6 @@ n = { __e: function(n2, t3, r3, i3) {
   return n2.__v.__b - t3.__v.__b;
 }, e = Symbol(), l = /(PointerCapture)$|Capture$/i, c = 0, a = {}, s = 0;
 
-// node_modules/preact/hooks/dist/hooks.mjs
 var t2, r2, u2, o2 = Object.is, i2 = 0, f2 = [], c2 = [], e2 = n, a2 = e2.__r, v2 = e2.diffed, l2 = e2.__c, h2 = e2.unmount;
 function m2(n2) {
   var u3 = t2++;
@@ -395,7 +393,6 @@ function D2(n2, t3) {
   return typeof t3 == "function" ? t3(n2) : t3;
 }
 
-// src/cell.ts
 function cell(first) {
   let current = first, listeners = new Set();
   return {
@@ -424,7 +421,6 @@ function useCell(source) {
   return d2(() => (setSeen(source.get()), source.listen(() => setSeen(source.get()))), [source]), source.get();
 }
 
-// target/protos.ts
 var SHAPES = {
   GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1] },
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
@@ -502,7 +498,7 @@ var SHAPES = {
   LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], checkpoint: [""], owner: [""], leaseCounter: [""] },
-  ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}] },
+  ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""] },
   Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
@@ -521,7 +517,6 @@ var SHAPES = {
   SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
 };
 
-// src/zeros.ts
 var shapes = SHAPES;
 function fill(message, name) {
   for (let [member, [zero, inner]] of Object.entries(shapes[name] ?? {})) {
@@ -537,7 +532,6 @@ function fillZeros(operation, answer) {
   for (let service of ["", "Sqs", "Sns"]) fill(answer, `${service}${name}Result`);
 }
 
-// src/api.ts
 var ApiError = class extends Error {
   constructor(code, message, status) {
     super(message);
@@ -573,7 +567,6 @@ async function call(operation, request, signal) {
   return fillZeros(operation, answer), answer;
 }
 
-// src/poll.ts
 var EVERY_MILLIS = 5e3, PATIENCE_MILLIS = 1e4, paused = cell(!1), refreshes = cell(0), refreshAll = () => refreshes.set(refreshes.get() + 1);
 function useLoad(key, load, { everyMillis = EVERY_MILLIS, keep = !1 } = {}) {
   let [last, setLast] = s2({}), [turn, setTurn] = s2(0), newest = _2(load);
@@ -621,7 +614,6 @@ function repeat(step) {
   };
 }
 
-// src/act.ts
 var announcement = cell(void 0), announce = (text) => announcement.set({ text });
 function useAct() {
   let [state, setState] = s2({ busy: !1 }), running = _2(!1);
@@ -640,7 +632,6 @@ function useAct() {
   return { ...state, run, clearError: () => setState((old) => old.error ? { busy: old.busy } : old) };
 }
 
-// node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f3 = Symbol.for("pv"), o3 = 0;
 function a3(t3, e3, n2, u3, a4, i3) {
   e3 || (e3 = {});
@@ -650,7 +641,6 @@ function a3(t3, e3, n2, u3, a4, i3) {
   return (a4 || i3) && (s3.__source = a4, s3.__self = i3), n.vnode && n.vnode(s3), s3;
 }
 
-// src/parts/icon.tsx
 var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
   overview: "M1.5 8.5h3L6.5 3l3 10 2-4.5h3",
   queue: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",
@@ -691,7 +681,6 @@ function Icon({ name }) {
   return a3("svg", { class: "icon", viewBox: "0 0 16 16", "aria-hidden": "true", children: a3("path", { d: PATHS[name] }) });
 }
 
-// src/parts/button.tsx
 var classes = (...names) => names.filter(Boolean).join(" ");
 function Button({ kind, small, icon, label, children, ...props }) {
   let looks = {
@@ -730,14 +719,12 @@ function CopyButton({ text, ...props }) {
   return a3(Button, { kind: "quiet", small: !0, icon: "copy", ...props, onClick: () => copy(text) });
 }
 
-// src/preferences.ts
 var theme = remembered("theme", "system"), utc = remembered("utc", !1), singleKeys = remembered("singleKeys", !0);
 function switchTheme() {
   let dark = theme.get() === "system" ? matchMedia("(prefers-color-scheme: dark)").matches : theme.get() === "dark";
   theme.set(dark ? "light" : "dark");
 }
 
-// src/format.ts
 var count = (value) => String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ","), plural = (value, one, many = one + (one.endsWith("s") ? "es" : "s")) => `${count(value)} ${value === 1 ? one : many}`, short = (value) => value < 10 ? String(Number(value.toFixed(1))) : count(value), rate = (perMinute) => perMinute > 0 && perMinute < 6 ? (perMinute / 60).toFixed(2) : short(perMinute / 60), percent = (part, whole) => `${whole ? Math.min(100, Math.floor(100 * part / whole)) : 0} %`;
 function bytes(value) {
   let units = ["B", "KB", "MB", "GB", "TB"], power = Math.max(
@@ -777,7 +764,6 @@ function visible(text, lines = !1) {
 }
 var sentence = (words) => visible(capitalized(words)).replace(/\.?$/, "."), capitalized = (words) => words.charAt(0).toUpperCase() + words.slice(1);
 
-// src/session.ts
 var NO_SESSION = {
   mode: "figures",
   closed: !1,
@@ -797,7 +783,6 @@ function useMay(resource, actions) {
   return Object.assign((...asked) => everything || asked.every((action) => data?.allowed?.includes(action)), { known: everything || data !== void 0 });
 }
 
-// src/parts/field.tsx
 function Field({
   label,
   hideLabel,
@@ -898,7 +883,6 @@ function SearchField({ label, value, onChange }) {
   ] });
 }
 
-// src/parts/marks.tsx
 var TONES = { WELL: "ok", LOOK: "warn", BAD: "bad" }, WORDS = { WELL: "Healthy", LOOK: "Warning", BAD: "Critical" }, SHAPES2 = { WELL: "M6 2a4 4 0 1 0 0 8 4 4 0 0 0 0-8", LOOK: "M6 1.8l4.6 8.2H1.4z", BAD: "M2.2 2.2h7.6v7.6H2.2z" };
 function Status({ severity, children }) {
   return a3("span", { class: `status ${TONES[severity]}`, children: [
@@ -935,7 +919,6 @@ function Sparkline({ values, label, tone }) {
   ] });
 }
 
-// src/parts/states.tsx
 function Empty(props) {
   return a3("div", { class: "empty", children: [
     a3(Icon, { name: props.icon ?? "info" }),
@@ -985,7 +968,6 @@ function Loaded({ poll, children }) {
   ] });
 }
 
-// src/parts/dialog.tsx
 function useModal() {
   let ref = _2(null);
   return d2(() => {
@@ -1072,7 +1054,6 @@ function TypeNameDialog({ name, children, ...dialog }) {
   ] });
 }
 
-// src/parts/lazy.tsx
 function lazy(load) {
   let Part;
   return function(props) {
@@ -1095,7 +1076,6 @@ function lazy(load) {
   };
 }
 
-// src/parts/menu.tsx
 var GAP_PIXELS = 4;
 function Menu({ label, icon, children }) {
   let id = j2(), [open, setOpen] = s2(!1), button = _2(null), list = _2(null);
@@ -1153,7 +1133,6 @@ function MenuItem(props) {
   );
 }
 
-// src/parts/page.tsx
 function Page({ title, parent, about, actions, children }) {
   return y2(() => {
     document.title = [visible(title), session.clusterName, "Tern"].filter(Boolean).join(" · ");
@@ -1213,13 +1192,11 @@ function Code({ text, copy: copy2 }) {
   ] });
 }
 
-// src/parts/queue-field.tsx
 function QueueField({ fits = () => !0, ...field }) {
   let request = field.disabled ? void 0 : { contains: field.value.slice(0, 80) }, { data } = usePoll("ListQueueFigures", request, { everyMillis: 0, keep: !0 });
   return a3(TextField, { ...field, suggestions: data?.queues.map((queue) => queue.name).filter(fits) ?? [] });
 }
 
-// src/parts/table.tsx
 var ROW_OPENER = "td:not(.cell-actions) :is(a, button)";
 function openRow({ target, currentTarget }) {
   target.closest("a, button, label, dialog, .cell-select, .cell-actions") || String(getSelection()) || currentTarget.querySelector(ROW_OPENER)?.click();
@@ -1281,7 +1258,6 @@ function Pager({ page, total, onChange }) {
   ] });
 }
 
-// src/links.ts
 function href(path, params = {}) {
   let given = Object.entries(params).flatMap(([name, value]) => value ? [[name, String(value)]] : []);
   return `#/${path.map(encodeURIComponent).join("/")}${given.length ? `?${new URLSearchParams(given)}` : ""}`;
@@ -1296,7 +1272,6 @@ function parseRoute(hash) {
 }
 var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), streamHref = (name, tab, params) => href(tab ? ["streams", name, tab] : ["streams", name], params), topologyHref = (aroundArn) => href(["topology"], { around: aroundArn }), pageOf = (text) => /^\d{1,6}$/.test(text ?? "") ? Number(text) : 0;
 
-// src/route.ts
 var route = cell(parseRoute(location.hash));
 addEventListener("hashchange", () => route.set(parseRoute(location.hash)));
 var useRoute = () => useCell(route);
@@ -1305,7 +1280,6 @@ function go(target, how = "push") {
 }
 var hrefWith = (params) => href(route.get().path, { ...route.get().params, ...params }), setParams = (params, how) => go(hrefWith(params), how);
 
-// src/frame/bar.tsx
 function Health({ overview: { data, error } }) {
   return error?.status === 0 ? a3("a", { class: "health bad", href: "#/", children: a3(Status, { severity: "BAD", children: "Not responding" }) }) : error || !data ? null : a3("a", { class: `health ${TONES[data.severity]}`, href: "#/", title: data.sentence, children: a3(Status, { severity: data.severity, children: WORDS[data.severity] }) });
 }
@@ -1348,7 +1322,6 @@ function Bar({ overview, onOpen }) {
   ] });
 }
 
-// src/frame/places.ts
 var PLACES = [
   { path: "", label: "Overview", icon: "overview", key: "o", needs: [] },
   { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
@@ -1367,7 +1340,6 @@ var PLACES = [
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] }
 ];
 
-// src/frame/help.tsx
 var KEYS = [
   ["/", "Search"],
   ["j k", "Next or previous row"],
@@ -1419,7 +1391,6 @@ function Help({ onClose }) {
   ] });
 }
 
-// src/frame/keys.ts
 function stepThrough(items, by) {
   let at = items.findIndex((item) => item.contains(document.activeElement));
   return items[at < 0 ? 0 : at + by];
@@ -1459,7 +1430,6 @@ function listenToKeys(open) {
   return addEventListener("keydown", pressed), () => removeEventListener("keydown", pressed);
 }
 
-// src/screens/connectors/model.ts
 var PAGES = {
   sqs: ["queue", queueHref],
   sns: ["topic", topicHref],
@@ -1473,7 +1443,6 @@ function endOf(address) {
 }
 var resourceHref = (arn) => endOf(arn).href ?? href(["connectors", arn]);
 
-// src/frame/palette.tsx
 var OF_EACH_KIND = 6, UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, act = (icon, label, run) => ({ icon, label, note: "", run }), link = (icon, label, note, to) => ({
   icon,
   label,
@@ -1573,7 +1542,6 @@ function Palette({ places, onClose }) {
   );
 }
 
-// src/frame/porch.tsx
 function Brand() {
   return a3("div", { class: "brand", children: [
     a3("img", { src: "icon.svg", alt: "", width: 24, height: 24 }),
@@ -1642,7 +1610,6 @@ function Waiting({ poll }) {
   );
 }
 
-// src/screens/charts/charts.tsx
 var Plot = lazy(async () => (await import("./plot.js")).Plot), valuesOf = (series, figure) => Object(series)[figure] ?? [], lengthOf = (series, [chart]) => valuesOf(series, chart?.lines[0]?.[0] ?? "").length, ROUND = Array.from({ length: 12 }, (_3, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat(), LEVELS = {
   title: "Messages in queue",
   lines: [
@@ -1722,7 +1689,6 @@ function Readings({ series, charts }) {
   );
 }
 
-// src/screens/queue/attributes.ts
 var SWITCH = [
   ["false", "Off"],
   ["true", "On"]
@@ -1862,7 +1828,6 @@ function flawOfPolicy(text) {
   }
 }
 
-// src/screens/queue/batches.ts
 var BATCH = 100;
 async function redriveInBatches({ queueUrl: queueUrl2, to, perSecond, signal, onProgress }) {
   let progress = { moved: 0, total: 0, skipped: new Map() }, skip = (why, many = 1) => progress.skipped.set(why, (progress.skipped.get(why) ?? 0) + many), batch = Math.min(perSecond || BATCH, BATCH);
@@ -1883,7 +1848,6 @@ async function redriveInBatches({ queueUrl: queueUrl2, to, perSecond, signal, on
   return progress;
 }
 
-// src/screens/queue/facts.ts
 function useAmount(name, which) {
   let AttributeNames = (which === "all" ? ["", "NotVisible", "Delayed"] : [""]).map(
     (kind) => `ApproximateNumberOfMessages${kind}`
@@ -1908,7 +1872,6 @@ function namesOf(feeders = [], kind) {
   return names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
 }
 
-// src/screens/queue/rights.ts
 var MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"], NEEDS = {
   look: ["sqs:ReceiveMessage"],
   send: ["sqs:SendMessage"],
@@ -1924,7 +1887,6 @@ function useQueueRights(name) {
   return Object.assign((what) => may(...NEEDS[what]), { known: may.known });
 }
 
-// src/screens/queue/redrive.tsx
 var TARGETS = [
   ["source", "Back to source"],
   ["other", "Another queue"]
@@ -2060,7 +2022,6 @@ function LastRedrive({ name }) {
   ] });
 }
 
-// src/screens/queue/units.ts
 var UNITS = {
   seconds: [
     [1, "seconds"],
@@ -2078,7 +2039,6 @@ function exactly(kind, value) {
   return `${value / size} ${value === size ? name.replace(/s$/, "") : name}`;
 }
 
-// src/screens/queue/attribute-field.tsx
 function AttributeField({ attribute, ...field }) {
   let { label, standard, range, unit, options, json } = attribute;
   if (options)
@@ -2137,7 +2097,6 @@ function ReceivesField(field) {
   return a3(TextField, { ...field, label: "Maximum receives", type: "number", required: !0, min: 1, max: 1e3, hint: "1 to 1,000" });
 }
 
-// src/screens/queues/new-queue.tsx
 var BLANK = {
   name: "",
   fifo: !1,
@@ -2265,7 +2224,6 @@ function NewQueueForm() {
   ] });
 }
 
-// src/screens/queues/no-listing.tsx
 function NoListing({ title }) {
   let [name, setName] = s2("");
   function open(event) {
@@ -2286,7 +2244,6 @@ function NoListing({ title }) {
   ] }) });
 }
 
-// src/screens/queues/columns.tsx
 var known = (queue, figure) => queue.unknown ? void 0 : queue[figure], held = (queue) => queue.visible + queue.inFlight + queue.delayed;
 function Oldest({ queue, units }) {
   return a3(Count, { value: known(queue, "oldestSeconds"), format: (seconds) => held(queue) ? duration(seconds, units) : "–" });
@@ -2315,7 +2272,6 @@ var FIGURES = {
   }
 };
 
-// src/screens/overview/care.tsx
 var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10, problemHref = ({ kind, gone, arn, name }) => gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : resourceHref(arn), quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
 function quiet(queue) {
   let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble) => [trouble, Date.now() + DAY_MILLIS]);
@@ -2439,7 +2395,6 @@ function Streams() {
   );
 }
 
-// src/screens/overview/overview.tsx
 var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
 function Overview({ poll }) {
   return poll.error?.status === 403 ? a3(NoListing, { title: "Overview" }) : a3(Page, { title: "Overview", children: a3(Loaded, { poll, children: (overview) => a3($, { children: [
@@ -2581,7 +2536,6 @@ function FirstQueue() {
   ] }) : null;
 }
 
-// src/draft.ts
 var isBinary = (type) => type.startsWith("Binary"), filled = (attributes) => attributes.filter(({ name, value }) => name || value), utf8Bytes = (text) => new TextEncoder().encode(text).length;
 function fromBase64(text) {
   try {
@@ -2630,7 +2584,6 @@ function edited(text, typed) {
   return asTyped(kept) === typed ? kept : typed;
 }
 
-// src/json.ts
 var TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|\s+|[^\s{}[\],:"]+/g;
 function parseJson(text) {
   try {
@@ -2653,7 +2606,6 @@ ${"  ".repeat(depth)}`), formatted += token === ":" ? ": " : token, before = tok
   return formatted;
 }
 
-// src/parts/message-fields.tsx
 function BodyField({
   label = "Body",
   value,
@@ -2782,7 +2734,6 @@ function FifoFields(props) {
   ] });
 }
 
-// src/screens/messages/sends.ts
 var MOST_SENDS = 100, draftOf = (message) => ({
   body: message?.Body ?? "",
   attributes: fromWire(message?.MessageAttributes ?? {}),
@@ -2808,7 +2759,6 @@ function sendsOf(draft, fifo) {
   }));
 }
 
-// src/screens/messages/send.tsx
 var LARGEST_BYTES = 1048576, unsent;
 function useSending(name, like) {
   let key = [session.account, session.name, name, like?.MessageId].join(), [draft, setDraft] = s2(() => unsent?.key === key ? unsent.draft : draftOf(like)), [sent, setSent] = s2(), newest = _2(draft);
@@ -2981,7 +2931,6 @@ function SentNotice({ sent: { to, count: count2, of, millis, last }, onLook }) {
   );
 }
 
-// src/screens/trace/record.tsx
 var DURATIONS = [
   ["900", "15 minutes"],
   ["3600", "1 hour"],
@@ -3011,7 +2960,6 @@ function RecordDialog({ name, isTopic, onClose }) {
   ] });
 }
 
-// src/screens/queue/dangers.tsx
 function PurgeDialog({ name, onClose }) {
   let amount = useAmount(name, "all"), act2 = () => call("PurgeQueue", { QueueUrl: queueUrl(name) }).then(() => `Purged ${name}.`);
   return a3(
@@ -3064,7 +3012,6 @@ function DeleteDialog({ name, onClose }) {
   );
 }
 
-// src/screens/queue/acts.tsx
 var ACTS = {
   send: { label: "Send", icon: "send", danger: !1, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: !1, Dialog: RedriveDialog },
@@ -3085,7 +3032,6 @@ function QueueActDialog({ name, act: act2, onClose }) {
   return a3(Dialog2, { name, onClose });
 }
 
-// src/screens/connectors/table.tsx
 var age = (millis) => duration(millis / 1e3);
 function named(address) {
   let { name, href: href2 } = endOf(address), text = a3(Text, { children: name });
@@ -3100,7 +3046,7 @@ var COLUMNS2 = [
         a3("a", { class: "name", href: resourceHref(arn), children: a3(Text, { children: name }) }),
         status && a3(Status, { severity: status.severity, children: status.state })
       ] }),
-      status?.severity === "BAD" && a3("p", { class: "muted", children: a3(Text, { children: status.lastError }) })
+      (status?.reason || status?.severity === "BAD") && a3("p", { class: "muted", children: a3(Text, { children: status.reason || status.lastError }) })
     ] })
   },
   { label: "Source", kind: "wrap", hide: "medium", cell: ({ source }) => named(source) },
@@ -3127,11 +3073,20 @@ function ConnectorTable({ title, rows, total }) {
   return rows.length === 0 ? null : a3(Card, { flush: !0, title, about: total && count(total), children: a3("div", { class: "topic-subscriptions", children: a3(Table, { label: title, columns: COLUMNS2, rows, rowKey: (each) => each.arn }) }) });
 }
 function Readers({ source }) {
-  let { data } = usePoll("ListResources", { source });
-  return a3(ConnectorTable, { title: "Consuming connectors", rows: data?.resources ?? [], total: data?.matching });
+  let { data } = usePoll("ListResources", { source }), all = data?.resources ?? [], alarms = all.filter(({ noun }) => noun === "alarm");
+  return a3($, { children: [
+    a3(ConnectorTable, { title: "Alarms", rows: alarms }),
+    a3(
+      ConnectorTable,
+      {
+        title: "Consuming connectors",
+        rows: all.filter((each) => !alarms.includes(each)),
+        total: data && data.matching - alarms.length
+      }
+    )
+  ] });
 }
 
-// src/screens/queue/clients.tsx
 var principalName = (arn) => arn.replace(new RegExp(`^arn:aws:(iam|sts)::${session.account}:`), "");
 function Caller({ client: { principal, accessKey } }) {
   return session.closed ? a3($, { children: [
@@ -3166,7 +3121,6 @@ function Clients({ clients }) {
   ) });
 }
 
-// src/screens/queue/now.tsx
 var ADVICE = {
   retention: "Start or add consumers, or increase the message retention period in Settings.",
   "dead-letters": "View the messages to find out why they failed, and fix the cause before you send them again.",
@@ -3276,8 +3230,7 @@ function Links({ feeders }) {
   ] });
 }
 
-// src/screens/queue/queue.tsx
-var Messages = lazy(async () => (await import("./messages.js")).Messages), Settings = lazy(async () => (await import("./setup.js")).Settings), Access = lazy(async () => (await import("./setup.js")).Access), Connect = lazy(async () => (await import("./setup.js")).Connect), PARENT = { label: "Queues", href: "#/queues" }, TABS = [
+var Messages = lazy(async () => (await import("./messages.js")).Messages), Settings = lazy(async () => (await import("./setup.js")).Settings), Access = lazy(async () => (await import("./setup.js")).Access), Connect = lazy(async () => (await import("./setup.js")).Connect), NotifyDialog = lazy(async () => (await import("./setup.js")).NotifyDialog), PARENT = { label: "Queues", href: "#/queues" }, PUT_ALARM = "cloudwatch:PutMetricAlarm", TABS = [
   [void 0, "Monitoring"],
   ["messages", "Messages"],
   ["settings", "Settings"],
@@ -3314,6 +3267,7 @@ function Queue({ name, tab }) {
         shown === "settings" && a3(Settings, { name, encrypted: poll.data?.encrypted }),
         shown === "access" && a3(Access, { name }),
         shown === "connect" && a3(Connect, { name }),
+        act2 === "notify" && a3(NotifyDialog, { name, onClose: () => ask() }),
         isAct(act2) && may(act2) && a3(QueueActDialog, { name, act: act2, onClose: () => ask() })
       ]
     }
@@ -3331,9 +3285,11 @@ function About({ name, answer }) {
   ] });
 }
 function Acts2({ name, may, deadLetters }) {
+  let mayAlarm = useMay(queueArn(`alarm:${name}-backlog`).replace(":sqs:", ":cloudwatch:"), [PUT_ALARM]);
   return a3($, { children: [
     deadLetters && may("redrive") && a3(Button, { kind: "primary", icon: "redrive", onClick: () => ask("redrive"), children: "Redrive" }),
     may("send") && a3(Button, { kind: deadLetters ? void 0 : "primary", icon: "send", onClick: () => ask("send"), children: "Send" }),
+    mayAlarm(PUT_ALARM) && a3(Button, { onClick: () => ask("notify"), children: "Notify me" }),
     (may("record") || may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(QueueActItems, { name, acts: ["record", "purge", "delete"], onAsk: ({ act: act2 }) => ask(act2) }) })
   ] });
 }
@@ -3349,7 +3305,6 @@ function Gone({ name, seen }) {
   ) }) });
 }
 
-// src/screens/queue/tag-dialog.tsx
 var tagQueue = (name, key, value) => call("TagQueue", { QueueUrl: queueUrl(name), Tags: { [key]: value } });
 function TagDialog({
   names,
@@ -3377,7 +3332,6 @@ function TagDialog({
   ] }) });
 }
 
-// src/screens/queues/several.tsx
 function Several({ queues, onClear }) {
   let [asked, setAsked] = s2(), may = useMay(queues[0] ? queueArn(queues[0].name) : "", ["sqs:TagQueue", "sqs:DeleteQueue"]), close = () => setAsked(void 0);
   return a3($, { children: [
@@ -3429,7 +3383,6 @@ function DeleteSeveral({ queues, onDone, onClose }) {
   );
 }
 
-// src/screens/queues/queues.tsx
 var KINDS = [
   ["ALL", "All"],
   ["WITH_MESSAGES", "Not empty"],
@@ -3551,7 +3504,6 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
   ] }) : a3("span", { class: "muted", children: "–" });
 }
 
-// src/frame/screen.tsx
 var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
@@ -3590,7 +3542,6 @@ function Screen({ path: [place, name, tab], overview }) {
   }
 }
 
-// src/frame/frame.tsx
 var TOAST_MILLIS = 6e3;
 function Frame() {
   let { path, params } = useRoute(), [overlay, setOverlay] = s2(), overview = usePoll(
@@ -3677,7 +3628,6 @@ function Toast() {
   }, [said]), a3("div", { class: "toast", role: "status", children: said && a3("p", { children: visible(said.text) }, said) });
 }
 
-// src/frame/console.tsx
 function Console() {
   let [entered, setEntered] = s2(!1), occasion = `${useCell(doubts)} ${useCell(silentSinceMillis)}`, poll = useLoad(
     occasion,
@@ -3692,7 +3642,6 @@ function Console() {
   return !poll.data && !poll.error ? a3(Loading, {}) : entered ? session.closed && !session.signedIn ? a3(SignIn, {}) : a3(Frame, {}, `${session.account} ${session.name}`) : a3(Waiting, { poll });
 }
 
-// src/main.tsx
 var applyTheme = () => document.documentElement.setAttribute("data-theme", theme.get());
 theme.listen(applyTheme);
 applyTheme();

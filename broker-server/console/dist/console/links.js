@@ -21,7 +21,6 @@ import {
   usePoll
 } from "./console.js";
 
-// src/screens/links/links.lazy.tsx
 var STATES = {
   RUNNING: ["WELL", "Running"],
   PAUSED: ["LOOK", "Paused"],

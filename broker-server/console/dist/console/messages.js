@@ -58,7 +58,6 @@ import {
   y
 } from "./console.js";
 
-// src/screens/messages/failed-delivery.tsx
 var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3;
 function FailedDelivery({ queue, message }) {
   let { SenderId, DeadLetterQueueSourceArn } = message.Attributes, feeders = useFeeders(queue) ?? [];
@@ -102,7 +101,6 @@ function Subscription({ link: { place, subscriptionArn } }) {
   ] });
 }
 
-// src/screens/messages/scan.ts
 var PREVIEW_BYTES = 640, HEAVY_BYTES = 4 * 1048576, rowsOf = (messages) => messages.flatMap(
   ({ peeked, sizeBytes }) => peeked?.message ? [{ ...peeked, message: { MessageId: "", Body: "", ...peeked.message }, sizeBytes }] : []
 ), glance = ({ queueUrl: queueUrl2, part }, at, signal) => call("BrowseMessages", { queueUrl: queueUrl2, part, previewBytes: PREVIEW_BYTES, ...at }, signal);
@@ -185,7 +183,6 @@ function useScan(question) {
   };
 }
 
-// src/screens/messages/state.tsx
 function State({ row }) {
   let left = duration(Math.ceil(row.hiddenMillis / 1e3), 1);
   switch (row.state) {
@@ -207,7 +204,6 @@ function State({ row }) {
   }
 }
 
-// src/screens/messages/take-out.tsx
 var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", sourcesOf = ({ rows, forSubscriptions }) => rows.map(
   ({ message: { Attributes: Attributes2 } }) => nameOf(Attributes2.DeadLetterQueueSourceArn ?? "") || (forSubscriptions && Attributes2.SenderId === SNS_SENDER ? SUBSCRIPTION : "")
 ).filter(Boolean);
@@ -327,7 +323,6 @@ function Skipped({ messages, onClose }) {
   );
 }
 
-// src/screens/messages/detail.tsx
 function usePanel(number) {
   let panel = _(null);
   function close() {
@@ -444,7 +439,6 @@ function Past({ row, trace, figures }) {
   ] });
 }
 
-// src/screens/messages/view.ts
 var STATES = [
   ["", "All"],
   ["VISIBLE", "Ready"],
@@ -465,7 +459,6 @@ var STATES = [
   seek: !!params.seek
 }), ask = (params, how) => setParams({ from: 0, back: !1, seek: !1, ...params }, how);
 
-// src/screens/messages/list.tsx
 function Sent({ millis }) {
   let today = moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10);
   return a(Time, { millis, children: today ? clock(millis, "millis") : moment(millis).slice(0, 16) });
@@ -630,7 +623,6 @@ function Pages({ view, rows, more }) {
   ] });
 }
 
-// src/screens/messages/messages.lazy.tsx
 function Messages({ name, figures }) {
   let view = viewOf(name, useRoute().params), may = useMay(queueArn(name), ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:SendMessage"]);
   return may.known ? may("sqs:ReceiveMessage") ? a(

@@ -14,7 +14,6 @@ import {
   valuesOf
 } from "./console.js";
 
-// node_modules/uplot/dist/uPlot.esm.js
 var UPLOT = "uplot", ORI_HZ = "u-hz", ORI_VT = "u-vt", TITLE = "u-title", WRAP = "u-wrap", UNDER = "u-under", OVER = "u-over", AXIS = "u-axis", OFF = "u-off", SELECT = "u-select", CURSOR_X = "u-cursor-x", CURSOR_Y = "u-cursor-y", CURSOR_PT = "u-cursor-pt", LEGEND = "u-legend", LEGEND_LIVE = "u-live", LEGEND_INLINE = "u-inline", LEGEND_SERIES = "u-series", LEGEND_MARKER = "u-marker", LEGEND_LABEL = "u-label", LEGEND_VALUE = "u-value", WIDTH = "width", HEIGHT = "height";
 var BOTTOM = "bottom", LEFT = "left", RIGHT = "right", hexBlack = "#000", transparent = hexBlack + "0", mousemove = "mousemove", mousedown = "mousedown", mouseup = "mouseup", mouseenter = "mouseenter", mouseleave = "mouseleave", dblclick = "dblclick", resize = "resize", scroll = "scroll", change = "change", dppxchange = "dppxchange", LEGEND_DISP = "--", domEnv = typeof window < "u", doc = domEnv ? document : null, win = domEnv ? window : null, nav = domEnv ? navigator : null, pxRatio, query;
 function setPxRatio() {
@@ -2388,14 +2387,12 @@ uPlot.sync = _sync;
   paths.linear = linear, paths.stepped = stepped, paths.bars = bars, paths.spline = monotoneCubic;
 }
 
-// src/screens/charts/smooth.ts
 var windowOf = (readings, stepMillis) => stepMillis > 6e4 ? 1 : Math.ceil(Math.max(readings / 30, 15e3 / stepMillis));
 function smoothed(values, window2) {
   let sum = 0;
   return values.map((value, at) => (sum += value - (values[at - window2] ?? 0), sum / Math.min(window2, at + 1)));
 }
 
-// src/screens/charts/plot.lazy.tsx
 var HEIGHT_PIXELS = 168, TIME_STEPS_MILLIS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 28800, 43200].map(
   (seconds) => seconds * 1e3
 ), DASHES = [[], [10, 4], [3, 3]];

@@ -46,7 +46,6 @@ import {
   visible
 } from "./console.js";
 
-// src/screens/queue/snippets.ts
 var LANGUAGES = [
   ["aws", "AWS CLI"],
   ["boto3", "boto3"],
@@ -81,7 +80,6 @@ tern queue send ${name} 'one tea, please'${fifo(" --group table-7 --deduplicatio
   }
 }
 
-// src/screens/queue/access.tsx
 function Connect({ name }) {
   let [language, setLanguage] = s("aws");
   return a($, { children: [
@@ -210,7 +208,6 @@ function Tags({ name, poll, add, remove }) {
   );
 }
 
-// src/screens/queue/allow-policy.tsx
 var CHOICES = [
   ["allowAll", "Allow all queues"],
   ["byQueue", "Allow specific queues"],
@@ -259,7 +256,6 @@ function AllowPolicyFields({ value, disabled, onChange }) {
   ] });
 }
 
-// src/screens/queue/settings.tsx
 function Settings({ name, encrypted }) {
   let attributes = ATTRIBUTES.filter((each) => isFifo(name) || each.group !== "FIFO"), poll = usePoll("GetQueueAttributes", {
     QueueUrl: queueUrl(name),
@@ -426,7 +422,6 @@ function Review({
   );
 }
 
-// src/screens/topics/topic-settings.tsx
 var ATTRIBUTES2 = [
   {
     name: "DisplayName",
@@ -519,9 +514,49 @@ function TopicAccess({ name }) {
     )
   ] });
 }
+
+var METRICS = { backlog: "ApproximateNumberOfMessagesVisible", age: "ApproximateAgeOfOldestMessage" };
+function NotifyDialog({ name, onClose }) {
+  let [metric, setMetric] = s("backlog"), [above, setAbove] = s("0"), [topic, setTopic] = s("alarms"), [email, setEmail] = s(""), AlarmName = `${name}-${metric}`;
+  async function act() {
+    if (!/^\d+$/.test(above)) throw new Error("The threshold must be a whole number.");
+    let { TopicArn = "" } = await call("CreateTopic", { Name: topic });
+    return email && await call("Subscribe", { TopicArn, Protocol: "email", Endpoint: email }), await call("PutMetricAlarm", {
+      AlarmName,
+      Namespace: "AWS/SQS",
+      MetricName: METRICS[metric],
+      Dimensions: [{ Name: "QueueName", Value: name }],
+      Statistic: "Maximum",
+      Period: 60,
+      EvaluationPeriods: 1,
+      Threshold: Number(above),
+      ComparisonOperator: "GreaterThanThreshold",
+      AlarmActions: [TopicArn],
+      OKActions: [TopicArn]
+    }), `Saved the alarm ${AlarmName}.`;
+  }
+  return a(ActDialog, { title: `Alarm ${AlarmName}`, button: "Save alarm", act, onClose, children: a("div", { class: "fields", children: [
+    a(
+      SelectField,
+      {
+        label: "Metric",
+        value: metric,
+        onChange: setMetric,
+        options: [
+          ["backlog", "Messages ready"],
+          ["age", "Oldest message, in seconds"]
+        ]
+      }
+    ),
+    a(TextField, { label: "Above", required: !0, autofocus: !0, value: above, onChange: setAbove }),
+    a(TextField, { label: "Topic", required: !0, hint: "Created if it does not exist.", value: topic, onChange: setTopic }),
+    a(TextField, { label: "Email", hint: "Optional. It must be confirmed.", value: email, onChange: setEmail })
+  ] }) });
+}
 export {
   Access,
   Connect,
+  NotifyDialog,
   Settings,
   TopicAccess,
   TopicSettings

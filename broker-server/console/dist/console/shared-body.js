@@ -20,7 +20,6 @@ import {
   y
 } from "./console.js";
 
-// src/decode.ts
 var DECODED_BYTES = 1048576, WRAPPINGS = 8, PIECE_BYTES = 1024;
 async function decode(body) {
   let all = { text: body, steps: [], facts: [] };
@@ -94,7 +93,6 @@ async function inflate(bytes2, format) {
   return await reader.cancel(), { ...decoded, cut: !0 };
 }
 
-// src/screens/messages/body.tsx
 var LONG_CHARACTERS = 262144, FIRST_CHARACTERS = 65536, COLOURED_CHARACTERS = 32768;
 function download(body, fileName) {
   let href = URL.createObjectURL(new Blob([body], { type: "application/octet-stream" }));

@@ -61,7 +61,6 @@ import {
   y
 } from "./console.js";
 
-// src/screens/streams/values.ts
 function contentOf(base64) {
   let raw = fromBase64(base64) ?? "", bytes2 = new Uint8Array(raw.length).map((_2, at) => raw.charCodeAt(at));
   try {
@@ -82,7 +81,6 @@ function parseTime(text, inUtc) {
   return day ? Date.parse(`${day}T${time}${zone || inUtc ? "Z" : ""}`) : Number.NaN;
 }
 
-// src/screens/streams/dialogs.tsx
 var MOST_SHARDS = 1e3, RETENTION_HOURS = { min: 24, max: 8760 }, openDialog = (act) => () => setParams({ act }, "replace"), closeDialog = openDialog("");
 function ShardsField(props) {
   return a(TextField, { label: "Number of shards", type: "number", min: 1, max: MOST_SHARDS, required: !0, ...props });
@@ -232,7 +230,6 @@ function DeleteDialog({ stream: { name, consumers, storedBytes } }) {
   );
 }
 
-// src/screens/streams/lag.tsx
 var EVERY_MILLIS = 15e3, KINDS = { KCL: "KCL", SPRING: "Spring", FAN_OUT: "Fan-out" }, STATES = { NO_POSITION: "No position", READING: "", WAITING: "Waits for parent", FINISHED: "Finished" }, keyOf = ({ table, name }) => `${table}/${name}`, lagColumns = ({ retentionHours }) => [
   { label: "Records", kind: "number", cell: (lag) => a(Count, { value: lag.records }) },
   {
@@ -319,7 +316,6 @@ function ShardLags({ stream, lag }) {
   ) });
 }
 
-// src/screens/streams/reading.ts
 var PAGE_BYTES = 8 << 20, CALLS_PER_POLL = 5;
 async function readOn(start, page, signal) {
   let last = page.records.at(-1)?.sequenceNumber, after = { ShardIteratorType: "AFTER_SEQUENCE_NUMBER", StartingSequenceNumber: last, Timestamp: void 0 };
@@ -348,7 +344,6 @@ function useRecords(start) {
   });
 }
 
-// src/screens/streams/records.tsx
 var PREVIEW_CHARACTERS = 200, STARTS = [
   ["oldest", "Oldest record", "TRIM_HORIZON"],
   ["latest", "New records only", "LATEST"],
@@ -487,7 +482,6 @@ function Detail({ record, shard }) {
   );
 }
 
-// src/screens/streams/streams.tsx
 var modeOf = (stream) => stream.onDemand ? "On-demand" : "Provisioned", hours = (value) => duration(value * 3600);
 function State({ stream }) {
   return stream.status !== "ACTIVE" ? a(Status, { severity: "LOOK", children: stream.status === "DELETING" ? "Deleting" : "Updating" }) : stream.denied ? a("span", { class: "muted", children: "No permission to view details" }) : stream.storedBytes === void 0 ? a("span", { class: "muted", children: "Partition not responding" }) : null;
@@ -534,7 +528,6 @@ function Streams() {
 }
 var pager = (page, total) => (total > PAGE_ROWS || page > 0) && a(Pager, { page, total, onChange: (next) => setParams({ page: next }) });
 
-// src/screens/streams/shards.tsx
 var SHOWN = [
   ["", "All"],
   ["open", "Open only"]
@@ -613,7 +606,6 @@ function Shards({ name, shards, reads }) {
   );
 }
 
-// src/screens/streams/stream.tsx
 var PARENT = { label: "Streams", href: "#/streams" }, READ = ["kinesis:GetShardIterator", "kinesis:GetRecords"], RETAIN = ["kinesis:IncreaseStreamRetentionPeriod", "kinesis:DecreaseStreamRetentionPeriod"], ACTIONS = [
   ...READ,
   ...RETAIN,

@@ -70,7 +70,6 @@ import {
   y
 } from "./console.js";
 
-// src/screens/topics/trial.tsx
 var TYPING_MILLIS = 250, ATTRIBUTE_TYPES = ["String", "Number", "String.Array", "Binary"];
 function ownQueue(endpoint) {
   let [start, , service, , account, name] = endpoint.split(":");
@@ -113,7 +112,6 @@ function headline({ matching, subscriptions }) {
   return subscriptions === 0 ? "This topic has no subscriptions" : `${count(matching)} of ${plural(subscriptions, "subscription")} will receive this message`;
 }
 
-// src/screens/topics/filter.tsx
 var NO_FILTER = { policy: "", scope: "MessageAttributes" }, SCOPES = [
   ["MessageAttributes", "Message attributes"],
   ["MessageBody", "Message body"]
@@ -181,7 +179,6 @@ function FilterDialog({ arn, to, onClose }) {
   ] });
 }
 
-// src/screens/topics/publish.tsx
 var USUAL_LIMIT_BYTES = 262144, EMPTY = { body: "", subject: "", attributes: [], group: "", id: void 0 };
 function usePublishing(name, byContent) {
   let [typed, setTyped] = s(EMPTY), [freshId, setFreshId] = s(newId), [receipt, setReceipt] = s(), draft = { ...typed, id: typed.id ?? (byContent ? "" : freshId) }, act = useAct();
@@ -279,7 +276,6 @@ function PublishDialog({ name, settings, publishes, tries, onClose }) {
   );
 }
 
-// src/screens/topics/subscribe.tsx
 var KINDS = {
   sqs: ["SQS queue", "Queue"],
   web: ["HTTP or HTTPS (webhook)", "URL"],
@@ -363,7 +359,6 @@ function EditDialog({ row, to, onClose }) {
   );
 }
 
-// src/screens/topics/replay.tsx
 function ReplayDialog({ arn, to, since, onClose }) {
   let [from, setFrom] = s(since), [until, setUntil] = s(""), status = usePoll("GetSubscriptionAttributes", { SubscriptionArn: arn }).data?.Attributes.ReplayStatus;
   async function replay() {
@@ -404,7 +399,6 @@ function ReplayDialog({ arn, to, since, onClose }) {
   ] });
 }
 
-// src/screens/topics/subscriptions.tsx
 var ACTIONS = [
   "sns:Publish",
   "sns:Subscribe",
@@ -573,7 +567,6 @@ function Unsubscribe({ row, to, onClose }) {
   ] }) });
 }
 
-// src/screens/topics/topics.tsx
 var known = (topic, value) => topic.unknown ? void 0 : value;
 function Trouble({ topic }) {
   return topic.denied ? a("span", { class: "muted", children: "No permission to view metrics" }) : topic.unknown ? a("span", { class: "muted", children: "Partition not responding" }) : topic.lost ? a(Status, { severity: "BAD", children: [
@@ -694,7 +687,6 @@ function NewTopic({ onClose }) {
   ] });
 }
 
-// src/screens/topics/topic.tsx
 var Settings = lazy(async () => (await import("./setup.js")).TopicSettings), Access = lazy(async () => (await import("./setup.js")).TopicAccess), TABS = [
   ["", "Monitoring"],
   ["settings", "Settings"],

@@ -36,7 +36,6 @@ import {
   visible
 } from "./console.js";
 
-// src/screens/topology/layout.ts
 var names = new Intl.Collator("en", { numeric: !0 }), byName = (a2, b) => +!a2 - +!b || names.compare(a2?.name ?? "", b?.name ?? ""), rank = (place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"], placesOf = (way) => [way.topic, way.target, ...way.exits.flatMap((exit) => [exit.via, exit.place])].filter(
   (place) => place !== void 0
 );
@@ -103,7 +102,6 @@ function feeders({ places, links }) {
   return counts;
 }
 
-// src/screens/topology/place.tsx
 var iconOf = ({ kind, arn }) => kind === "ENDPOINT" || kind === "EXTERNAL" ? "link" : endOf(arn).icon, BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/, wordsOf = (link) => link.denied ? "filter hidden" : link.label || "all messages";
 function hrefOf({ kind, arn }, topic) {
   return kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : kind === "CONNECTOR" ? resourceHref(arn) : arn ? hrefWith({ around: arn, find: "" }) : void 0;
@@ -139,7 +137,6 @@ function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
   );
 }
 
-// src/screens/topology/lists.tsx
 var FEW = 6;
 function Name({ place, topic }) {
   return a("a", { class: "name", href: hrefOf(place, topic), children: a(Text, { children: place.name }) });
@@ -210,7 +207,6 @@ function Beyond({ find, shown }) {
   ] }) });
 }
 
-// src/screens/topology/picture.tsx
 function Wire({
   from,
   to,
@@ -333,7 +329,6 @@ function Picture({ groups, folding, ...scene }) {
   ] });
 }
 
-// src/screens/topology/topology.lazy.tsx
 var FilterDialog = lazy(async () => (await import("./topics.js")).FilterDialog), UNFOLDED_ROWS = 48;
 function Topology({ overview }) {
   let { around = "" } = useRoute().params, poll = usePoll("GetTopology", { around, withConnectors: !0 }), focus = around ? poll.data?.places[0] : void 0;

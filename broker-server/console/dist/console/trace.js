@@ -26,7 +26,6 @@ import {
   y
 } from "./console.js";
 
-// src/screens/trace/trace.lazy.tsx
 var TONES = {
   DELETED: "ok",
   DELIVERED: "ok",

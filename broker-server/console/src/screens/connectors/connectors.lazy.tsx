@@ -112,7 +112,7 @@ function Details({
               <Time millis={status.lastDeliveryMillis} />
             </Fact>
           )}
-          {Object.entries({ ...details, ARN: arn }).map(
+          {Object.entries({ Reason: status?.reason !== status?.lastError && status?.reason, ...details, ARN: arn }).map(
             ([label, text]) =>
               text && (
                 <Fact key={label} label={label}>

@@ -25,9 +25,9 @@ const COLUMNS: Column<ResourceSummary>[] = [
           </a>
           {status && <Status severity={status.severity}>{status.state}</Status>}
         </div>
-        {status?.severity === "BAD" && (
+        {(status?.reason || status?.severity === "BAD") && (
           <p class="muted">
-            <Text>{status.lastError}</Text>
+            <Text>{status.reason || status.lastError}</Text>
           </p>
         )}
       </>
@@ -67,5 +67,16 @@ export function ConnectorTable({ title, rows, total }: { title: string; rows: Re
 
 export function Readers({ source }: { source: string }) {
   const { data } = usePoll("ListResources", { source });
-  return <ConnectorTable title="Consuming connectors" rows={data?.resources ?? []} total={data?.matching} />;
+  const all = data?.resources ?? [];
+  const alarms = all.filter(({ noun }) => noun === "alarm");
+  return (
+    <>
+      <ConnectorTable title="Alarms" rows={alarms} />
+      <ConnectorTable
+        title="Consuming connectors"
+        rows={all.filter((each) => !alarms.includes(each))}
+        total={data && data.matching - alarms.length}
+      />
+    </>
+  );
 }

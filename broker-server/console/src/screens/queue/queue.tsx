@@ -3,7 +3,7 @@ import type { GetSeriesResult } from "../../api";
 import { Badge, Button, Card, CopyButton, Empty, Loaded, lazy, Menu, Page, Tabs } from "../../parts";
 import { usePoll } from "../../poll";
 import { queueHref, setParams, useRoute } from "../../route";
-import { queueUrl } from "../../session";
+import { queueArn, queueUrl, useMay } from "../../session";
 import { isAct, type QueueAct, QueueActDialog, QueueActItems } from "./acts";
 import { isFifo } from "./attributes";
 import { Now } from "./now";
@@ -15,7 +15,9 @@ const Settings = lazy(async () => (await import("./setup.lazy")).Settings);
 const Access = lazy(async () => (await import("./setup.lazy")).Access);
 
 const Connect = lazy(async () => (await import("./setup.lazy")).Connect);
+const NotifyDialog = lazy(async () => (await import("./setup.lazy")).NotifyDialog);
 const PARENT = { label: "Queues", href: "#/queues" };
+const PUT_ALARM = "cloudwatch:PutMetricAlarm";
 const TABS = [
   [undefined, "Monitoring"],
   ["messages", "Messages"],
@@ -24,7 +26,7 @@ const TABS = [
   ["connect", "Connect"],
 ] as const;
 
-const ask = (act?: QueueAct) => setParams({ act }, "replace");
+const ask = (act?: QueueAct | "notify") => setParams({ act }, "replace");
 
 export function Queue({ name, tab }: { name: string; tab?: string }) {
   const { act = "", range } = useRoute().params;
@@ -58,6 +60,7 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
       {shown === "settings" && <Settings name={name} encrypted={poll.data?.encrypted} />}
       {shown === "access" && <Access name={name} />}
       {shown === "connect" && <Connect name={name} />}
+      {act === "notify" && <NotifyDialog name={name} onClose={() => ask()} />}
       {isAct(act) && may(act) && <QueueActDialog name={name} act={act} onClose={() => ask()} />}
     </Page>
   );
@@ -79,6 +82,7 @@ function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
 }
 
 function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; deadLetters: boolean }) {
+  const mayAlarm = useMay(queueArn(`alarm:${name}-backlog`).replace(":sqs:", ":cloudwatch:"), [PUT_ALARM]);
   return (
     <>
       {deadLetters && may("redrive") && (
@@ -91,6 +95,7 @@ function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; dead
           Send
         </Button>
       )}
+      {mayAlarm(PUT_ALARM) && <Button onClick={() => ask("notify")}>Notify me</Button>}
       {(may("record") || may("purge") || may("delete")) && (
         <Menu label="More">
           <QueueActItems name={name} acts={["record", "purge", "delete"]} onAsk={({ act }) => ask(act)} />

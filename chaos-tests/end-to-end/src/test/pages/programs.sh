@@ -45,6 +45,12 @@ says '"detail":{"total":120}'
 block definitions-files >rules.yaml
 tern import rules.yaml | grep 'shop/large *created'
 
+page docs/events/alarms.md
+run a-first-session
+says '"NewStateValue":"ALARM"'
+block definitions-files >alarms.yaml
+tern import alarms.yaml | grep 'slow-jobs *created'
+
 page docs/start/clients.md
 block javascript-in-a-web-page >page.mjs
 echo 'console.log(await sqs.listQueues({}))' >>page.mjs

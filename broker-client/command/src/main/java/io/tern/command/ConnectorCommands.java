@@ -1,5 +1,10 @@
 package io.tern.command;
 
+import io.tern.command.alarm.DeleteAlarm;
+import io.tern.command.alarm.DescribeAlarm;
+import io.tern.command.alarm.ListAlarms;
+import io.tern.command.alarm.PutAlarm;
+import io.tern.command.alarm.SetAlarmState;
 import io.tern.command.bus.CreateBus;
 import io.tern.command.bus.DeleteBus;
 import io.tern.command.bus.DeleteRule;
@@ -31,8 +36,8 @@ import io.tern.command.webhook.UpdateWebhook;
 import java.util.List;
 
 /**
- * The groups of commands for delivery streams, event source mappings, webhooks, schedules and
- * buses.
+ * The groups of commands for delivery streams, event source mappings, webhooks, schedules, buses
+ * and alarms.
  */
 final class ConnectorCommands {
   private ConnectorCommands() {}
@@ -97,5 +102,17 @@ final class ConnectorCommands {
             Branch.Leaf.of("send", () -> new SendEvent(console)),
             Branch.Leaf.of("delete-rule", () -> new DeleteRule(console)),
             Branch.Leaf.of("delete", () -> new DeleteBus(console))));
+  }
+
+  static Branch alarm(Console console) {
+    return new Branch.Group(
+        "alarm",
+        "Manages alarms, which notify a topic when a metric crosses a threshold.",
+        List.of(
+            Branch.Leaf.of("put", () -> new PutAlarm(console)),
+            Branch.Leaf.of("list", () -> new ListAlarms(console)),
+            Branch.Leaf.of("describe", () -> new DescribeAlarm(console)),
+            Branch.Leaf.of("set-state", () -> new SetAlarmState(console)),
+            Branch.Leaf.of("delete", () -> new DeleteAlarm(console))));
   }
 }

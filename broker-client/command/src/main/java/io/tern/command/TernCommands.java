@@ -120,6 +120,7 @@ public final class TernCommands {
     all.add(ConnectorCommands.webhook(console));
     all.add(ConnectorCommands.schedule(console));
     all.add(ConnectorCommands.bus(console));
+    all.add(ConnectorCommands.alarm(console));
     all.add(LinkCommands.remote(console));
     all.add(LinkCommands.link(console));
     all.add(access());

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.proto.wire.WireProto;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -75,6 +76,7 @@ final class ApiMembers {
       case MESSAGE -> read(value, shape.newBuilderForField(field));
       case INT -> Integer.valueOf((int) number(value, Integer.MAX_VALUE));
       case LONG -> Long.valueOf(isDate(field) ? millis(value) : number(value, Long.MAX_VALUE));
+      case DOUBLE -> Double.valueOf(decimal(value));
       case BOOLEAN -> value.isTrue();
       default ->
           List.of("EventPattern", "Input").contains(field.getJsonName())
@@ -92,6 +94,14 @@ final class ApiMembers {
       return Instant.parse(value.text().strip()).toEpochMilli();
     } catch (DateTimeException | ArithmeticException invalid) {
       throw value.mistake(value.name() + " must be a time such as 2027-01-31T09:00:00Z");
+    }
+  }
+
+  private static double decimal(Element value) {
+    try {
+      return new BigDecimal(value.text().strip()).doubleValue();
+    } catch (NumberFormatException invalid) {
+      throw value.mistake(value.name() + " must be a number, not \"" + value.text() + "\"");
     }
   }
 

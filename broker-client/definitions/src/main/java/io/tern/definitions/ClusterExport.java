@@ -2,10 +2,12 @@ package io.tern.definitions;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.tern.definitions.setup.AlarmSetup;
 import io.tern.definitions.setup.BusSetup;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.RuleSetup;
 import io.tern.definitions.setup.ScheduleGroupSetup;
+import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.events.EventBus;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
@@ -45,6 +47,7 @@ public final class ClusterExport {
           "AWS::Events::EventBus",
           "AWS::Events::Rule",
           "AWS::Scheduler::ScheduleGroup",
+          "AWS::CloudWatch::Alarm",
           "AWS::DynamoDB::Table",
           "Tern::Links::Remote",
           "Tern::Links::Link");
@@ -58,6 +61,7 @@ public final class ClusterExport {
     RULES("rules", "rule"),
     SCHEDULE_GROUPS("scheduleGroups", "schedule group"),
     SCHEDULES("schedules", "schedule"),
+    ALARMS("alarms", "alarm"),
     WEBHOOKS("webhooks", "webhook"),
     TABLES("tables", "table"),
     REMOTES("remotes", "remote"),
@@ -105,6 +109,11 @@ public final class ClusterExport {
     collect(Section.REMOTES, () -> RemotePlan.list(session), Remote::getName, EntryWriter::remote);
     collect(Section.TABLES, lists::tables, name -> name, writer::table);
     collect(Section.WEBHOOKS, lists::webhooks, name -> name, writer::webhook);
+    collect(
+        Section.ALARMS,
+        () -> AlarmSetup.list(session),
+        MetricAlarm::getAlarmName,
+        (alarm, entry) -> AlarmEntry.write(session, alarm, entry));
     collectEvents();
     collect(Section.MAPPINGS, lists::mappings, EntryWriter::name, writer::mapping);
     collect(Section.DELIVERY_STREAMS, lists::deliveryStreams, name -> name, writer::deliveryStream);

@@ -107,7 +107,11 @@ final class TemplateConnectors {
                       .fields()
                       .values()
                       .forEach(each -> event(resource, each)));
-      case TemplateEvents.BUS, TemplateEvents.RULE, TemplateEvents.GROUP, TemplateEvents.SCHEDULE ->
+      case TemplateEvents.BUS,
+          TemplateEvents.RULE,
+          TemplateEvents.GROUP,
+          TemplateEvents.SCHEDULE,
+          TemplateEvents.ALARM ->
           orSkip(resource, id, () -> addEvents(resource));
       default -> {}
     }

@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the buses, rules, schedule groups and schedules of a template, as {@link EventEntries}. */
+/**
+ * Reads the buses, rules, schedule groups, schedules and alarms of a template, as entries of a
+ * definitions file.
+ */
 record TemplateEvents(TemplateReferences references, Account account) {
   static final String BUS = "aws::events::eventbus";
   static final String RULE = "aws::events::rule";
   static final String GROUP = "aws::scheduler::schedulegroup";
   static final String SCHEDULE = "aws::scheduler::schedule";
-  static final Set<String> TYPES = Set.of(BUS, RULE, GROUP, SCHEDULE);
+  static final String ALARM = "aws::cloudwatch::alarm";
+  static final Set<String> TYPES = Set.of(BUS, RULE, GROUP, SCHEDULE, ALARM);
 
-  private static final List<String> NAMING = List.of("Name", "EventBusName", "GroupName", "Tags");
+  private static final List<String> NAMING =
+      List.of("Name", "AlarmName", "EventBusName", "GroupName", "Tags");
 
   /** Reads one resource, whose properties are evaluated. */
   Setup read(Element resource, Element properties, Map<String, String> tags) {
@@ -30,6 +35,7 @@ record TemplateEvents(TemplateReferences references, Account account) {
       case BUS -> EventEntries.bus(path, entry);
       case RULE -> EventEntries.rule(path, entry);
       case GROUP -> EventEntries.group(path, entry);
+      case ALARM -> AlarmEntry.read(path, entry);
       default -> EventEntries.schedule(path, entry);
     };
   }
@@ -44,11 +50,15 @@ record TemplateEvents(TemplateReferences references, Account account) {
       case BUS -> account.arn("events", "event-bus/" + name);
       case RULE -> account.arn("events", "rule/" + name);
       case GROUP -> account.arn("scheduler", "schedule-group/" + name);
+      case ALARM -> account.arn("cloudwatch", "alarm:" + name);
       default -> account.arn("scheduler", "schedule/" + name.parent() + "/" + name.name());
     };
   }
 
   private NestedName name(Element resource) {
+    if (TemplateReferences.type(resource).equals(ALARM)) {
+      return new NestedName(NestedName.DEFAULT, references.name(resource, "AlarmName", "", 255));
+    }
     Element properties = resource.get("Properties");
     Element given = properties.get(properties.has("GroupName") ? "GroupName" : "EventBusName");
     String parent =

@@ -43,7 +43,8 @@ public final class TernFile {
           "buses",
           "rules",
           "scheduleGroups",
-          "schedules");
+          "schedules",
+          "alarms");
 
   private static final List<String> TABLE_MEMBERS =
       List.of(
@@ -95,6 +96,7 @@ public final class TernFile {
     file.addAll(document.get("rules"), EventEntries::rule);
     file.addAll(document.get("scheduleGroups"), EventEntries::group);
     file.addAll(document.get("schedules"), EventEntries::schedule);
+    file.addAll(document.get("alarms"), AlarmEntry::read);
     return file.draft.plan(FORMAT);
   }
 

@@ -11,6 +11,7 @@ import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
 import io.tern.node.backup.ServiceLosses;
 import io.tern.node.cloudwatch.CloudWatchService;
+import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.dynamodb.DynamoService;
 import io.tern.node.events.EventsService;
@@ -21,21 +22,25 @@ import io.tern.node.kinesis.KinesisService;
 import io.tern.node.lambda.LambdaService;
 import io.tern.node.links.Links;
 import io.tern.node.mappings.StreamMappings;
+import io.tern.node.metricstore.MetricMachine;
 import io.tern.node.partition.ServiceGate;
 import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.QueueSampler;
 import io.tern.node.queues.Recorder;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.scheduler.SchedulerService;
+import io.tern.node.series.OwnSeries;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.shards.ShardMachine;
 import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
+import io.tern.node.streams.KinesisStream;
 import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
 import io.tern.node.timers.Timers;
@@ -73,7 +78,8 @@ final class Services implements AutoCloseable {
           ItemMachine.STORAGE,
           DeliveryStreamDirectory.STORAGE,
           StreamMappings.STORAGE,
-          TimerMachine.STORAGE);
+          TimerMachine.STORAGE,
+          MetricMachine.STORAGE);
 
   private final SqsService sqs;
   private final SnsService sns;
@@ -131,10 +137,9 @@ final class Services implements AutoCloseable {
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
     timers = new Timers(node, sqs.queues(), parts.peers());
-    services.addAll(List.of(timers, new SchedulerService(node, timers)));
-    services.add(new EventsService(node, timers, parts.peers()));
+    services.addAll(onTimers(node, parts, kinesis, firehose));
     services.add(new WebhookService(node, access.webhooks(node)));
-    services.add(new CloudWatchService());
+
     services.add(new Applications(kinesis.streams()));
     services.add(links);
     services.add(traces);
@@ -145,6 +150,23 @@ final class Services implements AutoCloseable {
     all = List.copyOf(services);
     resourceTypes = all.stream().flatMap(service -> service.resourceTypes().stream()).toList();
     register(node, access);
+  }
+
+  /** The timer store, and the services that are built on it. */
+  private List<Service> onTimers(
+      NodeContext node, Parts parts, KinesisService kinesis, FirehoseService firehose) {
+    EventsService events = new EventsService(node, timers, parts.peers());
+    OwnSeries own =
+        new OwnSeries(
+            node.mirror(),
+            OwnSeries.Directory.of(kinesis.streams().directory(), KinesisStream::id),
+            OwnSeries.Directory.of(firehose.deliveryStreams().directory(), DeliveryStream::id));
+    return List.of(
+        timers,
+        new SchedulerService(node, timers),
+        events,
+        new CloudWatchService(
+            node, timers, own, new QueueSampler(parts.oldest()), events::isMatched));
   }
 
   private void register(NodeContext node, NodeAccess access) {
@@ -213,6 +235,10 @@ final class Services implements AutoCloseable {
     Map<String, ResourceResolver> byService = new HashMap<>();
     for (Service service : all) {
       wire(service).forEach(wire -> byService.put(wire.table().service(), service.resolver()));
+      // CloudWatch signs as "monitoring", but its actions begin with the service of its ARNs.
+      wire(service)
+          .flatMap(_ -> service.resourceTypes().stream())
+          .forEach(type -> byService.putIfAbsent(type.names().service(), service.resolver()));
     }
     Map<String, String> prefixes = new HashMap<>();
     resourceTypes.forEach(

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.tern.protocols.ShapePlan.Member;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,13 @@ public final class AwsQuery implements WireProtocol {
 
   @Override
   public Decoded decode(WireRequest request) {
-    QueryParameters parameters = QueryParameters.parse(request.rawQuery(), form(request));
+    return decode(request, Limits.REQUEST_PARAMETERS);
+  }
+
+  /** The same for a service whose requests may have more parameters than usual. */
+  public Decoded decode(WireRequest request, int mostParameters) {
+    QueryParameters parameters =
+        QueryParameters.parse(request.rawQuery(), form(request), mostParameters);
     QueryParameters action = parameters.child("Action");
     if (action == null || action.value() == null) {
       throw new TernException(ErrorCode.UNKNOWN_OPERATION);

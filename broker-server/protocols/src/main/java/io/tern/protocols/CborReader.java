@@ -13,8 +13,16 @@ import java.math.BigDecimal;
 public final class CborReader extends DocumentReader {
   private static final int UNTIL_BREAK = -1;
 
+  private final boolean hasSeconds;
+
+  /** For Kinesis, whose SDKs send times in whole milliseconds. */
   public CborReader(byte[] bytes) {
+    this(bytes, false);
+  }
+
+  public CborReader(byte[] bytes, boolean hasSeconds) {
     super(bytes);
+    this.hasSeconds = hasSeconds;
   }
 
   @Override
@@ -104,10 +112,10 @@ public final class CborReader extends DocumentReader {
     return finite(value);
   }
 
-  /** The SDKs send whole milliseconds. A fraction comes from a client that follows the RFC. */
+  /** A fraction always comes from a client that follows the RFC, and sends seconds. */
   @Override
   BigDecimal millis() {
-    return first() < Cbor.HALF ? number() : number().movePointRight(3);
+    return !hasSeconds && first() < Cbor.HALF ? number() : number().movePointRight(3);
   }
 
   @Override

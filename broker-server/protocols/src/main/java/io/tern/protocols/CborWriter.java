@@ -4,8 +4,19 @@ import com.google.protobuf.ByteString;
 import io.tern.protocols.ShapePlan.Member;
 import java.nio.charset.StandardCharsets;
 
-/** Writes one document in the CBOR of Kinesis. Maps and arrays have indefinite length. */
+/** Writes one document in CBOR. Maps and arrays have indefinite length. */
 public final class CborWriter extends DocumentWriter {
+
+  private final boolean hasSeconds;
+
+  /** For Kinesis, whose SDKs expect times in whole milliseconds, although the RFC says seconds. */
+  public CborWriter() {
+    this(false);
+  }
+
+  public CborWriter(boolean hasSeconds) {
+    this.hasSeconds = hasSeconds;
+  }
 
   /** The bytes of a text. */
   static byte[] encoded(String text) {
@@ -69,11 +80,14 @@ public final class CborWriter extends DocumentWriter {
     append((byte) (value ? Cbor.TRUE : Cbor.FALSE));
   }
 
-  /** The SDKs expect whole milliseconds here, although the RFC says seconds. */
   @Override
   void time(long millis) {
     append((byte) Cbor.TIME_TAG);
-    integer(millis);
+    if (hasSeconds) {
+      number(millis / 1e3);
+    } else {
+      integer(millis);
+    }
   }
 
   @Override

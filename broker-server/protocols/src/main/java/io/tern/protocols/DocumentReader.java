@@ -179,8 +179,15 @@ public abstract sealed class DocumentReader permits JsonScanner, CborReader {
         yield bool();
       }
       case SHAPE -> shape(kind, member.shape(), owner.newBuilderForField(field));
-      case DOUBLE, ENUM ->
-          throw new IllegalStateException(field.getFullName() + " has a type that Kinesis lacks");
+      case DOUBLE -> {
+        Double nonFinite = kind == Kind.TEXT ? Doubles.nonFinite(text()) : null;
+        if (nonFinite != null) {
+          yield nonFinite;
+        }
+        expect(kind, Kind.NUMBER, "a Double");
+        yield number().doubleValue();
+      }
+      case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
     };
   }
 

@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class QueryParameters {
   private static final int INDEX_DIGITS = 9;
 
+  private static final int SEGMENTS = Limits.REQUEST_PARAMETERS * Limits.REQUEST_DEPTH;
+
+  /** Of the root: the segments of all names so far, each of which can be a node. */
+  private int segments;
+
   private @Nullable String value;
   private final Map<String, QueryParameters> children = new HashMap<>();
 
@@ -32,23 +37,22 @@ final class QueryParameters {
    * @throws TernException MALFORMED_QUERY_STRING, when an escape or the UTF-8 is malformed or there
    *     are too many parameters
    */
-  static QueryParameters parse(String rawQuery, byte[] form) {
+  static QueryParameters parse(String rawQuery, byte[] form, int most) {
     QueryParameters root = new QueryParameters();
-    int count = root.addAll(rawQuery.getBytes(StandardCharsets.UTF_8), 0);
-    root.addAll(form, count);
+    int count = root.addAll(rawQuery.getBytes(StandardCharsets.UTF_8), 0, most);
+    root.addAll(form, count, most);
     return root;
   }
 
-  private int addAll(byte[] encoded, int countBefore) {
+  private int addAll(byte[] encoded, int countBefore, int most) {
     int count = countBefore;
     int start = 0;
     while (start < encoded.length) {
       int end = indexOf(encoded, '&', start, encoded.length);
       if (end > start) {
         count++;
-        if (count > Limits.REQUEST_PARAMETERS) {
-          throw malformed(
-              "The request has more than " + Limits.REQUEST_PARAMETERS + " parameters.");
+        if (count > most) {
+          throw malformed("The request has more than " + most + " parameters.");
         }
         int equals = indexOf(encoded, '=', start, end);
         String name = decode(encoded, start, equals);
@@ -63,6 +67,9 @@ final class QueryParameters {
     QueryParameters node = this;
     int start = 0;
     for (int depth = 0; depth < Limits.REQUEST_DEPTH; depth++) {
+      if (++segments > SEGMENTS) {
+        throw malformed("The names of the parameters have more than " + SEGMENTS + " parts.");
+      }
       int dot = name.indexOf('.', start);
       String segment = name.substring(start, dot < 0 ? name.length() : dot);
       node = node.children.computeIfAbsent(segment, absent -> new QueryParameters());

@@ -7,6 +7,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.tern.protocols.ShapePlan.Form;
 import io.tern.protocols.ShapePlan.Member;
 import io.tern.state.limits.ErrorCode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -147,7 +151,7 @@ final class QueryReader {
     return switch (member.form()) {
       case TEXT -> text;
       case INTEGER -> readInteger(text, member);
-      case LONG -> readLong(text, member);
+      case LONG -> member.isTimestamp() ? readTime(text, member) : readLong(text, member);
       case DOUBLE -> readDouble(text, member);
       case BOOLEAN -> readBoolean(text, member);
       case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
@@ -179,6 +183,21 @@ final class QueryReader {
       return Long.valueOf(text.strip());
     } catch (NumberFormatException e) {
       throw invalid(text, member, "Must be an integer.");
+    }
+  }
+
+  private static @Nullable Long readTime(@Nullable String text, Member member) {
+    if (text == null || text.isBlank()) {
+      return null;
+    }
+    try {
+      // A plus sign that was not escaped has become a space on the way here.
+      return DateTimeFormatter.ISO_DATE_TIME
+          .withZone(ZoneOffset.UTC)
+          .parse(text.strip().replace(' ', '+'), Instant::from)
+          .toEpochMilli();
+    } catch (DateTimeException | ArithmeticException e) {
+      throw invalid(text, member, "Must be a time in ISO 8601.");
     }
   }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.tern.protocols.ShapePlan.Member;
 import io.tern.state.limits.ApiError;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,9 @@ final class QueryXml {
     xml.open("Error");
     xml.leaf("Type", code.fault().text());
     xml.leaf("Code", code.queryCode());
-    xml.leaf("Message", detail);
+    if (!detail.isEmpty()) {
+      xml.leaf("Message", detail);
+    }
     if (!service.isNested()) {
       xml.empty("Detail");
     }
@@ -120,7 +123,9 @@ final class QueryXml {
   private void element(String name, Member member, Object value) {
     switch (member.form()) {
       case TEXT -> leaf(name, (String) value);
-      case INTEGER, LONG, BOOLEAN -> leaf(name, value.toString());
+      case INTEGER, LONG, BOOLEAN ->
+          leaf(
+              name, (member.isTimestamp() ? Instant.ofEpochMilli((Long) value) : value).toString());
       case DOUBLE -> leaf(name, Doubles.text((Double) value));
       case ENUM -> throw new IllegalStateException("no API of AWS has an enum");
       case BLOB ->

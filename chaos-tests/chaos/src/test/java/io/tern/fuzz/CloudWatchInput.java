@@ -18,6 +18,7 @@ final class CloudWatchInput {
     for (String encoding : List.of("", "gzip")) {
       read("/", "", encoding, body);
       read("/", SERVICE + ".PutMetricData", encoding, body);
+      read("/", SERVICE + ".GetMetricData", encoding, body);
       read("/service/" + SERVICE + "/operation/PutMetricData", "", encoding, body);
     }
   }

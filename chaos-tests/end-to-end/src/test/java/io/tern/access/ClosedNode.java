@@ -50,7 +50,7 @@ final class ClosedNode implements AutoCloseable {
   }
 
   /** The first of so many nodes. */
-  ClosedNode(String name, int nodes) throws IOException, GeneralSecurityException {
+  ClosedNode(String name, int nodes, String... flags) throws IOException, GeneralSecurityException {
     Path master =
         Files.writeString(
             Files.createTempFile(Path.of("target"), "master", ".key"),
@@ -74,7 +74,8 @@ final class ClosedNode implements AutoCloseable {
                     "--firehose-store-buckets=lake",
                     "--delivery-access-key=node",
                     "--delivery-secret-key=the-secret-of-the-node",
-                    "--sms-url=" + web.url("/sms")));
+                    "--sms-url=" + web.url("/sms"))
+                .withFlags(flags));
     channel = Grpc.newChannelBuilder(address().grpc(), InsecureChannelCredentials.create()).build();
     try {
 

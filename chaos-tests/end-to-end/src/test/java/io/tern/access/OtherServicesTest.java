@@ -62,8 +62,8 @@ keys { id: 'reporter' user: 'reporter' secret: '%s' }
       assertThatExceptionOfType(InvalidParameterValueException.class)
           .isThrownBy(() -> client.putMetricData(request -> request.namespace("n".repeat(256))));
       assertThatExceptionOfType(CloudWatchException.class)
-          .isThrownBy(client::describeAlarms)
-          .withMessageContaining("Tern does not support DescribeAlarms.");
+          .isThrownBy(client::listDashboards)
+          .withMessageContaining("Tern does not support ListDashboards.");
     }
   }
 

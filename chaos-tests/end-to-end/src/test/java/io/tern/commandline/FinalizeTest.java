@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.events.AlarmClients;
 import io.tern.example.NewCheckpoints;
 import io.tern.setup.Release;
 import io.tern.state.Logic;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.cloudwatch.model.MetricDatum;
 
 /** With {@code --manual-finalize}, all nodes can run the new version and still go back. */
 @Tag("upgrade")
@@ -48,6 +51,14 @@ class FinalizeTest {
       restart(List.of(cluster.node(2)), line -> line);
       awaitPending(tern);
       tern.run("queue", "send", "kept", "upgraded").done();
+      try (AlarmClients aws =
+          AlarmClients.of(cluster.endpoints().getFirst(), AwsClients.key("test"))) {
+        aws.cloudWatch()
+            .putMetricData(r ->
+                r.namespace("kcl")
+                    .metricData(MetricDatum.builder().metricName("m").value(1.0).build()));
+        assertThat(cluster.node(0).metrics()).contains("cloudwatch_dropped_points_total 1.0");
+      }
       NewCheckpoints.force(cluster, cluster.nodes());
 
       restart(cluster.nodes(), Release.THIRD::insteadOfTheBuild);

@@ -148,8 +148,10 @@ class BackgroundContractTest {
     for (Instance resource : resources) {
       for (int i = 0; i < each; i++) {
         records.add(Destination.RECORD + resource.name() + "-" + i);
-        node.call(
-            OWNER, resource.call("feed").replace("{record}", records.getLast() + " " + padding));
+        resource
+            .calls("feed")
+            .forEach(line ->
+                node.call(OWNER, line.replace("{record}", records.getLast() + " " + padding)));
       }
     }
     return records;

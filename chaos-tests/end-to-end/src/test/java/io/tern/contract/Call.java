@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.tern.protocols.Needs;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** A gRPC method with a request in Protobuf's text format. */
@@ -58,9 +59,13 @@ record Call(MethodDescriptor<Message, Message> method, String request) {
     request
         .getAllFields()
         .forEach((field, value) -> {
-          // A schedule's input has at most 256 KB.
+          // A schedule's input and an alarm's reason have lower limits.
           padded.setField(
-              field, padded(value, field.getName().equals("input") ? 250_000 : 1_000_000));
+              field,
+              padded(
+                  value,
+                  Map.of("input", 250_000, "state_reason", 900)
+                      .getOrDefault(field.getName(), 1_000_000)));
         });
     return padded.build();
   }

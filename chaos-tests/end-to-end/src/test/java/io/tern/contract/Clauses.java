@@ -63,7 +63,7 @@ record Clauses(ContractNode node) {
             arn + "x/" + arn)) {
       for (String read : resource.calls("read")) {
         if (read.contains(arn)) {
-          assertThat(node.error(denied, read.replace(arn, odd)))
+          assertThat(refusal(resource, denied, read.replace(arn, odd)))
               .as("read as " + odd)
               .isNotEmpty()
               .doesNotContain("INTERNAL");
@@ -81,6 +81,16 @@ record Clauses(ContractNode node) {
             .isEqualTo(user.equals(allowed));
       }
     }
+  }
+
+  /** Empty if the user gets data. */
+  private String refusal(Instance resource, String user, String read) {
+    String error = node.error(user, read);
+    return error.isEmpty()
+            && resource.sample().has("missing")
+            && node.call(user, read).getSerializedSize() == 0
+        ? "nothing found"
+        : error;
   }
 
   private void assertReads(Instance resource, String allowed, String denied) {
@@ -104,7 +114,7 @@ record Clauses(ContractNode node) {
         .as("listed for another account")
         .isEmpty();
     for (String read : resource.calls("read")) {
-      assertThat(node.error("neighbour", read)).as("another account: " + read).isNotEmpty();
+      assertThat(refusal(resource, "neighbour", read)).as("another account: " + read).isNotEmpty();
     }
     var _ = node.error("neighbour", resource.call("delete"));
     assertThat(node.arns(OWNER, resource.sample())).contains(resource.arn());

@@ -138,7 +138,7 @@ public record EventClients(SchedulerClient scheduler, EventBridgeClient events, 
         .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().stringValue()));
   }
 
-  static String url(String queue) {
+  public static String url(String queue) {
     return "http://localhost/000000000000/" + queue;
   }
 

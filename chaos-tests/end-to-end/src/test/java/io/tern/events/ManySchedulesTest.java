@@ -159,7 +159,7 @@ class ManySchedulesTest {
         schedules, startMillis, histogram.substring(histogram.lastIndexOf(' ') + 1));
   }
 
-  private static String jcmd(TernCluster cluster, String command) {
+  static String jcmd(TernCluster cluster, String command) {
     return Shell.run(
             System.getProperty("java.home") + "/bin/jcmd",
             Long.toString(cluster.node(1).pid()),
@@ -167,7 +167,7 @@ class ManySchedulesTest {
         .strip();
   }
 
-  private static long restart(NodeProcess node) {
+  static long restart(NodeProcess node) {
     node.kill();
     long beganNanos = System.nanoTime();
     node.start();

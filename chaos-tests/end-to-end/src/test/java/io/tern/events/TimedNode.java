@@ -37,6 +37,7 @@ final class TimedNode implements AutoCloseable {
                   "--delivery-secret-key=node"));
   final URI endpoint = cluster.endpoints().getFirst();
   final EventClients aws = EventClients.of(endpoint, AwsClients.key("test"));
+  final AlarmClients watch = AlarmClients.of(endpoint, AwsClients.key("test"));
   private Duration ahead = Duration.ZERO;
 
   /** The function "dead" answers 503. */
@@ -57,6 +58,11 @@ final class TimedNode implements AutoCloseable {
   void advance(Duration time) {
     Tern.execute("test", "advance", time.toSeconds() + "s", "--url=" + endpoint).done();
     ahead = ahead.plus(time);
+  }
+
+  /** Advances to the start of the next minute. */
+  void endMinute() {
+    advance(Duration.ofSeconds(60 - now().getEpochSecond() % 60));
   }
 
   void reset() {
@@ -84,6 +90,7 @@ final class TimedNode implements AutoCloseable {
   @Override
   public void close() {
     aws.close();
+    watch.close();
     cluster.close();
     server.close();
   }

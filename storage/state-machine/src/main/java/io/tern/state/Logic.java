@@ -64,7 +64,8 @@ public enum Logic {
       "The catalogue may hold recordings, and a redriven message its earlier IDs."),
   PLACEMENT_BY_LOAD(
       23, "2026-12-29", "The catalogue may list busy partitions, which new resources avoid."),
-  TIMERS(24, "2026-12-29", "The log may hold schedules, event buses, rules and their deliveries.");
+  TIMERS(24, "2026-12-29", "The log may hold schedules, event buses, rules and their deliveries."),
+  METRICS(25, "2026-12-30", "The log may hold CloudWatch metrics and alarms.");
 
   private final int level;
   private final String since;

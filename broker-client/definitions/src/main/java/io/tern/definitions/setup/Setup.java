@@ -17,6 +17,7 @@ public interface Setup {
     RULE,
     SCHEDULE_GROUP,
     SCHEDULE,
+    ALARM,
     WEBHOOK,
     LINK;
 

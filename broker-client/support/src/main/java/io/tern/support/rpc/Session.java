@@ -8,6 +8,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.StatusRuntimeException;
 import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.cloudwatch.CloudWatchGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleGrpc;
 import io.tern.proto.dynamodb.DynamoDbGrpc;
@@ -126,6 +127,11 @@ public final class Session implements AutoCloseable {
 
   public EventsGrpc.EventsBlockingStub events() {
     return EventsGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
+  public CloudWatchGrpc.CloudWatchBlockingStub cloudWatch() {
+    return CloudWatchGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
   /** For lease tables, but not their items. */

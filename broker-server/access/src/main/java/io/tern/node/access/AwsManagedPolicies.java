@@ -64,6 +64,9 @@ public final class AwsManagedPolicies {
           Map.entry("AmazonDynamoDBFullAccess", allow("dynamodb:*")),
           Map.entry("AmazonDynamoDBFullAccess_v2", allow("dynamodb:*")),
           Map.entry("CloudWatchFullAccess", allow("cloudwatch:* sns:*")),
+          Map.entry(
+              "CloudWatchReadOnlyAccess",
+              allow("cloudwatch:Describe* cloudwatch:Get* cloudwatch:List* sns:Get* sns:List*")),
           Map.entry("CloudWatchAgentServerPolicy", allow("cloudwatch:PutMetricData")),
           Map.entry("service-role/AWSLambdaBasicExecutionRole", WITHOUT_EFFECT),
           Map.entry("service-role/AWSLambdaVPCAccessExecutionRole", WITHOUT_EFFECT),

@@ -8,6 +8,7 @@ import io.tern.protocols.policy.UnknownFact;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
 import io.tern.state.limits.AccessLimits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,11 +87,16 @@ public final class ConnectorPolicies {
   /** The verdict on a request that the connector's service makes in its own name. */
   public Verdict ofService(Arn connector, AccessRequest request) {
     Map<String, List<String>> source =
-        Map.of(
-            "aws:sourceaccount",
-            List.of(connector.account()),
-            "aws:sourcearn",
-            List.of(connector.text()));
+        new HashMap<>(
+            Map.of(
+                "aws:sourceaccount",
+                List.of(connector.account()),
+                "aws:sourcearn",
+                List.of(connector.text())));
+    if (connector.service().equals("cloudwatch")) {
+      // As on AWS, the default policy of a topic admits the alarms of its account.
+      source.put("aws:sourceowner", List.of(connector.account()));
+    }
     return authorizer
         .ask(
             new Principal.Service(service(connector)),

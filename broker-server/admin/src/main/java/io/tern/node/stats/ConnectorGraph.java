@@ -119,7 +119,9 @@ final class ConnectorGraph {
               + to
               + (status.getState().equals(ConnectorHealth.FAILING)
                   ? " is failing. " + status.getLastError()
-                  : " needs attention. " + status.getState()));
+                  : " needs attention. "
+                      + status.getState()
+                      + (status.getReason().isEmpty() ? "" : ": " + status.getReason())));
     }
     return (status.hasBacklog() ? place.setCount(status.getBacklog()) : place).build();
   }

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.tern.state.TopicId;
 import io.tern.state.limits.DeliveryLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +18,25 @@ import java.util.function.LongSupplier;
  */
 public final class DeliveryMetrics {
   private final MeterRegistry registry;
+  private final ResourceSamples samples;
   private final AtomicInteger subscriptions = new AtomicInteger();
 
   /** The same meter as that of messages which find no room in a queue. */
   private final Counter dropped;
 
-  public DeliveryMetrics(MeterRegistry registry) {
+  public DeliveryMetrics(MeterRegistry registry, ResourceSamples samples) {
+    this.samples = samples;
     this.registry = registry;
     this.dropped = ResourceMeters.counter(registry, MeterName.DROPPED, Tags.empty());
+  }
+
+  /** Counts one delivery for CloudWatch. */
+  public void sample(AwsMetric metric, TopicId topic) {
+    samples.add(metric, topic.number(), 1);
+    if (metric == AwsMetric.DELIVERED) {
+      // Without the zeros, an alarm on failures would never return to OK.
+      samples.add(AwsMetric.FAILED, topic.number(), 0);
+    }
   }
 
   /** One was given up, and there is no dead-letter queue for it. */

@@ -33,6 +33,7 @@ public final class NodeMetrics implements AutoCloseable {
   private final Tracing tracing;
   private final PrometheusMeterRegistry registry;
   private final ConnectorMeters connectors;
+  private final ResourceSamples resourceSamples = new ResourceSamples();
   private final JvmGcMetrics collections = new JvmGcMetrics();
 
   /** The meters of a node that traces nothing. */
@@ -71,12 +72,12 @@ public final class NodeMetrics implements AutoCloseable {
 
   /** The meters of notifications. */
   public TopicMetrics topics() {
-    return new TopicMetrics(registry);
+    return new TopicMetrics(registry, resourceSamples);
   }
 
   /** The meters of deliveries to the world. */
   public DeliveryMetrics deliveries() {
-    return new DeliveryMetrics(registry);
+    return new DeliveryMetrics(registry, resourceSamples);
   }
 
   /** The meters of queues. */
@@ -91,6 +92,10 @@ public final class NodeMetrics implements AutoCloseable {
    */
   public ResourceMeters resources(List<String> labelNames, int most) {
     return new ResourceMeters(registry, labelNames, most);
+  }
+
+  public ResourceSamples resourceSamples() {
+    return resourceSamples;
   }
 
   public ConnectorMeters connectors() {

@@ -3,6 +3,7 @@ package io.tern.node.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.tern.state.TopicId;
 import io.tern.state.limits.Limits;
 import io.tern.topics.filter.FilteredOut;
 import java.util.EnumMap;
@@ -34,13 +35,15 @@ public final class TopicMetrics {
   private record OfTopic(Counter published, Map<FilteredOut, Counter> filteredOut) {}
 
   private final MeterRegistry registry;
+  private final ResourceSamples samples;
   private final ConcurrentHashMap<String, OfTopic> topics = new ConcurrentHashMap<>();
   private final OfTopic others;
   private final Counter deadLettered;
   private final Counter notDeadLettered;
   private final Counter dropped;
 
-  public TopicMetrics(MeterRegistry registry) {
+  public TopicMetrics(MeterRegistry registry, ResourceSamples samples) {
+    this.samples = samples;
     this.registry = registry;
     this.others = topic(MeterName.OTHERS);
     this.deadLettered = counter(MeterName.REDRIVEN, QUEUES);
@@ -91,6 +94,26 @@ public final class TopicMetrics {
     deadLettered.increment(fates.deadLettered());
     notDeadLettered.increment(fates.notDeadLettered());
     dropped.increment(fates.dropped());
+  }
+
+  /** The same for CloudWatch, which also has its size and the notifications that went to queues. */
+  public void sample(TopicId topic, long bytes, int queued, Fates fates) {
+    long id = topic.number();
+    samples.add(AwsMetric.PUBLISHED, id, 1);
+    samples.add(AwsMetric.PUBLISH_SIZE, id, (double) bytes);
+    samples.add(AwsMetric.DELIVERED, id, 1, queued);
+    samples.add(AwsMetric.FAILED, id, 0, queued);
+    samples.add(
+        AwsMetric.FAILED,
+        id,
+        1,
+        (long) fates.deadLettered() + fates.notDeadLettered() + fates.dropped());
+    samples.add(AwsMetric.REDRIVEN, id, 1, fates.deadLettered());
+    samples.add(AwsMetric.NOT_REDRIVEN, id, 1, fates.notDeadLettered());
+    fates
+        .filteredOut()
+        .values()
+        .forEach(count -> samples.add(AwsMetric.FILTERED_OUT, id, 1, count));
   }
 
   /** One that was on its way went nowhere. */

@@ -2,6 +2,7 @@ package io.tern.node.edge;
 
 import io.tern.node.config.ConsoleMode;
 import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.cloudwatch.CloudWatchGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.console.ConsoleSessionGrpc;
 import io.tern.proto.events.EventsGrpc;
@@ -53,7 +54,7 @@ final class ConsoleOperations {
                       ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
                       IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
                   UpdateLink
-              RecordQueue RecordTopic
+              RecordQueue RecordTopic PutMetricAlarm
               """);
 
   private static final List<Offered> ALL = all();
@@ -93,6 +94,7 @@ final class ConsoleOperations {
                 OperationTable.of(KinesisGrpc.getServiceDescriptor()),
                 OperationTable.of(SchedulerGrpc.getServiceDescriptor()),
                 OperationTable.of(EventsGrpc.getServiceDescriptor()),
+                OperationTable.of(CloudWatchGrpc.getServiceDescriptor()),
                 OperationTable.of(WebhooksGrpc.getServiceDescriptor()))
             .flatMap(table -> table.operations().stream())
             .toList();

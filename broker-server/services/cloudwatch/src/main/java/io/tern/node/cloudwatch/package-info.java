@@ -1,4 +1,4 @@
-/** Amazon CloudWatch, as far as KCL and KPL need it to run with their default settings. */
+/** The CloudWatch API: its wire protocols and operations. */
 @NullMarked
 package io.tern.node.cloudwatch;
 

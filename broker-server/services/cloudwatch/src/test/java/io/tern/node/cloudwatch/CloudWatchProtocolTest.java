@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.alarms.CloudWatchError;
+import io.tern.proto.cloudwatch.Datapoint;
+import io.tern.proto.cloudwatch.GetMetricStatisticsResult;
 import io.tern.proto.cloudwatch.PutMetricDataRequest;
 import io.tern.protocols.CborWriter;
 import io.tern.protocols.Decoded;
@@ -23,6 +26,7 @@ import io.tern.state.limits.Limits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** PutMetricData in its three wire formats, and the refusal of all other operations. */
+/** PutMetricData in its three wire formats, and the refusal of unsupported operations. */
 class CloudWatchProtocolTest {
   private static final String TARGET = "GraniteServiceVersion20100801";
   private static final WireCodec CODEC =
@@ -73,10 +77,15 @@ class CloudWatchProtocolTest {
     out.startObject();
     out.key("MetricData");
     out.startArray();
+    out.startObject();
+    out.key("Values");
+    out.startArray();
     for (int i = 0; i < values; i++) {
       out.comma();
       out.number(1.5);
     }
+    out.endArray();
+    out.endObject();
     out.endArray();
     out.member("Namespace", "shop");
     out.endObject();
@@ -105,8 +114,11 @@ class CloudWatchProtocolTest {
 
     for (WireRequest request : List.of(plain, encoded(plain, "gzip", gzip(plain.body())))) {
       assertThat(CODEC.isSlowToRead(request)).isTrue();
-      assertThat(CODEC.decode(request).request())
-          .isEqualTo(PutMetricDataRequest.newBuilder().setNamespace("shop").build());
+      PutMetricDataRequest put = (PutMetricDataRequest) CODEC.decode(request).request();
+      assertThat(put.getNamespace()).isEqualTo("shop");
+      assertThat(put.getMetricDataList())
+          .as("dropped only from a form above 1 MiB")
+          .hasSize(format == Format.QUERY ? 0 : 1);
     }
     assertThat(CODEC.isSlowToRead(call(format, "PutMetricData", 20))).isFalse();
   }
@@ -132,8 +144,8 @@ class CloudWatchProtocolTest {
   @ParameterizedTest
   @EnumSource
   void anotherOperationIsRefusedByName(Format format) {
-    // SNS has an operation of this name.
-    WireRequest request = call(format, "ListTagsForResource", 0);
+
+    WireRequest request = call(format, "PutDashboard", 0);
 
     assertThatExceptionOfType(TernException.class)
         .isThrownBy(() -> CODEC.decode(request))
@@ -149,8 +161,48 @@ class CloudWatchProtocolTest {
                   });
           assertThat(response.body())
               .asString(ISO_8859_1)
-              .contains("InvalidAction", "Tern does not support ListTagsForResource.");
+              .contains("InvalidAction", "Tern does not support PutDashboard.");
         });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void timesAndValuesAreSpelledAsOnAws(Format format) {
+    GetMetricStatisticsResult result =
+        GetMetricStatisticsResult.newBuilder()
+            .addDatapoints(Datapoint.newBuilder().setTimestamp(1_767_323_040_000L).setSum(41))
+            .build();
+    String seconds =
+        new String(
+            ByteBuffer.allocate(10).putShort((short) 0xC1FB).putDouble(1_767_323_040).array(),
+            ISO_8859_1);
+
+    assertThat(
+            CODEC
+                .render(CODEC.decode(call(format, "GetMetricStatistics", 0)), result, Requests.ID)
+                .body())
+        .asString(ISO_8859_1)
+        .contains(
+            switch (format) {
+              case QUERY -> "<Timestamp>2026-01-02T03:04:00Z</Timestamp><Sum>41.0</Sum>";
+              case JSON -> "{\"Timestamp\":1767323040.000,\"Sum\":41.0}";
+              case CBOR -> "Timestamp" + seconds;
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aMissingAlarmHasNoMessage(Format format) {
+    WireResponse response =
+        CODEC
+            .protocolOf(call(format, "SetAlarmState", 0))
+            .renderError(CloudWatchError.NO_ALARM.with(""), Requests.ID);
+
+    assertThat(response.status()).isEqualTo(format == Format.QUERY ? 404 : 400);
+    assertThat(response.body())
+        .asString(ISO_8859_1)
+        .contains((format == Format.QUERY ? "<Code>" : "v2010_08_01#") + "ResourceNotFound")
+        .doesNotContainIgnoringCase("message");
   }
 
   @Test

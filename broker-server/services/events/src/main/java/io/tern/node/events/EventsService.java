@@ -13,6 +13,7 @@ import io.tern.proto.events.EventsGrpc;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
+import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import java.util.List;
@@ -40,6 +41,16 @@ public final class EventsService implements Service {
     this.events = new EventApi(node, timers, rules);
     timers.addOwners(rules);
     timers.targets().putEventsWith(events::receive);
+  }
+
+  /** Whether a rule of the bus matches the event. It may take long. */
+  public boolean isMatched(String busArn, String event) {
+    try {
+      return !rules.matching(BusName.ofArn(busArn).orElseThrow(), event).isEmpty();
+    } catch (TernException tooComplex) {
+      // The delivery then fails in the same way, and is counted.
+      return true;
+    }
   }
 
   @Override

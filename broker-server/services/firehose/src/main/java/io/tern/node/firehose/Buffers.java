@@ -78,12 +78,13 @@ final class Buffers {
         .thenCompose(buffer -> streams.writer().write(buffer, records, home))
         .thenApply(outcomes -> {
           // The commands for one shard go in order, and a failure ends them.
+          int written =
+              (int) outcomes.stream().filter(PutOutcome.Written.class::isInstance).count();
+          meters.countIncoming(stream, data.subList(0, written), data.size() - written);
           if (outcomes.getFirst() instanceof PutOutcome.Failed(TernException error)) {
             throw isNotFound(error) ? stream.name().notFound() : unavailable(error);
           }
-          int written =
-              (int) outcomes.stream().filter(PutOutcome.Written.class::isInstance).count();
-          meters.countIncoming(stream, data.subList(0, written));
+
           return new Put(stream, outcomes);
         });
   }

@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseLimits;
+import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Reading;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.service.AlertRule;
 import io.tern.proto.console.ReaderStats;
 import java.util.List;
@@ -61,18 +63,24 @@ public final class FirehoseMeters {
 
   private final Map<Long, Incoming> incoming = new ConcurrentHashMap<>();
   private final ResourceMeters meters;
+  private final ResourceSamples samples;
 
   FirehoseMeters(NodeMetrics metrics) {
+    this.samples = metrics.resourceSamples();
     this.meters =
         metrics.resources(
             List.of("region", "account", "delivery_stream"),
             FirehoseLimits.METERED_DELIVERY_STREAMS);
   }
 
-  void countIncoming(DeliveryStream stream, List<ByteString> records) {
+  void countIncoming(DeliveryStream stream, List<ByteString> records, int refused) {
+    long bytes = records.stream().mapToLong(ByteString::size).sum();
+    samples.add(AwsMetric.PUT_RECORDS, stream.id(), records.size());
+    samples.add(AwsMetric.PUT_BYTES, stream.id(), (double) bytes);
+    samples.add(AwsMetric.PUTS_THROTTLED, stream.id(), refused);
     incoming.merge(
         stream.id(),
-        new Incoming(records.size(), records.stream().mapToLong(ByteString::size).sum()),
+        new Incoming(records.size(), bytes),
         (one, other) -> new Incoming(one.records() + other.records(), one.bytes() + other.bytes()));
   }
 
@@ -81,11 +89,28 @@ public final class FirehoseMeters {
    */
   void show(List<DeliveryStream> all, Map<Long, ReaderStats> stats) {
     incoming.keySet().retainAll(all.stream().map(DeliveryStream::id).collect(Collectors.toSet()));
+    stats.forEach(this::sample);
     meters.show(
         all.stream()
             .map(each ->
                 reading(each, stats.getOrDefault(each.id(), ReaderStats.getDefaultInstance())))
             .toList());
+  }
+
+  private void sample(long id, ReaderStats stats) {
+    int deliveries = stats.getDeliveredRecords() > 0 ? 1 : 0;
+    samples.add(
+        AwsMetric.DELIVERY_RECORDS,
+        id,
+        (double)
+            (stats.getDeliveredRecords()
+                - stats.getFilteredRecords()
+                - stats.getFailedRecords()
+                - stats.getAbandonedRecords()),
+        deliveries);
+    samples.add(AwsMetric.DELIVERY_SUCCESS, id, 1, deliveries);
+    samples.add(AwsMetric.DELIVERY_SUCCESS, id, 0, stats.getFailedAttempts());
+    samples.add(AwsMetric.DATA_FRESHNESS, id, Math.floor(stats.getMillisBehind() / 1e3));
   }
 
   private Reading reading(DeliveryStream stream, ReaderStats stats) {

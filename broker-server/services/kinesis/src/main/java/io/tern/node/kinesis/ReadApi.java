@@ -105,6 +105,7 @@ final class ReadApi {
           endIfDryRun(request.getDryRun());
           return throughput
               .read(stream, shard, cursor.getPosition(), amount, caller.home())
+              .whenComplete((_, failure) -> streams.meters().of(stream).readEnded(failure))
               .thenApply(page -> result(stream, shard, page));
         };
     return inShard(name, cursor.getShard(), streams.directory().use(name, caller.home(), read));

@@ -2,6 +2,7 @@ package io.tern.node.streams;
 
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Reading;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.service.NodeContext;
@@ -31,9 +32,11 @@ public final class StreamMeters {
 
   private final PartitionRouter router;
   private final ResourceMeters meters;
+  private final ResourceSamples samples;
 
   StreamMeters(NodeContext node) {
     this.router = node.router();
+    this.samples = node.metrics().resourceSamples();
     this.meters =
         node.metrics()
             .resources(List.of("region", "account", "stream"), StreamStatsLimits.METERED_STREAMS);
@@ -41,7 +44,7 @@ public final class StreamMeters {
 
   /** Where requests count their records. */
   public StreamTraffic of(KinesisStream stream) {
-    return traffic.computeIfAbsent(stream.id(), _ -> new StreamTraffic());
+    return traffic.computeIfAbsent(stream.id(), _ -> new StreamTraffic(samples, stream.id()));
   }
 
   /** Brings the meters up to date, and forgets the streams that are not among these. */

@@ -1,8 +1,12 @@
 package io.tern.node.streams;
 
+import io.tern.node.metrics.AwsMetric;
+import io.tern.node.metrics.ResourceSamples;
+import io.tern.node.raft.RaftFailure;
 import io.tern.protocols.TernException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What clients have written to one stream and read from it through this node. Thread-safe. */
 public final class StreamTraffic {
@@ -18,8 +22,19 @@ public final class StreamTraffic {
 
   private int current;
 
+  private final ResourceSamples samples;
+  private final long stream;
+
+  StreamTraffic(ResourceSamples samples, long stream) {
+    this.samples = samples;
+    this.stream = stream;
+  }
+
   /** Counts the records of one request, each by its outcome. */
   public synchronized void written(List<NewRecord> records, List<PutOutcome> outcomes) {
+    long recordsBefore = incomingRecords;
+    long bytesBefore = incomingBytes;
+    long throttledBefore = throttledRecords;
     for (int i = 0; i < records.size(); i++) {
       switch (outcomes.get(i)) {
         case PutOutcome.Written _ -> {
@@ -31,6 +46,9 @@ public final class StreamTraffic {
         case PutOutcome.Failed _ -> failedRecords++;
       }
     }
+    sample(AwsMetric.INCOMING_RECORDS, incomingRecords - recordsBefore);
+    sample(AwsMetric.INCOMING_BYTES, incomingBytes - bytesBefore);
+    sample(AwsMetric.WRITES_THROTTLED, throttledRecords - throttledBefore);
   }
 
   /** Counts a page that a reader is given. */
@@ -39,11 +57,27 @@ public final class StreamTraffic {
     for (StoredRecord record : page.records()) {
       bytes += (long) record.key().size() + record.data().size();
     }
+    sample(AwsMetric.READ_RECORDS, page.records().size());
+    sample(AwsMetric.READ_BYTES, bytes);
+    sample(AwsMetric.ITERATOR_AGE, page.millisBehind(nowMillis));
     synchronized (this) {
       outgoingRecords += page.records().size();
       outgoingBytes += bytes;
       ageMillis[current] = Math.max(ageMillis[current], page.millisBehind(nowMillis));
     }
+  }
+
+  /** Counts whether a call of GetRecords was throttled. */
+  public void readEnded(@Nullable Throwable failure) {
+    boolean isThrottled =
+        failure != null
+            && RaftFailure.causeOf(failure) instanceof TernException error
+            && error.code().isThrottling();
+    sample(AwsMetric.READS_THROTTLED, isThrottled ? 1 : 0);
+  }
+
+  private void sample(AwsMetric metric, long value) {
+    samples.add(metric, stream, (double) value);
   }
 
   /** The counts since the last call, and the iterator age. */

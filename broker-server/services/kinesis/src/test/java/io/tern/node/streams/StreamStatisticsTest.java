@@ -2,6 +2,7 @@ package io.tern.node.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.NumberRange;
 import io.tern.proto.streams.Position;
@@ -37,7 +38,7 @@ class StreamStatisticsTest {
 
   @Test
   void theIteratorAgeIsRememberedForAMinute() {
-    StreamTraffic traffic = new StreamTraffic();
+    StreamTraffic traffic = new StreamTraffic(new ResourceSamples(), 1);
     traffic.read(new RecordPage(List.of(), Position.getDefaultInstance(), false, List.of()), 0);
     for (int reading = 0; reading < StreamStatsLimits.AGE_READINGS; reading++) {
       assertThat(traffic.take().ageMillis()).isPositive();

@@ -117,7 +117,9 @@ public final class Links implements Service {
   /** Also starts the links. */
   @Override
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
-    LinkedQueues queues = new LinkedQueues(router.get(), node.directory(), clusterKey);
+    LinkedQueues queues =
+        new LinkedQueues(
+            router.get(), node.directory(), node.metrics().resourceSamples(), clusterKey);
     runner.start(queues);
     RemoteApi remoteApi = new RemoteApi(node, directory, topics);
     LinkApi linkApi = new LinkApi(node, directory, remotes, runner, topics, queues);

@@ -5,7 +5,7 @@ import io.tern.node.targets.Event;
 import io.tern.node.targets.RawJson;
 import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.TimerBatch;
-import io.tern.node.timerstore.TimerCodec;
+import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.scheduler.GetScheduleResult;
 import io.tern.proto.scheduler.Target;
 import io.tern.proto.schedules.StoredSchedule;
@@ -41,7 +41,7 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
   }
 
   static StoredSchedule stored(Timer timer) {
-    return TimerCodec.parse(StoredSchedule.parser(), timer.getDefinition().toByteArray());
+    return MessageCodec.parse(StoredSchedule.parser(), timer.getDefinition().toByteArray());
   }
 
   /** It decides where a schedule is stored, so it never changes. */

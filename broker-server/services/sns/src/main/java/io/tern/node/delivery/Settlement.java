@@ -1,6 +1,7 @@
 package io.tern.node.delivery;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.ReceivedNotification;
@@ -70,6 +71,7 @@ final class Settlement {
         if (meters != null) {
           meters.delivered();
         }
+        ports.metrics().sample(AwsMetric.DELIVERED, to.topic().topic());
         tell(to, message, outcome, true);
         oldest.gone(delivery.number());
         yield queues.submit(
@@ -109,6 +111,7 @@ final class Settlement {
       if (meters != null) {
         meters.failed();
       }
+      ports.metrics().sample(AwsMetric.FAILED, to.topic().topic());
       tell(to, message, outcome, false);
     }
   }
@@ -136,6 +139,11 @@ final class Settlement {
             .thenApply(reply -> {
               if (meters != null && reply instanceof Reply.Done) {
                 meters.redriven(target.isPresent());
+                ports
+                    .metrics()
+                    .sample(
+                        target.isPresent() ? AwsMetric.REDRIVEN : AwsMetric.NOT_REDRIVEN,
+                        to.topic().topic());
               }
               if (target.isEmpty() && reply instanceof Reply.Done) {
                 lost(to, message, reason);

@@ -1,5 +1,6 @@
 package io.tern.node.topics;
 
+import com.google.common.base.Utf8;
 import io.tern.node.access.QueuePermissions;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
@@ -8,6 +9,7 @@ import io.tern.node.queues.Deduplications;
 import io.tern.node.queues.Recorder;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
+import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.state.MessageId;
@@ -158,6 +160,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     }
     TopicMetrics.Fates fates = matching.fates(chosen.others());
     metrics.published(topic.name(), fates);
+    metrics.sample(id, matching.publishedBytes(), matching.queued, fates);
     int filteredOut = 0;
     for (int count : fates.filteredOut().values()) {
       filteredOut += count;
@@ -267,6 +270,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     private final String spreadBy;
     private final Map<Shape, Boolean> fitting = new LinkedHashMap<>();
     private final List<TopicSubscriber> withoutQueue = new ArrayList<>();
+    private int queued;
     private int deadLettered;
     private int notDeadLettered;
     private int dropped;
@@ -287,6 +291,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     void addTarget(TopicSubscriber subscriber, TargetRoute route, List<FanOutTarget> targets) {
       TargetRoute.Way usual = route.usual();
       if (usual != null && fits(subscriber, route)) {
+        queued += subscriber.queue() == null ? 0 : 1;
         targets.add(usual.with(spreadBy, this::deduplication));
         return;
       }
@@ -302,6 +307,18 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
       } else {
         dropped++;
       }
+    }
+
+    long publishedBytes() {
+      long bytes = Utf8.encodedLength(message.getMessage());
+      for (ContentAttribute each : message.getAttributesList()) {
+        bytes +=
+            (long) each.getName().length()
+                + each.getDataType().length()
+                + Utf8.encodedLength(each.getText())
+                + each.getBinary().size();
+      }
+      return bytes;
     }
 
     TopicMetrics.Fates fates(Map<FilteredOut, Integer> filteredOut) {

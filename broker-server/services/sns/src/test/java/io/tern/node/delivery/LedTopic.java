@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.node.queues.Recorder;
@@ -201,7 +202,7 @@ final class LedTopic implements LedQueues, AutoCloseable {
                 sender,
                 0,
                 mostWaiting,
-                new DeliveryMetrics(meters),
+                new DeliveryMetrics(meters, new ResourceSamples()),
                 new TopicTraffic(WallClock.system()),
                 Tracing.OFF,
                 Recorder.OFF,

@@ -11,6 +11,7 @@ import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.TestCaller;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.sns.LongRequests.LongRequest;
 import io.tern.node.sqs.SqsApi;
@@ -236,6 +237,7 @@ class LongTextsTest {
             queues,
             TestAccess.open(new TernConfig.Identity(LedCatalogue.ACCOUNT, REGION, "", false))
                 .authorizer(queues),
+            new ResourceSamples(),
             LedCatalogue.SEALING_KEY,
             true)
         .table()

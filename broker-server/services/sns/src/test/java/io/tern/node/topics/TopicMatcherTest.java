@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tern.node.access.QueuePermissions;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.queues.Recorder;
 import io.tern.node.topics.PublishMatcher.Matched;
@@ -62,7 +63,7 @@ class TopicMatcherTest {
           () -> CompletableFuture.completedFuture(null),
           new Notifications(mirror, "http://localhost:9324"),
           QueuePermissions.ALL,
-          new TopicMetrics(meters),
+          new TopicMetrics(meters, new ResourceSamples()),
           Tracing.OFF,
           Recorder.OFF,
           WallClock.system());

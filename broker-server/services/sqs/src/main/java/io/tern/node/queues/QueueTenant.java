@@ -32,7 +32,7 @@ public final class QueueTenant implements Tenant {
             routes,
             rendering,
             mirror.keyring(),
-            new QueueTraffic(),
+            new QueueTraffic(metrics.resourceSamples()),
             new BrowseLane(),
             queues.recorder());
     this.readings =

@@ -1,6 +1,8 @@
 package io.tern.node.queues;
 
+import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.QueueFlow;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Change;
 import io.tern.state.Command;
@@ -59,6 +61,11 @@ final class QueueTraffic {
   }
 
   private final ConcurrentHashMap<QueueId, Counts> queues = new ConcurrentHashMap<>();
+  private final ResourceSamples samples;
+
+  QueueTraffic(ResourceSamples samples) {
+    this.samples = samples;
+  }
 
   void applied(List<Command> asked, AppliedEntry entry) {
     Expiries.oneByOne(asked, entry.changes(), queue -> expired(queue, 1));
@@ -67,8 +74,10 @@ final class QueueTraffic {
         Counts counts = counts(stored.queue());
         counts.sent.incrementAndGet();
         counts.sentBytes.addAndGet(stored.content().size());
+        sample(AwsMetric.SENT, stored.queue(), 1);
       } else if (change instanceof TopicChange.NotificationStored stored) {
         counts(stored.queue()).sent.incrementAndGet();
+        sample(AwsMetric.SENT, stored.queue(), 1);
       } else if (change instanceof Change.MessageParked parked
           && parked.crossing().reason() == MoveReason.DEAD_LETTER) {
         counts(parked.queue()).deadLetters.incrementAndGet();
@@ -79,12 +88,15 @@ final class QueueTraffic {
       if (reply instanceof Reply.MessagesReceived received
           && asked.get(i) instanceof Command.ReceiveMessages receive) {
         counts(receive.queue()).received.addAndGet(received.deliveries().size());
+        sample(AwsMetric.RECEIVED, receive.queue(), received.deliveries().size());
       } else if (reply instanceof Reply.Done
           && asked.get(i) instanceof Command.DeleteMessage delete) {
         counts(delete.queue()).deleted.incrementAndGet();
+        sample(AwsMetric.DELETED, delete.queue(), 1);
       } else if (reply instanceof Reply.MessageRepeated
           && asked.get(i) instanceof Command.SendMessage send) {
         counts(send.queue()).deduplicated.incrementAndGet();
+        sample(AwsMetric.DEDUPLICATED, send.queue(), 1);
       }
     }
   }
@@ -96,6 +108,7 @@ final class QueueTraffic {
   /** Called for a receiver that gets no message. */
   void foundNothing(QueueId queue) {
     counts(queue).emptyReceives.incrementAndGet();
+    sample(AwsMetric.EMPTY_RECEIVES, queue, 1);
   }
 
   /** What went through the queue since it was last taken. */
@@ -121,5 +134,9 @@ final class QueueTraffic {
   private Counts counts(QueueId queue) {
     Counts known = queues.get(queue);
     return known == null ? queues.computeIfAbsent(queue, _ -> new Counts()) : known;
+  }
+
+  private void sample(AwsMetric metric, QueueId part, int events) {
+    samples.add(metric, part.whole().number(), 1, events);
   }
 }

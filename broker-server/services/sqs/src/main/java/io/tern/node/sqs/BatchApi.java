@@ -104,7 +104,7 @@ public final class BatchApi {
         entry.getId(),
         message.command(),
         reply -> {
-          NewMessages.Sent told = message.sent(reply);
+          NewMessages.Sent told = outgoing.sent(message, reply);
           SendMessageBatchResultEntry.Builder sent =
               SendMessageBatchResultEntry.newBuilder()
                   .setId(entry.getId())

@@ -1,6 +1,7 @@
 package io.tern.node.sqs;
 
 import io.tern.node.api.QueueDirectory;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.HeldMessage;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.queues.ReceivedMessages;
@@ -49,11 +50,12 @@ public final class LinkedQueues {
   private final ReceiptHandles receipts;
   private final AttributeSelection everything;
 
-  public LinkedQueues(QueueRouter queues, QueueDirectory directory, Bytes clusterKey) {
+  public LinkedQueues(
+      QueueRouter queues, QueueDirectory directory, ResourceSamples samples, Bytes clusterKey) {
     MessageDigests digests = new MessageDigests();
     this.receipts = new ReceiptHandles(clusterKey);
     this.queues = queues;
-    this.outgoing = new NewMessages(digests, directory.keyring());
+    this.outgoing = new NewMessages(digests, directory.keyring(), samples);
     this.contents = new MessageContents(digests, receipts, directory.keyring());
     this.settling = new Settling(receipts);
     this.everything = AttributeSelection.of(Set.of("All"), ATTRIBUTE_NAMES, directory.region());

@@ -82,7 +82,7 @@ public final class MessageApi {
     return caller
         .bringHome(queues.send(queue, message.command()))
         .thenApply(reply -> {
-          NewMessages.Sent sent = message.sent(reply);
+          NewMessages.Sent sent = outgoing.sent(message, reply);
           SendMessageResult.Builder result =
               SendMessageResult.newBuilder()
                   .setMessageId(sent.messageId())

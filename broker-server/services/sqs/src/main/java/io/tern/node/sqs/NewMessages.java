@@ -8,6 +8,8 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.MessageChecks;
 import io.tern.node.api.RequiredParameters;
 import io.tern.node.config.RandomIds;
+import io.tern.node.metrics.AwsMetric;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.EncryptedMessages;
 import io.tern.node.secrets.Keyring;
@@ -61,6 +63,7 @@ public final class NewMessages {
       String bodyMd5,
       Optional<String> attributesMd5,
       Optional<String> systemAttributesMd5,
+      long sizeBytes,
       Command.SendMessage command) {
 
     int contentBytes() {
@@ -91,11 +94,24 @@ public final class NewMessages {
   private final MessageDigests digests;
   private final Deduplications deduplications;
   private final EncryptedMessages messages;
+  private final ResourceSamples samples;
 
-  public NewMessages(MessageDigests digests, Keyring keyring) {
+  public NewMessages(MessageDigests digests, Keyring keyring, ResourceSamples samples) {
+    this.samples = samples;
     this.messages = keyring.messages();
     this.deduplications = new Deduplications(keyring);
     this.digests = digests;
+  }
+
+  /** Reads the reply to a client's message, and counts its size if it was stored. */
+  Sent sent(Message message, Reply reply) {
+    if (reply instanceof Reply.MessageAccepted) {
+      samples.add(
+          AwsMetric.SENT_SIZE,
+          message.command().queue().whole().number(),
+          (double) message.sizeBytes());
+    }
+    return message.sent(reply);
   }
 
   /** The number as FIFO queues tell it: as long as any other, so that texts compare like it. */
@@ -176,6 +192,8 @@ public final class NewMessages {
         md5,
         digests.ofAttributes(parts.attributes()),
         digests.ofAttributes(parts.systemAttributes()),
+        utf8.length
+            + (parts.attributes().isEmpty() ? 0 : MessageChecks.sizeBytes("", parts.attributes())),
         new Command.SendMessage(
             fifo ? queue.partOfGroup(parts.group()).queue() : turn.queue(),
             delayMillis(fifo, parts.delaySeconds()),

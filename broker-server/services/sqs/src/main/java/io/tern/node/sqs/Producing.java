@@ -243,7 +243,7 @@ public final class Producing {
         throw new TernException(rejected.code());
       }
       try {
-        NewMessages.Sent sent = message.sent(reply);
+        NewMessages.Sent sent = outgoing.sent(message, reply);
         ProduceResult.Builder result = ProduceResult.newBuilder().setMessageId(sent.messageId());
         sent.sequenceNumber().ifPresent(result::setSequenceNumber);
         return result.build();

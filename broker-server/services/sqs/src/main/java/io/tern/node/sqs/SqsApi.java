@@ -4,6 +4,7 @@ import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.queues.QueueRouter;
 import io.tern.protocols.MessageDigests;
@@ -32,11 +33,12 @@ public record SqsApi(
       QueueRouter queues,
       QueueDirectory directory,
       RequestAuthorizer authorizer,
+      ResourceSamples samples,
       Bytes sealingKey,
       boolean relaxed) {
     MessageDigests digests = new MessageDigests();
     ReceiptHandles receipts = new ReceiptHandles(sealingKey);
-    NewMessages outgoing = new NewMessages(digests, directory.keyring());
+    NewMessages outgoing = new NewMessages(digests, directory.keyring(), samples);
     Settling settling = new Settling(receipts);
     CatalogueEdits catalogue =
         new CatalogueEdits(router, directory.mirror(), _ -> {}, "the policy of the queue");

@@ -95,6 +95,7 @@ public final class SqsService implements Service {
             queues,
             node.directory(),
             authorizer,
+            node.metrics().resourceSamples(),
             clusterKey,
             node.config().relaxed());
     api = made;

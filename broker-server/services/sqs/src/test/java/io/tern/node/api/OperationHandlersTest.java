@@ -7,6 +7,7 @@ import io.tern.node.access.TestAccess;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.LeaderCache;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
@@ -49,7 +50,15 @@ class OperationHandlersTest {
           TestAccess.open(new TernConfig.Identity("000000000000", "us-east-1", "", false))
               .authorizer(directory);
       OperationHandlers table =
-          SqsApi.of(router, queues, directory, authorizer, Bytes.of(new byte[32]), false).table();
+          SqsApi.of(
+                  router,
+                  queues,
+                  directory,
+                  authorizer,
+                  new ResourceSamples(),
+                  Bytes.of(new byte[32]),
+                  false)
+              .table();
 
       assertThat(table.operations())
           .containsExactlyInAnyOrderElementsOf(

@@ -6,6 +6,7 @@ import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
@@ -66,7 +67,7 @@ public final class LedPartition implements AutoCloseable {
   private final ExecutorService diskReads = Executors.newFixedThreadPool(2);
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
   private final Map<QueueName, MoveTarget> catalogue = new ConcurrentHashMap<>();
-  private final QueueTraffic traffic = new QueueTraffic();
+  private final QueueTraffic traffic = new QueueTraffic(new ResourceSamples());
   private final Function<Executor, Tenant> otherTenant;
   private final BrowseLane browses;
   private final ConcurrentLinkedQueue<List<Command>> entries = new ConcurrentLinkedQueue<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.node.api.Caller;
 import io.tern.node.api.TestCaller;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.Deduplications;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.content.MessageContent;
@@ -34,7 +35,8 @@ class NewMessagesTest {
   private static final QueueDefinition BY_CONTENT =
       Queues.fifo(Map.of("ContentBasedDeduplication", "true"));
 
-  private final NewMessages outgoing = new NewMessages(new MessageDigests(), new Keyring());
+  private final NewMessages outgoing =
+      new NewMessages(new MessageDigests(), new Keyring(), new ResourceSamples());
 
   @Test
   void aFifoMessageHasItsGroupAndIsRememberedByItsId() {

@@ -6,7 +6,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tern.node.secrets.Keyring;
-import io.tern.node.timerstore.TimerCodec;
+import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.PendingRow;
@@ -29,7 +29,7 @@ public record RowCipher(Keyring keyring) {
 
   public Timer timer(Bytes key, Bytes row) {
     return open(
-        TimerKeys.owner(key), TimerCodec.parse(Sealed.parser(), row.array()), Timer.parser());
+        TimerKeys.owner(key), MessageCodec.parse(Sealed.parser(), row.array()), Timer.parser());
   }
 
   /** The delivery of a pending row, with its body. */
@@ -44,7 +44,7 @@ public record RowCipher(Keyring keyring) {
 
   private <M> M open(long owner, Sealed sealed, Parser<M> parser) {
     byte[] data = sealed.getData().toByteArray();
-    return TimerCodec.parse(
+    return MessageCodec.parse(
         parser, sealed.getEncrypted() ? keyring.decrypt(context(owner), data) : data);
   }
 

@@ -73,7 +73,8 @@ public record TargetAccess(NodeContext node) {
     return route.build();
   }
 
-  Optional<String> refusal(Route route, Destination destination) {
+  /** Why the route must not be used now. */
+  public Optional<String> refusal(Route route, Destination destination) {
     ConnectorAccess access = node.connectors();
     if (!access.isEnforced()) {
       return Optional.empty();

@@ -47,11 +47,18 @@ public enum TargetKind {
       throw Replies.invalid(
           "Tern does not support API destinations. Use a topic with an HTTPS subscription.");
     }
-    if (!kind.arns.matcher(arn).matches()
-        || !parts.partition().equals(Arn.partitionOf(parts.region()))) {
+    if (!kind.matches(arn)) {
       throw malformed(arn);
     }
     return kind;
+  }
+
+  /** Whether the text is a well-formed ARN of this kind. */
+  public boolean matches(String arn) {
+    return arns.matcher(arn).matches()
+        && Arn.split(arn)
+            .filter(parts -> parts.partition().equals(Arn.partitionOf(parts.region())))
+            .isPresent();
   }
 
   private static TernException malformed(String arn) {

@@ -84,6 +84,9 @@ public final class TargetRequests {
         route.getUniversal()
             ? parsePublish(body).toBuilder().clearTargetArn().clearPhoneNumber()
             : PublishRequest.newBuilder().setMessage(body);
+    if (!route.getSubject().isEmpty()) {
+      request.setSubject(route.getSubject());
+    }
     return new Call(PUBLISH, request.setTopicArn(route.getTarget().getArn()).build());
   }
 

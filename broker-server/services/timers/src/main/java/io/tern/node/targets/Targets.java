@@ -59,7 +59,9 @@ public final class Targets implements AutoCloseable {
   public Targets(NodeContext node, QueueRouter queues) {
     this.node = node;
     this.queues = queues;
-    this.messages = new NewMessages(new MessageDigests(), node.mirror().keyring());
+    this.messages =
+        new NewMessages(
+            new MessageDigests(), node.mirror().keyring(), node.metrics().resourceSamples());
     this.cipher = new RowCipher(node.mirror().keyring());
   }
 

@@ -7,7 +7,7 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
 import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.Targets;
-import io.tern.node.timerstore.TimerCodec;
+import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;
@@ -17,6 +17,7 @@ import io.tern.proto.timers.Usage;
 import io.tern.state.Bytes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Gatherers;
 
@@ -106,7 +107,7 @@ record LaneBatch(
   }
 
   private static PendingRow parse(ServiceRows.Row stored) {
-    return TimerCodec.parse(PendingRow.parser(), stored.value().array());
+    return MessageCodec.parse(PendingRow.parser(), stored.value().array());
   }
 
   private Page read(long fromMillis, long reservedBytes) {
@@ -165,6 +166,8 @@ record LaneBatch(
       return;
     }
     Delivery delivery = attempt.delivery();
+    Optional.ofNullable(timers.owners().get(lane.owner()))
+        .ifPresent(owner -> owner.attempted(delivery, attempt.result(), batch));
     switch (attempt.result()) {
       case Targets.Sent _ -> batch.count(lane.owner(), Usage.newBuilder().setDelivered(1));
       case Targets.Queued queued -> batch.add(queued.message());

@@ -60,6 +60,10 @@ public final class TimerBatch {
         && total.getTimerBytes() < TimerLimits.TIMER_BYTES;
   }
 
+  public boolean hasRoomForDeliveries() {
+    return !TimerLimits.isFilled(total, 1);
+  }
+
   public Optional<Timer> find(long owner, String name) {
     return find(TimerKeys.timer(owner, name));
   }
@@ -95,7 +99,7 @@ public final class TimerBatch {
     write(key, row);
     writeDue(timer, ByteString.EMPTY);
     timers.put(key, Optional.of(new StoredTimer(timer, row.size())));
-    count(timer.getOwner(), Usage.newBuilder().setTimers(1).setTimerBytes(row.size()));
+    countRow(timer, 1, row.size());
   }
 
   /** Removes the timer of that owner and name, if there is one. */
@@ -106,8 +110,17 @@ public final class TimerBatch {
           write(key, null);
           writeDue(old.timer(), null);
           timers.put(key, Optional.empty());
-          count(timer.getOwner(), Usage.newBuilder().setTimers(-1).setTimerBytes(-old.bytes()));
+          countRow(old.timer(), -1, -old.bytes());
         });
+  }
+
+  private void countRow(Timer timer, int rows, int rowBytes) {
+    Usage.Builder counts = Usage.newBuilder();
+    count(
+        timer.getOwner(),
+        timer.getRecord()
+            ? counts.setRecords(rows)
+            : counts.setTimers(rows).setTimerBytes(rowBytes));
   }
 
   public void deliver(Delivery delivery) {

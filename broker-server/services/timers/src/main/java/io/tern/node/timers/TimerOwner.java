@@ -2,6 +2,8 @@ package io.tern.node.timers;
 
 import io.tern.node.metrics.Connector;
 import io.tern.node.service.Definition;
+import io.tern.node.targets.Targets;
+import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Timer;
 import java.util.Optional;
 
@@ -31,4 +33,7 @@ public interface TimerOwner extends Definition {
   default boolean hasTarget(String arn) {
     return true;
   }
+
+  /** Hears how an attempt has ended, in the commit that records it. */
+  default void attempted(Delivery delivery, Targets.Result result, TimerBatch batch) {}
 }

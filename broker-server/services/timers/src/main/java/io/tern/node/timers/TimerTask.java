@@ -14,7 +14,6 @@ import io.tern.node.timerstore.TimerMachine;
 import io.tern.proto.timers.RowWrite;
 import io.tern.proto.timers.TimerChange;
 import io.tern.proto.timers.Usage;
-import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
@@ -28,12 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes all commits of one partition's timer store during a term, one at a time. The machine
@@ -41,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * fired. The thread starts with the first work.
  */
 final class TimerTask implements LeaderTask {
-  private static final Logger LOG = LoggerFactory.getLogger(TimerTask.class);
+
   private static final Bytes NONE_DUE = TimerKeys.due(NEVER);
   private static final Backoff BACKOFF = new Backoff(10, 1_000);
   private static final long LONGEST_SLEEP_MILLIS = 1_000;
@@ -188,11 +184,7 @@ final class TimerTask implements LeaderTask {
   }
 
   static void logFailure(RuntimeException failure) {
-    switch (RaftFailure.causeOf(failure)) {
-      case RaftFailure _, TernException _, StoreClosed _, TimeoutException _ ->
-          LOG.debug("a step of the timer store failed and will be repeated", failure);
-      default -> LOG.warn("a step of the timer store failed and will be repeated", failure);
-    }
+    Timers.logFailure("a step of the timer store", failure);
   }
 
   private void serveCalls() {

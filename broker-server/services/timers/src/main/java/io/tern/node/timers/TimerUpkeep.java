@@ -99,7 +99,7 @@ final class TimerUpkeep {
 
   private void deleteRows(Usage usage) {
     long owner = usage.getOwner();
-    boolean hasTimers = usage.getTimers() > 0;
+    boolean hasTimers = usage.getTimers() + usage.getRecords() > 0;
     Bytes first = hasTimers ? TimerKeys.timer(owner, "") : new TimerKeys.Lane(owner, 0).key(0, 0);
     Bytes end = hasTimers ? TimerKeys.after(first) : new TimerKeys.Lane(owner, -1).end();
     boolean continues =
@@ -125,7 +125,7 @@ final class TimerUpkeep {
     lastDeleted = rows.isEmpty() ? Bytes.EMPTY : rows.getLast().key();
     if (!continues && !hasTimers && usage.getPending() > 0) {
       LOG.warn(
-          "the pending deliveries of a deleted rule or schedule group are discarded partition={} deliveries={}",
+          "the pending deliveries of a deleted rule, alarm or schedule group are discarded partition={} deliveries={}",
           partition.number(),
           usage.getPending());
     }

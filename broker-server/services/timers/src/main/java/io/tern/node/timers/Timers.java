@@ -2,6 +2,7 @@ package io.tern.node.timers;
 
 import io.tern.disk.ServiceRows;
 import io.tern.disk.ServiceStorage;
+import io.tern.disk.StoreClosed;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
@@ -12,6 +13,7 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.DefinitionReader;
 import io.tern.node.service.LevelSender;
@@ -35,11 +37,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The timer store as a service without an API. Scheduler and EventBridge are built on it. */
+/**
+ * The timer store as a service without an API. Scheduler, EventBridge and alarms are built on it.
+ */
 public final class Timers implements Service, Tenant {
+  private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
   private static final LeaderCall<OwnerQuestion, OwnerAnswer> RESUME =
       LeaderCall.of(
           "timers.resume",
@@ -109,6 +117,15 @@ public final class Timers implements Service, Tenant {
         });
   }
 
+  /** Logs a failure of background work, as a warning unless a failover explains it. */
+  public static void logFailure(String work, RuntimeException failure) {
+    switch (RaftFailure.causeOf(failure)) {
+      case RaftFailure _, TernException _, StoreClosed _, TimeoutException _ ->
+          LOG.debug("{} failed and will be repeated", work, failure);
+      default -> LOG.warn("{} failed and will be repeated", work, failure);
+    }
+  }
+
   /** Ends the pause that follows a restore. */
   public CompletableFuture<Void> resume() {
     return CompletableFuture.allOf(
@@ -156,7 +173,8 @@ public final class Timers implements Service, Tenant {
     return node;
   }
 
-  boolean isReady() {
+  /** Whether the node knows its policies and the time of the cluster. */
+  public boolean isReady() {
     if (!targets.isReady()) {
       return false;
     }
@@ -171,7 +189,8 @@ public final class Timers implements Service, Tenant {
     return node.mirror().resources().serviceChanges();
   }
 
-  Map<Long, TimerOwner> owners() {
+  /** By their ids. */
+  public Map<Long, TimerOwner> owners() {
     Owners known = owners;
     long changes = changes();
     if (known.changes() != changes) {

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 
 /**
  * Applies the leader's commits in the order of their revisions, and takes deliveries to their
@@ -133,7 +132,7 @@ public final class TimerMachine
       total = sum(total, added);
     }
     for (long owner : change.getForgottenList()) {
-      if (usage(owner).getTimers() + usage(owner).getPending() == 0) {
+      if (usage(owner).getTimers() + usage(owner).getRecords() + usage(owner).getPending() == 0) {
         owners.remove(owner);
       }
     }
@@ -143,6 +142,7 @@ public final class TimerMachine
   public static Usage sum(Usage one, Usage other) {
     return one.toBuilder()
         .setTimers(one.getTimers() + other.getTimers())
+        .setRecords(one.getRecords() + other.getRecords())
         .setTimerBytes(one.getTimerBytes() + other.getTimerBytes())
         .setPending(one.getPending() + other.getPending())
         .setPendingBytes(one.getPendingBytes() + other.getPendingBytes())
@@ -162,12 +162,9 @@ public final class TimerMachine
             .build());
   }
 
-  /** A change has no map, so its bytes are the same everywhere. */
   @Override
   public long hash(TimerChange change) {
-    CRC32 crc = new CRC32();
-    crc.update(change.toByteArray());
-    return crc.getValue();
+    return MessageCodec.hash(change);
   }
 
   @Override

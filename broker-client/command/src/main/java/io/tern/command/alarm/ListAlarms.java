@@ -1,0 +1,65 @@
+package io.tern.command.alarm;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.Console;
+import io.tern.command.output.Table;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.definitions.setup.AlarmSetup;
+import io.tern.proto.cloudwatch.MetricAlarm;
+import io.tern.support.rpc.Session;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern alarm list}. */
+@CommandLine.Command(
+    name = "list",
+    description = "Lists the alarms with their states.",
+    footer = {"  tern alarm list"})
+public final class ListAlarms implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public ListAlarms(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    return client.ask(console, this::run);
+  }
+
+  private Answer run(Session session) {
+    List<MetricAlarm> alarms = AlarmSetup.list(session);
+    return Answer.of(
+        new Table(
+            List.of("ALARM", "STATE", "SINCE", "METRIC"),
+            alarms.stream()
+                .map(each ->
+                    List.of(
+                        each.getAlarmName(),
+                        each.getStateValue(),
+                        time(each.getStateTransitionedTimestamp()),
+                        each.hasMetricName() ? each.getMetricName() : "(metric math)"))
+                .toList()),
+        "no alarms",
+        Value.fields().with("alarms", alarms.stream().map(ListAlarms::fields).toList()));
+  }
+
+  static Value.Fields fields(MetricAlarm alarm) {
+    return Value.fields()
+        .with("name", alarm.getAlarmName())
+        .with("arn", alarm.getAlarmArn())
+        .with("state", alarm.getStateValue())
+        .with("since", time(alarm.getStateTransitionedTimestamp()))
+        .with("reason", alarm.getStateReason());
+  }
+
+  static String time(long millis) {
+    return Instant.ofEpochSecond(millis / 1_000).toString();
+  }
+}

@@ -1,0 +1,271 @@
+package io.tern.node.alarms;
+
+import io.tern.node.metricmath.Queries;
+import io.tern.node.metricmath.Samples;
+import io.tern.node.metricstore.MetricMachine;
+import io.tern.node.partition.LeaderTask;
+import io.tern.node.partition.LeaderTerm;
+import io.tern.node.series.MetricReader;
+import io.tern.node.series.MetricWindow;
+import io.tern.node.series.Namespace;
+import io.tern.node.timers.Timers;
+import io.tern.node.timerstore.TimerLimits;
+import io.tern.proto.cloudwatch.MetricAlarm;
+import io.tern.proto.cloudwatch.SetAlarmStateRequest;
+import io.tern.protocols.TernException;
+import io.tern.state.AppliedEntry;
+import io.tern.state.ReplicatedMachine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Evaluates all alarms while this node leads the metric store. Its thread starts with the first
+ * alarm.
+ */
+final class AlarmTask implements LeaderTask {
+  /**
+   * A new alarm, and a state that was set by hand, are left alone so long. It is also the shortest
+   * interval.
+   */
+  private static final long HOLD_MILLIS = 10_000;
+
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final long POLL_MILLIS = 1_000;
+
+  /**
+   * When an alarm with the settings of that time is evaluated next, and whether the last evaluation
+   * failed.
+   */
+  private record Plan(long updatedMillis, long dueMillis, boolean hasFailed) {}
+
+  private final AlarmStore store;
+  private final Timers timers;
+  private final LeaderTerm term;
+  private final long beganMillis;
+
+  /** The time that the other nodes get to write a minute that has ended. */
+  private final long settleMillis;
+
+  private final Map<Long, Plan> plans = new ConcurrentHashMap<>();
+  private final List<CompletableFuture<?>> commits = new ArrayList<>();
+  private final Semaphore signal = new Semaphore(0);
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+  private volatile long storedBytes;
+  private volatile boolean closed;
+
+  AlarmTask(AlarmStore store, LeaderTerm term) {
+    this.store = store;
+    this.timers = store.readers().timers();
+    this.term = term;
+    this.beganMillis = timers.nowMillis();
+    this.settleMillis = store.readers().node().config().testMode() ? 0 : HOLD_MILLIS;
+  }
+
+  void wake() {
+    if (!isStarted.get() && store.alarms().all().isEmpty()) {
+      return;
+    }
+    if (!isStarted.getAndSet(true)) {
+      Thread.ofPlatform()
+          .daemon()
+          .name("alarms")
+          .uncaughtExceptionHandler((_, fault) -> term.ports().fatal().accept(fault))
+          .start(this::run);
+    }
+    signal.release();
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        signal.drainPermits();
+        try {
+          if (timers.isReady()) {
+            evaluateDue();
+          }
+        } catch (RuntimeException failure) {
+          Timers.logFailure("the evaluation of alarms", failure);
+        }
+        var _ = signal.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException _) {
+      close();
+    }
+  }
+
+  /** Alarms that read little go first. */
+  private void evaluateDue() {
+    long nowMillis = timers.nowMillis();
+    plans.keySet().retainAll(timers.owners().keySet());
+    if (firstDueMillis(nowMillis) > nowMillis) {
+      return;
+    }
+    MetricReader reader = store.readers().open(term);
+    for (Alarm alarm :
+        store.alarms().all().stream()
+            .filter(each -> dueMillis(each, nowMillis) <= nowMillis)
+            .sorted(Comparator.comparingLong(Alarm::spanSeconds))
+            .toList()) {
+      try {
+        evaluate(alarm, reader, nowMillis);
+      } catch (TernException tooMuch) {
+        plan(alarm, nextMillis(alarm, nowMillis), /* hasFailed= */ true);
+      }
+      if (commits.size() >= TimerLimits.COMMIT_ROWS) {
+        awaitCommits();
+      }
+    }
+    awaitCommits();
+  }
+
+  private void awaitCommits() {
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(commits.toArray(CompletableFuture<?>[]::new));
+    commits.clear();
+    all.join();
+  }
+
+  private void evaluate(Alarm alarm, MetricReader reader, long nowMillis) {
+    MetricAlarm present = new AlarmRows(timers, term).record(alarm).getState();
+    long end = endSeconds(alarm, nowMillis);
+    MetricWindow window = new MetricWindow(reader, Evaluation.range(alarm, end));
+    Evaluation evaluation = Evaluation.of(alarm, window);
+    String state = evaluation.state(present.getStateValue());
+    boolean lacksNewest = window.lastGap() >= end - 60;
+    long dueMillis = lacksNewest ? nowMillis + HOLD_MILLIS : nextMillis(alarm, nowMillis);
+    // Minutes in which a queue had no leader are no evidence that it has recovered.
+    boolean endsByGap =
+        present.getStateValue().equals(Alarm.ALARM)
+            && state.equals(Alarm.OK)
+            && window.lastGap() > 0
+            && (lacksNewest
+                || evaluation.points().stream().limit(1).anyMatch(evaluation::breaches));
+    if (dueMillis(alarm, nowMillis) > nowMillis) {
+      // Its state was set by hand in the meantime.
+      return;
+    }
+    if (state.equals(present.getStateValue())
+        || endsByGap
+        || (lacksNewest && nowMillis - beganMillis < MINUTE_MILLIS)) {
+      plan(alarm, dueMillis, /* hasFailed= */ false);
+      return;
+    }
+    Map<Long, Samples> samples =
+        alarm.settings().hasMetricName()
+            ? window.read(alarm.queries().getFirst().getMetricStat())
+            : Map.of();
+    SetAlarmStateRequest next = evaluation.change(state, nowMillis, samples);
+    commits.add(
+        store
+            .edit(
+                term,
+                alarm,
+                next,
+                now -> now.getStateUpdatedTimestamp() == present.getStateUpdatedTimestamp())
+            .thenAccept(isApplied -> {
+              if (isApplied) {
+                plan(alarm, dueMillis, /* hasFailed= */ false);
+              }
+            }));
+  }
+
+  /**
+   * Tern's own metrics count in whole minutes, because an unfinished one would look like less
+   * traffic.
+   */
+  private long endSeconds(Alarm alarm, long nowMillis) {
+    boolean readsOwn =
+        Queries.stats(alarm.queries()).stream()
+            .anyMatch(each -> Namespace.of(each.getMetric().getNamespace()).isPresent());
+    return readsOwn
+        ? MetricWindow.minuteOf((nowMillis - settleMillis) / 1_000)
+        : Math.max(nowMillis - nowMillis % HOLD_MILLIS, dueMillis(alarm, nowMillis)) / 1_000;
+  }
+
+  private static long intervalMillis(Alarm alarm) {
+    if (alarm.spanSeconds() > TimeUnit.DAYS.toSeconds(1)) {
+      return TimeUnit.HOURS.toMillis(1);
+    }
+    return alarm.periodSeconds() < 60 ? HOLD_MILLIS : MINUTE_MILLIS;
+  }
+
+  private long nextMillis(Alarm alarm, long nowMillis) {
+    return nowMillis - (nowMillis - settleMillis) % intervalMillis(alarm) + intervalMillis(alarm);
+  }
+
+  /** A time beyond the next interval comes from a clock that was wrong. */
+  private long dueMillis(Alarm alarm, long nowMillis) {
+    long updatedMillis = alarm.settings().getAlarmConfigurationUpdatedTimestamp();
+    Plan plan = plans.get(alarm.id());
+    long dueMillis =
+        plan != null && plan.updatedMillis() == updatedMillis
+            ? plan.dueMillis()
+            : Math.max(beganMillis, updatedMillis + HOLD_MILLIS);
+    return dueMillis > nowMillis + intervalMillis(alarm) + MINUTE_MILLIS ? nowMillis : dueMillis;
+  }
+
+  private long firstDueMillis(long nowMillis) {
+    return store.alarms().all().stream()
+        .mapToLong(each -> dueMillis(each, nowMillis))
+        .min()
+        .orElse(NEVER);
+  }
+
+  private void plan(Alarm alarm, long dueMillis, boolean hasFailed) {
+    plans.put(
+        alarm.id(),
+        new Plan(alarm.settings().getAlarmConfigurationUpdatedTimestamp(), dueMillis, hasFailed));
+  }
+
+  /** Postpones the next evaluation of an alarm that is new, changed or set by hand. */
+  void hold(Alarm alarm) {
+    plan(alarm, timers.nowMillis() + HOLD_MILLIS, /* hasFailed= */ false);
+    wake();
+  }
+
+  boolean hasFailed(Alarm alarm) {
+    return Optional.ofNullable(plans.get(alarm.id())).filter(Plan::hasFailed).isPresent();
+  }
+
+  long lateMillis() {
+    long nowMillis = timers.nowMillis();
+    return Math.max(0, nowMillis - firstDueMillis(nowMillis));
+  }
+
+  long storedBytes() {
+    return storedBytes;
+  }
+
+  @Override
+  public void applied(AppliedEntry entry, ReplicatedMachine machine) {
+    storedBytes = ((MetricMachine) MetricMachine.STORAGE.machineIn(machine)).storedBytes();
+  }
+
+  @Override
+  public long dueInMillis() {
+    long nowMillis = timers.nowMillis();
+    long dueMillis = firstDueMillis(nowMillis);
+    if (dueMillis <= nowMillis) {
+      wake();
+    }
+    // Gauges are sampled at the end of each minute, also for alarms that are evaluated once an
+    // hour.
+    return dueMillis == NEVER
+        ? NEVER
+        : Math.clamp(dueMillis - nowMillis, 0, MINUTE_MILLIS - nowMillis % MINUTE_MILLIS);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    signal.release();
+  }
+}

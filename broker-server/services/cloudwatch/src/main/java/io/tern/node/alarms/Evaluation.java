@@ -1,0 +1,198 @@
+package io.tern.node.alarms;
+
+import io.tern.node.metricmath.MetricSource;
+import io.tern.node.metricmath.Queries;
+import io.tern.node.metricmath.Samples;
+import io.tern.node.metricmath.TimeSeries;
+import io.tern.node.series.MetricWindow;
+import io.tern.proto.cloudwatch.MetricAlarm;
+import io.tern.proto.cloudwatch.SetAlarmStateRequest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * CloudWatch's rules for the state of an alarm, and its texts. A pure function of settings and
+ * points.
+ *
+ * @param endSeconds the end of the newest period
+ * @param points newest first; only as many count as the alarm has evaluation periods
+ */
+record Evaluation(MetricAlarm settings, int periodSeconds, long endSeconds, List<Point> points) {
+  /** How many periods are read beyond the evaluation periods, to stand in for missing ones. */
+  private static final int EXTRA_PERIODS = 2;
+
+  /** The texts quote at most so many points, and so stay within AWS's lengths. */
+  private static final int QUOTED_POINTS = 15;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("dd/MM/yy HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** The value of the period that starts at that time. */
+  record Point(long seconds, double value) {}
+
+  Evaluation {
+    points = points.stream().limit(settings.getEvaluationPeriods()).toList();
+  }
+
+  /** What an evaluation up to that time reads. */
+  static MetricWindow.Range range(Alarm alarm, long endSeconds) {
+    return new MetricWindow.Range(
+        alarm.name().region(),
+        alarm.name().account(),
+        endSeconds - alarm.spanSeconds() - (long) EXTRA_PERIODS * alarm.periodSeconds(),
+        endSeconds,
+        true);
+  }
+
+  static Evaluation of(Alarm alarm, MetricSource source) {
+    TimeSeries series = Queries.evaluate(alarm.queries(), source).getFirst().series();
+    return new Evaluation(
+        alarm.settings(),
+        alarm.periodSeconds(),
+        source.end(),
+        series.times().mapToObj(time -> new Point(time, series.at(time))).toList().reversed());
+  }
+
+  SetAlarmStateRequest change(String state, long nowMillis, Map<Long, Samples> samples) {
+    return SetAlarmStateRequest.newBuilder()
+        .setStateValue(state)
+        .setStateReason(reason(state))
+        .setStateReasonData(reasonData(nowMillis, samples))
+        .build();
+  }
+
+  private int needed() {
+    return settings.hasDatapointsToAlarm()
+        ? settings.getDatapointsToAlarm()
+        : settings.getEvaluationPeriods();
+  }
+
+  private int missing() {
+    return settings.getEvaluationPeriods() - points.size();
+  }
+
+  boolean breaches(Point point) {
+    return Comparison.of(settings).holds(point.value(), settings.getThreshold());
+  }
+
+  /** The state that follows the present one. */
+  String state(String present) {
+    long breaching = points.stream().filter(this::breaches).count();
+    String treatment = settings.getTreatMissingData();
+    if (breaching + (treatment.equals("breaching") ? missing() : 0) >= needed()) {
+      return Alarm.ALARM;
+    }
+    if (breaching < points.size() || treatment.equals("notBreaching")) {
+      return Alarm.OK;
+    }
+    if (treatment.equals("ignore")) {
+      return present;
+    }
+    return !points.isEmpty()
+            && (endSeconds - points.getLast().seconds()) / periodSeconds >= needed()
+        ? Alarm.ALARM
+        : Alarm.INSUFFICIENT_DATA;
+  }
+
+  String reason(String state) {
+    int periods = settings.getEvaluationPeriods();
+    if (state.equals(Alarm.INSUFFICIENT_DATA)) {
+      return "Insufficient Data: %s %s unknown."
+          .formatted(counted(missing(), "datapoint"), was(missing()));
+    }
+    boolean isAlarm = state.equals(Alarm.ALARM);
+    if (missing() > 0
+        && settings.getTreatMissingData().equals(isAlarm ? "breaching" : "notBreaching")) {
+      return "Threshold Crossed: %s %s received for %s and %s %s treated as [%s]."
+          .formatted(
+              counted(points.size(), "datapoint"),
+              was(points.size()),
+              counted(periods, "period"),
+              counted(missing(), "missing datapoint"),
+              was(missing()),
+              isAlarm ? "Breaching" : "NonBreaching");
+    }
+    List<Point> deciding = points.stream().filter(each -> breaches(each) == isAlarm).toList();
+    String compared =
+        "%s %s %s%s the threshold (%s)"
+            .formatted(
+                deciding.stream()
+                    .limit(QUOTED_POINTS)
+                    .map(each ->
+                        each.value()
+                            + " ("
+                            + TIME.format(Instant.ofEpochSecond(each.seconds()))
+                            + ")")
+                    .toList(),
+                was(deciding.size()),
+                isAlarm ? "" : "not ",
+                Comparison.of(settings).phrase(),
+                settings.getThreshold());
+    return settings.hasDatapointsToAlarm()
+        ? "Threshold Crossed: %d out of the last %d datapoints %s (minimum %s for %s transition)."
+            .formatted(
+                deciding.size(),
+                periods,
+                compared,
+                counted(isAlarm ? needed() : periods - needed() + 1, "datapoint"),
+                isAlarm ? "OK -> ALARM" : "ALARM -> OK")
+        : "Threshold Crossed: %s %s.".formatted(counted(deciding.size(), "datapoint"), compared);
+  }
+
+  /**
+   * StateReasonData. The samples are those of a single metric, by period; an expression has none.
+   */
+  String reasonData(long nowMillis, Map<Long, Samples> samples) {
+    List<Point> quoted = points.stream().limit(QUOTED_POINTS).toList();
+    Stream<JsonObject> real =
+        quoted.stream()
+            .map(each ->
+                timestamp(each.seconds())
+                    .withIfPresent(
+                        "sampleCount",
+                        Optional.ofNullable(samples.get(each.seconds()))
+                            .map(Samples::count)
+                            .orElse(null))
+                    .with("value", each.value()));
+    Set<Long> known = points.stream().map(Point::seconds).collect(Collectors.toSet());
+    Stream<JsonObject> absent =
+        LongStream.iterate(endSeconds - periodSeconds, time -> time - periodSeconds)
+            .filter(time -> !known.contains(time))
+            .limit(missing())
+            .mapToObj(Evaluation::timestamp);
+    return new JsonObject()
+        .with("version", "1.0")
+        .with("queryDate", JsonObject.time(nowMillis))
+        .withIfPresent(
+            "startDate",
+            points.isEmpty() ? "" : JsonObject.time(1_000 * points.getLast().seconds()))
+        .withIfPresent("unit", settings.getUnit())
+        .withIfPresent("statistic", settings.getStatistic())
+        .with("period", periodSeconds)
+        .with("recentDatapoints", quoted.reversed().stream().map(Point::value).toList())
+        .with("threshold", settings.getThreshold())
+        .with("evaluatedDatapoints", Stream.concat(real, absent).limit(QUOTED_POINTS).toList())
+        .toJson();
+  }
+
+  private static JsonObject timestamp(long seconds) {
+    return new JsonObject().with("timestamp", JsonObject.time(1_000 * seconds));
+  }
+
+  private static String counted(int count, String noun) {
+    return (count == 0 ? "no" : Integer.toString(count)) + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static String was(int count) {
+    return count == 1 ? "was" : "were";
+  }
+}

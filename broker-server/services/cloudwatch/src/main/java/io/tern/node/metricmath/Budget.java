@@ -1,0 +1,38 @@
+package io.tern.node.metricmath;
+
+import io.tern.node.metricstore.MetricLimits;
+import io.tern.protocols.TernException;
+
+/** Bounds the memory and the time of one request, or of one evaluation of an alarm. */
+public final class Budget {
+  private long points;
+  private long steps;
+
+  /** Counts points that stay in memory. */
+  public void hold(long more) {
+    points += more;
+    if (points > MetricLimits.REQUEST_POINTS) {
+      throw exceeded();
+    }
+  }
+
+  /** Counts work. A step is about one comparison of names. */
+  public void spend(long more) {
+    steps += more;
+    if (steps > MetricLimits.REQUEST_STEPS) {
+      throw exceeded();
+    }
+  }
+
+  /** A series takes several times its final memory while it is being built. */
+  public static void checkLength(long seriesPoints) {
+    if (seriesPoints > MetricLimits.PAGE_POINTS) {
+      throw exceeded();
+    }
+  }
+
+  static TernException exceeded() {
+    return Queries.invalid(
+        "The request needs too much data. Ask for fewer metrics, a shorter time range or a longer period.");
+  }
+}

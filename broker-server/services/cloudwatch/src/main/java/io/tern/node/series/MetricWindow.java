@@ -1,0 +1,208 @@
+package io.tern.node.series;
+
+import static io.tern.node.metricstore.MetricKeys.HOUR_SECONDS;
+import static io.tern.node.series.Collector.MINUTE_SECONDS;
+
+import io.tern.node.metricmath.Budget;
+import io.tern.node.metricmath.MetricSource;
+import io.tern.node.metricmath.Samples;
+import io.tern.node.metricmath.SeriesName;
+import io.tern.node.metrics.AwsMetric;
+import io.tern.proto.cloudwatch.MetricStat;
+import io.tern.proto.metrics.Aggregate;
+import io.tern.proto.metrics.PointWrite;
+import io.tern.proto.metrics.SeriesId;
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.QueueDefinition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Turns the rows of one account and one range of time into samples. Times are in seconds. */
+public final class MetricWindow implements MetricSource {
+  /** Points may be two weeks old when they are written, and stay for 15 days. */
+  private static final long LONGEST_SECONDS = 30 * 24 * HOUR_SECONDS;
+
+  /** A queue's counters are zero instead of missing from this age on. */
+  private static final long ZEROS_SECONDS = 4 * MINUTE_SECONDS;
+
+  /**
+   * What is read. Alarms see each point at its second, but the API sees those of standard
+   * resolution at their minute.
+   */
+  public record Range(String region, String account, long start, long end, boolean isForAlarm) {}
+
+  /** Gets the samples of one unit, with the start of their period. */
+  @FunctionalInterface
+  public interface Receiver {
+    void accept(long seconds, String unit, Samples samples);
+  }
+
+  private final MetricReader reader;
+  private final Range range;
+  private final Budget budget = new Budget();
+  private long lastGap;
+
+  public MetricWindow(MetricReader reader, Range range) {
+    this.reader = reader;
+    this.range = range;
+  }
+
+  @Override
+  public long start() {
+    return range.start();
+  }
+
+  @Override
+  public long end() {
+    return range.end();
+  }
+
+  @Override
+  public Budget budget() {
+    return budget;
+  }
+
+  /** The newest minute in which a queue that was read has not been sampled; 0 if there is none. */
+  public long lastGap() {
+    return lastGap;
+  }
+
+  @Override
+  public void prepare(List<SeriesName> names) {
+    List<OwnSeries.Found> own = names.stream().flatMap(name -> find(name).stream()).toList();
+    if (!own.isEmpty()) {
+      reader.fetch(end() > reader.currentMinute() ? own : List.of(), budget);
+    }
+  }
+
+  @Override
+  public Stream<SeriesName> names() {
+    return reader.names(range.region(), range.account(), "", 0, budget);
+  }
+
+  @Override
+  public NavigableMap<Long, Samples> read(MetricStat query) {
+    NavigableMap<Long, Samples> periods = new TreeMap<>();
+    read(
+        query,
+        (seconds, _, samples) -> {
+          periods.merge(seconds, samples, Samples::plus);
+          Budget.checkLength(periods.size());
+        });
+    return periods;
+  }
+
+  /** The same without merging anything. */
+  public void read(MetricStat query, Receiver receiver) {
+    Receiver inRange =
+        (seconds, unit, samples) -> {
+          if (seconds >= start()
+              && seconds < end()
+              && (query.getUnit().isEmpty() || query.getUnit().equals(unit))) {
+            receiver.accept(seconds - (seconds - start()) % query.getPeriod(), unit, samples);
+          }
+        };
+    SeriesName name = SeriesName.of(query.getMetric());
+    Optional<OwnSeries.Found> own = find(name);
+    SeriesId id = own.map(OwnSeries.Found::id).orElseGet(() -> name.id(range.region()));
+    long to =
+        Math.min(minuteOf(end() + MINUTE_SECONDS - 1), reader.currentMinute() + 3 * HOUR_SECONDS);
+    long from = Math.max(minuteOf(start()), to - LONGEST_SECONDS);
+    while (from < to) {
+      long next = Math.min(to, (from / HOUR_SECONDS + 1) * HOUR_SECONDS);
+      if (own.isPresent()) {
+        readOwn(own.get(), from, next, inRange);
+      } else {
+        readCustom(id, from, next, inRange);
+      }
+      from = next;
+    }
+  }
+
+  private Optional<OwnSeries.Found> find(SeriesName name) {
+    return reader.own().find(range.region(), range.account(), name);
+  }
+
+  private void readCustom(SeriesId id, long from, long to, Receiver receiver) {
+    reader
+        .points(range.account(), id, from, to, budget)
+        .forEach(point -> {
+          for (Aggregate each : point.getRow().getAggregatesList()) {
+            boolean isExact = range.isForAlarm() || each.getHighResolution();
+            receiver.accept(
+                isExact ? point.getSeconds() : minuteOf(point.getSeconds()),
+                each.getUnit(),
+                Samples.of(each));
+          }
+        });
+  }
+
+  /** The rows of the partitions are written last, so they are read first. */
+  private void readOwn(OwnSeries.Found series, long from, long to, Receiver receiver) {
+    AwsMetric metric = series.metric();
+    QueueDefinition queue = series.queue();
+    Map<PartitionId, Long> sampled = new HashMap<>();
+    if (queue != null) {
+      queue
+          .partitions()
+          .subList(0, queue.parts())
+          .forEach(
+              each -> sampled.put(each, reader.sampledMinutes(each, from / HOUR_SECONDS, budget)));
+    }
+    long created = queue == null ? 0 : minuteOf(queue.createdMillis() / 1_000);
+    Map<Long, List<PointWrite>> minutes = reader.ownPoints(series.id(), from, to, budget);
+    for (long minute = from; minute < to; minute += MINUTE_SECONDS) {
+      budget.spend(2);
+      List<PointWrite> points = minutes.getOrDefault(minute, List.of());
+      Optional<Samples> samples = merged(metric, points);
+      if (metric.isGauge() && minute < created && created - minute <= MINUTE_SECONDS) {
+        // A late sample can stand for the minute before the queue existed.
+        continue;
+      }
+      boolean isComplete = isSampled(sampled, minute, points);
+      if (!isComplete && minute >= created) {
+        lastGap = Math.max(lastGap, minute);
+      }
+      boolean hasZeros =
+          queue != null
+              && metric != AwsMetric.SENT_SIZE
+              && minute >= created + (metric.isGauge() ? 0 : ZEROS_SECONDS);
+      if (isComplete
+          ? (samples.isPresent() || hasZeros)
+          : (samples.isPresent() && !metric.isGauge())) {
+        receiver.accept(minute, metric.unit(), samples.orElse(Samples.of(0)));
+      }
+    }
+  }
+
+  private static boolean isSampled(
+      Map<PartitionId, Long> sampled, long minute, List<PointWrite> points) {
+    return sampled.entrySet().stream()
+        .allMatch(part ->
+            (part.getValue() & MetricReader.bit(minute)) != 0
+                || points.stream().anyMatch(each -> each.getWriter() == part.getKey().number()));
+  }
+
+  /** The parts of a queue make one sample of a gauge. */
+  private static Optional<Samples> merged(AwsMetric metric, List<PointWrite> points) {
+    Stream<Aggregate> all =
+        points.stream()
+            .flatMap(each -> each.getRow().getAggregatesList().stream())
+            .filter(each -> each.getMetric() == metric.number());
+    return metric.isGauge()
+        ? all.map(Aggregate::getSum)
+            .reduce(metric == AwsMetric.OLDEST_AGE ? Double::max : Double::sum)
+            .map(Samples::of)
+        : all.map(Samples::of).reduce(Samples::plus);
+  }
+
+  /** The start of the minute. */
+  public static long minuteOf(long seconds) {
+    return seconds - seconds % MINUTE_SECONDS;
+  }
+}
