@@ -67,7 +67,7 @@ class AlarmsAccessTest {
   void everyNodeHasTheSumsAndNoOtherAccountSeesThem() {
     aws.sqs()
         .createQueue(
-            r -> r.queueName("spread").attributesWithStrings(Map.of("TernPartitions", "6")));
+            r -> r.queueName("spread").attributesWithStrings(Map.of("TernPartitions", "3")));
     IntStream.range(0, 24)
         .forEach(_ -> aws.sqs().sendMessage(r -> r.queueUrl(url("spread")).messageBody("Hello")));
     Metric sales = metric("shop", "Sales", "Till", "a");
@@ -168,7 +168,8 @@ class AlarmsAccessTest {
     aws.sqs().startMessageMoveTask(r -> r.sourceArn(arn("sqs", "failed")));
     assertThat(awaitMail("OK: \"dead-letters\"")).contains("not greater than");
 
-    stack.destroy();
+    // The provider waits two minutes for each queue that it deletes.
+    stack.destroy("-target=aws_cloudwatch_metric_alarm.dead_letters");
     assertThat(node.tern("alarm", "list")).doesNotContain("dead-letters");
   }
 

@@ -174,6 +174,15 @@ class AlarmsTest {
   }
 
   @Test
+  void repeatedPutsDoNotPostponeTheEvaluation() {
+    for (int i = 0; i < 2; i++) {
+      client.putMetricAlarm(onQueue("none").treatMissingData("breaching").build());
+      node.advance(Duration.ofSeconds(6));
+    }
+    assertThat(watch.state("none")).isEqualTo("ALARM");
+  }
+
+  @Test
   void whatTernLacksIsRefusedByName() {
     Map.of(
             onQueue("q").extendedStatistic("p99"),

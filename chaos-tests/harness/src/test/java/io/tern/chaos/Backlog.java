@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** Messages that do not compress, for tests of disk space. */
-final class Backlog {
+public final class Backlog {
   static final int MESSAGES_PER_MEGABYTE = 10;
 
   private Backlog() {}
@@ -21,7 +21,7 @@ final class Backlog {
   }
 
   /** Sends one batch; throws the refusal if a message of it is not taken. */
-  static void sendMegabyte(SqsClient sqs, String url) {
+  public static void sendMegabyte(SqsClient sqs, String url) {
     List<SendMessageBatchRequestEntry> entries =
         IntStream.range(0, MESSAGES_PER_MEGABYTE)
             .mapToObj(

@@ -94,7 +94,7 @@ public final class ConnectorPolicies {
                 "aws:sourcearn",
                 List.of(connector.text())));
     if (connector.service().equals("cloudwatch")) {
-      // As on AWS, the default policy of a topic admits the alarms of its account.
+      // The statement with which a topic's policy begins compares this key.
       source.put("aws:sourceowner", List.of(connector.account()));
     }
     return authorizer

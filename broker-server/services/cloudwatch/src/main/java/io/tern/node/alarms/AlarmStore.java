@@ -162,9 +162,9 @@ public final class AlarmStore implements Tenant {
       if (result.getMetricAlarmsCount() == most) {
         return result.setNextToken(Members.token(alarm.displayName())).build();
       }
-      if (term.leaderTask(AlarmTask.class).hasFailed(alarm)) {
-        state.setEvaluationState("EVALUATION_ERROR");
-      }
+      Optional.of(term.leaderTask(AlarmTask.class).evaluationState(alarm))
+          .filter(text -> !text.isEmpty())
+          .ifPresent(state::setEvaluationState);
       result.addMetricAlarms(state.setAlarmArn(alarm.arn()));
     }
     return result.build();
@@ -218,7 +218,7 @@ public final class AlarmStore implements Tenant {
       LeaderTerm term, ForwardedRequest scope, SetAlarmStateRequest request) {
     named(term, scope)
         .forEach(alarm -> {
-          term.leaderTask(AlarmTask.class).hold(alarm);
+          term.leaderTask(AlarmTask.class).evaluateSoon(alarm, request.hasStateValue());
           var _ = edit(term, alarm, request, _ -> request.hasStateValue()).join();
         });
     return EmptyResult.getDefaultInstance();
@@ -251,7 +251,8 @@ public final class AlarmStore implements Tenant {
   /** Those that cannot be evaluated, if this node evaluates alarms. */
   List<Alarm> failing() {
     return task()
-        .map(task -> alarms.all().stream().filter(task::hasFailed).toList())
+        .map(task ->
+            alarms.all().stream().filter(each -> !task.evaluationState(each).isEmpty()).toList())
         .orElse(List.of());
   }
 

@@ -12,19 +12,19 @@ import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.SetAlarmStateRequest;
-import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.ReplicatedMachine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Evaluates all alarms while this node leads the metric store. Its thread starts with the first
@@ -40,11 +40,14 @@ final class AlarmTask implements LeaderTask {
   private static final long MINUTE_MILLIS = 60_000;
   private static final long POLL_MILLIS = 1_000;
 
+  /** A round ends after this time, so that costly alarms cannot hold up the others. */
+  private static final long ROUND_MILLIS = 5_000;
+
   /**
-   * When an alarm with the settings of that time is evaluated next, and whether the last evaluation
-   * failed.
+   * When an alarm is evaluated next, the EvaluationState after the last time, and whether that read
+   * much.
    */
-  private record Plan(long updatedMillis, long dueMillis, boolean hasFailed) {}
+  private record Plan(long dueMillis, String evaluationState, boolean isCostly) {}
 
   private final AlarmStore store;
   private final Timers timers;
@@ -111,13 +114,22 @@ final class AlarmTask implements LeaderTask {
     MetricReader reader = store.readers().open(term);
     for (Alarm alarm :
         store.alarms().all().stream()
-            .filter(each -> dueMillis(each, nowMillis) <= nowMillis)
-            .sorted(Comparator.comparingLong(Alarm::spanSeconds))
+            .map(each -> Map.entry(each, planOf(each, nowMillis)))
+            .filter(each -> each.getValue().dueMillis() <= nowMillis)
+            .sorted(
+                Map.Entry.comparingByValue(
+                    Comparator.comparing(Plan::isCostly).thenComparingLong(Plan::dueMillis)))
+            .map(Map.Entry::getKey)
             .toList()) {
       try {
         evaluate(alarm, reader, nowMillis);
-      } catch (TernException tooMuch) {
-        plan(alarm, nextMillis(alarm, nowMillis), /* hasFailed= */ true);
+      } catch (RuntimeException failure) {
+        Timers.logFailure("the evaluation of an alarm", failure);
+        plans.put(alarm.id(), new Plan(nextMillis(alarm, nowMillis), "EVALUATION_ERROR", true));
+      }
+      if (timers.nowMillis() - nowMillis > ROUND_MILLIS) {
+        signal.release();
+        break;
       }
       if (commits.size() >= TimerLimits.COMMIT_ROWS) {
         awaitCommits();
@@ -140,22 +152,27 @@ final class AlarmTask implements LeaderTask {
     Evaluation evaluation = Evaluation.of(alarm, window);
     String state = evaluation.state(present.getStateValue());
     boolean lacksNewest = window.lastGap() >= end - 60;
-    long dueMillis = lacksNewest ? nowMillis + HOLD_MILLIS : nextMillis(alarm, nowMillis);
+    Plan plan =
+        new Plan(
+            lacksNewest ? nowMillis + HOLD_MILLIS : nextMillis(alarm, nowMillis),
+            lacksNewest ? "PARTIAL_DATA" : "",
+            window.budget().isCostly());
     // Minutes in which a queue had no leader are no evidence that it has recovered.
     boolean endsByGap =
         present.getStateValue().equals(Alarm.ALARM)
             && state.equals(Alarm.OK)
-            && window.lastGap() > 0
-            && (lacksNewest
-                || evaluation.points().stream().limit(1).anyMatch(evaluation::breaches));
+            && 1_000 * window.lastIncomplete() + MINUTE_MILLIS > alarm.stored().getCreatedMillis()
+            && !evaluation.outweighsGap(window.lastIncomplete());
     if (dueMillis(alarm, nowMillis) > nowMillis) {
       // Its state was set by hand in the meantime.
       return;
     }
     if (state.equals(present.getStateValue())
         || endsByGap
-        || (lacksNewest && nowMillis - beganMillis < MINUTE_MILLIS)) {
-      plan(alarm, dueMillis, /* hasFailed= */ false);
+        || (lacksNewest
+            && evaluation.points().isEmpty()
+            && nowMillis - beganMillis < MINUTE_MILLIS)) {
+      plans.put(alarm.id(), plan);
       return;
     }
     Map<Long, Samples> samples =
@@ -163,18 +180,13 @@ final class AlarmTask implements LeaderTask {
             ? window.read(alarm.queries().getFirst().getMetricStat())
             : Map.of();
     SetAlarmStateRequest next = evaluation.change(state, nowMillis, samples);
+    Predicate<MetricAlarm> isUnchanged =
+        now -> now.getStateUpdatedTimestamp() == present.getStateUpdatedTimestamp();
     commits.add(
         store
-            .edit(
-                term,
-                alarm,
-                next,
-                now -> now.getStateUpdatedTimestamp() == present.getStateUpdatedTimestamp())
-            .thenAccept(isApplied -> {
-              if (isApplied) {
-                plan(alarm, dueMillis, /* hasFailed= */ false);
-              }
-            }));
+            .edit(term, alarm, next, isUnchanged)
+            .thenAccept(
+                isApplied -> plans.compute(alarm.id(), (_, old) -> isApplied ? plan : old)));
   }
 
   /**
@@ -202,14 +214,22 @@ final class AlarmTask implements LeaderTask {
   }
 
   /** A time beyond the next interval comes from a clock that was wrong. */
+  private Plan planOf(Alarm alarm, long nowMillis) {
+    Plan plan =
+        Objects.requireNonNullElseGet(
+            plans.get(alarm.id()),
+            () ->
+                new Plan(
+                    Math.max(beganMillis, alarm.stored().getCreatedMillis() + HOLD_MILLIS),
+                    "",
+                    alarm.spanSeconds() > 3_600));
+    return plan.dueMillis() > nowMillis + intervalMillis(alarm) + MINUTE_MILLIS
+        ? new Plan(nowMillis, "", plan.isCostly())
+        : plan;
+  }
+
   private long dueMillis(Alarm alarm, long nowMillis) {
-    long updatedMillis = alarm.settings().getAlarmConfigurationUpdatedTimestamp();
-    Plan plan = plans.get(alarm.id());
-    long dueMillis =
-        plan != null && plan.updatedMillis() == updatedMillis
-            ? plan.dueMillis()
-            : Math.max(beganMillis, updatedMillis + HOLD_MILLIS);
-    return dueMillis > nowMillis + intervalMillis(alarm) + MINUTE_MILLIS ? nowMillis : dueMillis;
+    return planOf(alarm, nowMillis).dueMillis();
   }
 
   private long firstDueMillis(long nowMillis) {
@@ -219,20 +239,26 @@ final class AlarmTask implements LeaderTask {
         .orElse(NEVER);
   }
 
-  private void plan(Alarm alarm, long dueMillis, boolean hasFailed) {
+  /** Evaluates an alarm soon that is new, changed or set by hand. Only the last can postpone it. */
+  void evaluateSoon(Alarm alarm, boolean isSetByHand) {
+    long nowMillis = timers.nowMillis();
+    Plan old = planOf(alarm, nowMillis);
     plans.put(
         alarm.id(),
-        new Plan(alarm.settings().getAlarmConfigurationUpdatedTimestamp(), dueMillis, hasFailed));
-  }
-
-  /** Postpones the next evaluation of an alarm that is new, changed or set by hand. */
-  void hold(Alarm alarm) {
-    plan(alarm, timers.nowMillis() + HOLD_MILLIS, /* hasFailed= */ false);
+        new Plan(
+            Math.min(nowMillis + HOLD_MILLIS, isSetByHand ? NEVER : old.dueMillis()),
+            "",
+            old.isCostly()));
     wake();
   }
 
-  boolean hasFailed(Alarm alarm) {
-    return Optional.ofNullable(plans.get(alarm.id())).filter(Plan::hasFailed).isPresent();
+  /** Empty if its state is up to date. */
+  String evaluationState(Alarm alarm) {
+    long nowMillis = timers.nowMillis();
+    Plan plan = planOf(alarm, nowMillis);
+    return nowMillis - plan.dueMillis() > MINUTE_MILLIS
+        ? "EVALUATION_FAILURE"
+        : plan.evaluationState();
   }
 
   long lateMillis() {

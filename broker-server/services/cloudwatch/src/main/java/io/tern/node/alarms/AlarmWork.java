@@ -88,7 +88,7 @@ public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
     boolean isRaised = state.getStateValue().equals(Alarm.ALARM);
     Optional<String> problem =
         state.hasEvaluationState()
-            ? Optional.of("It cannot be evaluated, because it reads too much data.")
+            ? Optional.of(evaluationProblem(state.getEvaluationState()))
             : Stream.concat(
                     Queries.stats(alarm.queries()).stream().map(each -> metricProblem(alarm, each)),
                     alarm.actions().stream().map(each -> actionProblem(alarm, each)))
@@ -102,6 +102,17 @@ public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
         .setSeverity(Severity.LOOK)
         .setReason(problem.orElse(state.getStateReason()))
         .build();
+  }
+
+  private static String evaluationProblem(String evaluationState) {
+    return "Its state may be out of date. "
+        + switch (evaluationState) {
+          case "PARTIAL_DATA" ->
+              "The last minute of its queue is missing: a partition has no leader, or disks or memory are full.";
+          case "EVALUATION_FAILURE" ->
+              "Its evaluation is overdue: disks or memory are full, or too many alarms read much data.";
+          default -> "Its last evaluation has failed, probably because it reads too much data.";
+        };
   }
 
   private Optional<String> metricProblem(Alarm alarm, MetricStat query) {
@@ -123,7 +134,7 @@ public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
     if (query.hasUnit() && !query.getUnit().equals(own.metric().unit())) {
       return Optional.of("The unit of " + name.metric() + " is " + own.metric().unit() + ".");
     }
-    return query.getPeriod() < 60
+    return alarm.spanSeconds() + 2L * query.getPeriod() < 60
         ? Optional.of("Tern's own metrics need a period of at least 60 seconds.")
         : Optional.empty();
   }

@@ -80,7 +80,16 @@ record Evaluation(MetricAlarm settings, int periodSeconds, long endSeconds, List
     return settings.getEvaluationPeriods() - points.size();
   }
 
-  boolean breaches(Point point) {
+  /**
+   * Whether the points show a recovery, although that minute lacks data. A sum that includes it is
+   * too low.
+   */
+  boolean outweighsGap(long minute) {
+    return minute < endSeconds - Math.clamp(periodSeconds, 60, 3_600)
+        && points.stream().limit(1).noneMatch(this::breaches);
+  }
+
+  private boolean breaches(Point point) {
     return Comparison.of(settings).holds(point.value(), settings.getThreshold());
   }
 

@@ -22,6 +22,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.targets.Members;
 import io.tern.node.targets.TargetAccess;
 import io.tern.node.targets.TargetKind;
+import io.tern.node.timers.Timers;
 import io.tern.proto.cloudwatch.DeleteAlarmsRequest;
 import io.tern.proto.cloudwatch.DescribeAlarmHistoryRequest;
 import io.tern.proto.cloudwatch.DescribeAlarmsForMetricRequest;
@@ -54,6 +55,7 @@ import java.util.stream.Stream;
 /** The operations on alarms. */
 record AlarmApi(
     NodeContext node,
+    Timers timers,
     Definitions<Alarm> alarms,
     AlarmStore store,
     CollectionSwitch collection,
@@ -120,7 +122,7 @@ record AlarmApi(
 
   private Edit<Alarm> decision(
       Caller caller, Message request, Alarm wanted, Map<String, String> tags) {
-    long nowMillis = node.clock().wallMillis();
+    long nowMillis = timers.nowMillis();
     Stored<Alarm> current = alarms.stored(wanted.name().key()).orElse(null);
     StoredAlarm.Builder next =
         current == null

@@ -44,6 +44,7 @@ public final class CloudWatchService implements Service {
 
   private final ScanPool alarmThreads = new ScanPool();
   private final NodeContext node;
+  private final Timers timers;
   private final Definitions<Alarm> alarms;
   private final CollectionSwitch collection;
   private final Collector collector;
@@ -60,6 +61,7 @@ public final class CloudWatchService implements Service {
       QueueSampler queues,
       BiPredicate<String, String> isMatched) {
     this.node = node;
+    this.timers = timers;
     alarms = Alarm.definitions(node);
     collection = new CollectionSwitch(node);
     MetricWriter writer = new MetricWriter(node);
@@ -113,7 +115,7 @@ public final class CloudWatchService implements Service {
   public OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(wire.table().service());
     metrics.addTo(handlers);
-    new AlarmApi(node, alarms, store, collection, authorizer).addTo(handlers);
+    new AlarmApi(node, timers, alarms, store, collection, authorizer).addTo(handlers);
     return handlers
         .validated(MetricData::checkNamespace)
         .validated(new RequestConstraints(wire.table()));

@@ -15,6 +15,7 @@ import io.tern.node.series.MetricWriter;
 import io.tern.node.series.Namespace;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ScanPool;
+import io.tern.node.timers.Timers;
 import io.tern.proto.cloudwatch.GetMetricDataRequest;
 import io.tern.proto.cloudwatch.GetMetricDataResult;
 import io.tern.proto.cloudwatch.GetMetricStatisticsRequest;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 final class MetricApi implements Tenant {
   private final NodeContext node;
   private final Collector collector;
+  private final Timers timers;
   private final CollectionSwitch collection;
   private final MetricWriter writer;
   private final HomeCall<GetMetricDataRequest, GetMetricDataResult> data;
@@ -46,6 +48,7 @@ final class MetricApi implements Tenant {
       ScanPool threads) {
     this.node = readers.node();
     this.collector = readers.collector();
+    this.timers = readers.timers();
     this.collection = collection;
     this.writer = writer;
     MetricReads reads = new MetricReads(readers);
@@ -97,7 +100,9 @@ final class MetricApi implements Tenant {
   }
 
   private CompletableFuture<Void> put(Caller caller, PutMetricDataRequest request) {
-    List<PointWrite> points = MetricData.points(caller.region(), request, node.clock());
+    List<PointWrite> points =
+        MetricData.points(
+            caller.region(), request, timers.nowMillis(), node.clock().real().wallMillis());
     if (Namespace.of(request.getNamespace()).isPresent()) {
       writer.drop(points.size(), "only Tern writes to the namespace " + request.getNamespace());
       return CompletableFuture.completedFuture(null);

@@ -3,7 +3,6 @@ package io.tern.node.cloudwatch;
 import com.google.protobuf.Message;
 import io.tern.node.api.Replies;
 import io.tern.node.config.RandomIds;
-import io.tern.node.config.WallClock;
 import io.tern.node.metricmath.Samples;
 import io.tern.node.metricmath.SeriesName;
 import io.tern.node.metricstore.MetricLimits;
@@ -62,13 +61,14 @@ final class MetricData {
     }
   }
 
-  static List<PointWrite> points(String region, PutMetricDataRequest request, WallClock clock) {
+  static List<PointWrite> points(
+      String region, PutMetricDataRequest request, long nowMillis, long realMillis) {
     List<MetricDatum> data = new ArrayList<>(request.getMetricDataList());
     request.getEntityMetricDataList().forEach(each -> data.addAll(each.getMetricDataList()));
     if (data.size() > MetricLimits.PUT_METRICS) {
       throw tooMany("MetricData", MetricLimits.PUT_METRICS);
     }
-    long nowMillis = clock.wallMillis();
+
     long firstWriter = RandomIds.next().getLeastSignificantBits();
     List<PointWrite> points = new ArrayList<>();
     for (int i = 0; i < data.size(); i++) {
@@ -76,7 +76,7 @@ final class MetricData {
       String place = "MetricData.member." + (i + 1);
       long millis = datum.hasTimestamp() ? datum.getTimestamp() : nowMillis;
       // In test mode, clients do not know that the node's clock is ahead.
-      if (millis < clock.real().wallMillis() - TimeUnit.DAYS.toMillis(14)) {
+      if (millis < Math.min(nowMillis, realMillis) - TimeUnit.DAYS.toMillis(14)) {
         throw Replies.invalid(
             "The parameter " + place + ".Timestamp must specify a time within the past two weeks.");
       }

@@ -24,6 +24,11 @@ public final class Budget {
     }
   }
 
+  /** Whether the work so far has taken more than a few milliseconds. */
+  public boolean isCostly() {
+    return steps > MetricLimits.REQUEST_STEPS / 1_000;
+  }
+
   /** A series takes several times its final memory while it is being built. */
   public static void checkLength(long seriesPoints) {
     if (seriesPoints > MetricLimits.PAGE_POINTS) {

@@ -22,6 +22,7 @@ public final class MetricLimits {
 
   /**
    * The same for all accounts together: bytes, and the series and hours that the machine tracks.
+   * Known series go on up to twice as many.
    */
   public static final long CLUSTER_BYTES = 8L << 30;
 

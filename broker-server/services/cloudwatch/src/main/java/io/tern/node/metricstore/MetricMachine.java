@@ -99,7 +99,7 @@ public final class MetricMachine
         if (hourBytes >= MetricLimits.ACCOUNT_HOUR_BYTES
             || bytes >= MetricLimits.CLUSTER_BYTES
             || seriesSize + added > MetricLimits.ACCOUNT_SERIES
-            || ((added > 0 || hourBytes == 0) && entries >= MetricLimits.CLUSTER_ENTRIES)) {
+            || entries >= (added > 0 ? 1L : 2L) * MetricLimits.CLUSTER_ENTRIES) {
           return;
         }
         if (added > 0 || nowMillis - known.getWrittenMillis() >= HOUR_MILLIS) {

@@ -19,6 +19,7 @@ import io.tern.proto.metrics.PointRow;
 import io.tern.proto.metrics.PointWrite;
 import io.tern.proto.metrics.SeriesId;
 import io.tern.proto.metrics.SeriesKind;
+import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
@@ -74,6 +75,11 @@ public final class Collector implements TimedWork, AutoCloseable {
    * Another for each minute, so that neither a restart nor a clock that goes back replaces a row.
    */
   private long writer = newWriter();
+
+  /** The terms that this node had when the current minute began, and when the last one did. */
+  private List<LeaderTerm> ledSinceThisMinute = List.of();
+
+  private List<LeaderTerm> ledSinceLastMinute = List.of();
 
   private volatile long finishedMinute;
 
@@ -136,6 +142,10 @@ public final class Collector implements TimedWork, AutoCloseable {
             .filter(term -> !term.partition().isCatalogue() && !sampled.contains(term.partition()))
             .forEach(this::writeGauges);
       }
+    } catch (TernException refusal) {
+      store.warn(
+          "alarms lack the metrics of this node, because the store refuses them. "
+              + refusal.getMessage());
     } catch (RuntimeException failure) {
       Timers.logFailure("writing metrics", failure);
     }
@@ -167,6 +177,8 @@ public final class Collector implements TimedWork, AutoCloseable {
     minute = currentMinute();
     writer = newWriter();
     sampled.clear();
+    ledSinceLastMinute = lost == 0 ? ledSinceThisMinute : List.of();
+    ledSinceThisMinute = node.router().leading();
     queues.forgetEmpty();
   }
 
@@ -202,7 +214,13 @@ public final class Collector implements TimedWork, AutoCloseable {
         }
       }
     }
-    packer.add(point(sampledSeries(partition), last, 0, PointRow.getDefaultInstance()));
+    if (ledSinceLastMinute.contains(term)) {
+      packer.add(
+          point(
+              ofPartition(SeriesKind.COUNTED, partition), last, 0, PointRow.getDefaultInstance()));
+    }
+    packer.add(
+        point(ofPartition(SeriesKind.SAMPLED, partition), last, 0, PointRow.getDefaultInstance()));
     packer.flush();
     sampled.add(partition);
   }
@@ -233,8 +251,8 @@ public final class Collector implements TimedWork, AutoCloseable {
     return answer.build();
   }
 
-  static SeriesId sampledSeries(PartitionId partition) {
-    return SeriesId.newBuilder().setKind(SeriesKind.SAMPLED).setId(partition.number()).build();
+  static SeriesId ofPartition(SeriesKind kind, PartitionId partition) {
+    return SeriesId.newBuilder().setKind(kind).setId(partition.number()).build();
   }
 
   private static SeriesId gaugesOf(QueueId part) {

@@ -21,7 +21,6 @@ import io.tern.proto.metrics.PointWrite;
 import io.tern.proto.metrics.SeriesId;
 import io.tern.state.Arn;
 import io.tern.state.Bytes;
-import io.tern.state.PartitionId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
@@ -60,13 +59,13 @@ public final class MetricReader {
     }
   }
 
-  private record Hour(PartitionId partition, long hour) {}
+  private record Hour(SeriesId series, long hour) {}
 
   private record Slot(long seconds, long writer) {}
 
   private final Factory parts;
   private final ServiceRows rows;
-  private final Map<Hour, Long> sampledMinutes = new HashMap<>();
+  private final Map<Hour, Long> minutes = new HashMap<>();
   private final Map<SeriesId, List<PointWrite>> current = new HashMap<>();
   private boolean hasAsked;
 
@@ -110,7 +109,7 @@ public final class MetricReader {
     }
     if (!hasAsked) {
       hasAsked = true;
-      budget.spend(MetricLimits.REQUEST_STEPS / 50);
+      budget.spend(series.isEmpty() ? 0 : MetricLimits.REQUEST_STEPS / 50);
       parts
           .node()
           .askLeaders(
@@ -127,14 +126,14 @@ public final class MetricReader {
     }
   }
 
-  /** A bit for each minute of the hour in which the queues of the partition were sampled. */
-  long sampledMinutes(PartitionId partition, long hour, Budget budget) {
-    return sampledMinutes.computeIfAbsent(
-        new Hour(partition, hour),
+  /** A bit for each minute of the hour in which a series of a partition has a row. */
+  long minutes(SeriesId series, long hour, Budget budget) {
+    return minutes.computeIfAbsent(
+        new Hour(series, hour),
         _ ->
             points(
                     MetricMachine.OWN,
-                    Collector.sampledSeries(partition),
+                    series,
                     hour * HOUR_SECONDS,
                     (hour + 1) * HOUR_SECONDS,
                     budget)

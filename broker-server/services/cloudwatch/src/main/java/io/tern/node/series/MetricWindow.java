@@ -12,15 +12,17 @@ import io.tern.proto.cloudwatch.MetricStat;
 import io.tern.proto.metrics.Aggregate;
 import io.tern.proto.metrics.PointWrite;
 import io.tern.proto.metrics.SeriesId;
+import io.tern.proto.metrics.SeriesKind;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.QueueDefinition;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the rows of one account and one range of time into samples. Times are in seconds. */
 public final class MetricWindow implements MetricSource {
@@ -46,6 +48,7 @@ public final class MetricWindow implements MetricSource {
   private final Range range;
   private final Budget budget = new Budget();
   private long lastGap;
+  private long lastIncomplete;
 
   public MetricWindow(MetricReader reader, Range range) {
     this.reader = reader;
@@ -70,6 +73,11 @@ public final class MetricWindow implements MetricSource {
   /** The newest minute in which a queue that was read has not been sampled; 0 if there is none. */
   public long lastGap() {
     return lastGap;
+  }
+
+  /** The same, or a later one whose counters may be too low because its leader changed. */
+  public long lastIncomplete() {
+    return lastIncomplete;
   }
 
   @Override
@@ -146,14 +154,9 @@ public final class MetricWindow implements MetricSource {
   private void readOwn(OwnSeries.Found series, long from, long to, Receiver receiver) {
     AwsMetric metric = series.metric();
     QueueDefinition queue = series.queue();
-    Map<PartitionId, Long> sampled = new HashMap<>();
-    if (queue != null) {
-      queue
-          .partitions()
-          .subList(0, queue.parts())
-          .forEach(
-              each -> sampled.put(each, reader.sampledMinutes(each, from / HOUR_SECONDS, budget)));
-    }
+    Map<PartitionId, Long> sampled = minutesOf(SeriesKind.SAMPLED, queue, from);
+    Map<PartitionId, Long> complete =
+        metric.isGauge() ? sampled : minutesOf(SeriesKind.COUNTED, queue, from);
     long created = queue == null ? 0 : minuteOf(queue.createdMillis() / 1_000);
     Map<Long, List<PointWrite>> minutes = reader.ownPoints(series.id(), from, to, budget);
     for (long minute = from; minute < to; minute += MINUTE_SECONDS) {
@@ -164,9 +167,10 @@ public final class MetricWindow implements MetricSource {
         // A late sample can stand for the minute before the queue existed.
         continue;
       }
-      boolean isComplete = isSampled(sampled, minute, points);
+      boolean isComplete = isSampled(complete, minute, points);
       if (!isComplete && minute >= created) {
-        lastGap = Math.max(lastGap, minute);
+        lastIncomplete = Math.max(lastIncomplete, minute);
+        lastGap = isSampled(sampled, minute, points) ? lastGap : Math.max(lastGap, minute);
       }
       boolean hasZeros =
           queue != null
@@ -178,6 +182,20 @@ public final class MetricWindow implements MetricSource {
         receiver.accept(minute, metric.unit(), samples.orElse(Samples.of(0)));
       }
     }
+  }
+
+  private Map<PartitionId, Long> minutesOf(
+      SeriesKind kind, @Nullable QueueDefinition queue, long seconds) {
+    return queue == null
+        ? Map.of()
+        : queue.partitions().stream()
+            .limit(queue.parts())
+            .collect(
+                Collectors.toMap(
+                    each -> each,
+                    each ->
+                        reader.minutes(
+                            Collector.ofPartition(kind, each), seconds / HOUR_SECONDS, budget)));
   }
 
   private static boolean isSampled(

@@ -62,7 +62,7 @@ public final class MetricWriter {
                                     .getDropped(),
                                 "the account "
                                     + account
-                                    + " has reached a limit on custom series or their bytes");
+                                    + ", or the cluster, has reached a limit on custom series or their bytes");
                           }
                         })));
     points.forEach(packer::add);
@@ -90,7 +90,12 @@ public final class MetricWriter {
   public void drop(long points, String reason) {
     if (points > 0) {
       dropped.addAndGet(points);
-      drops.failed(reason);
+      warn(reason);
     }
+  }
+
+  /** Logs at most once a minute. */
+  void warn(String reason) {
+    drops.failed(reason);
   }
 }

@@ -47,6 +47,16 @@ class MetricMachineTest {
   }
 
   @Test
+  void aKnownSeriesGoesOnWhenOtherAccountsHaveFilledTheCluster() {
+    assertThat(run(put("a", 0, 0, 1), 0)).isZero();
+    IntStream.range(0, 10)
+        .forEach(
+            i -> assertThat(run(put("flood" + i, 0, 0, MetricLimits.ACCOUNT_SERIES), 0)).isZero());
+
+    assertThat(run(put("a", 1, 0, 2), 0)).isOne();
+  }
+
+  @Test
   void onlyTheRetentionClockExpiresData() {
     assertThat(run(put("a", 0, 0, 5), 0)).isZero();
     assertThat(run(put("b", 9_000, 0, 1), MetricLimits.RETENTION_MILLIS)).isZero();

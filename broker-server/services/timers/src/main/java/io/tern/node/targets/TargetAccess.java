@@ -14,6 +14,7 @@ import io.tern.protocols.policy.UnknownFact;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
 import io.tern.state.limits.ApiError;
+import io.tern.state.limits.TopicAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ public record TargetAccess(NodeContext node) {
     ConnectorNeeds needs = needs(route, List.of(permission));
     if (usesPolicy(destination)) {
       Verdict verdict = access.ofService(needs, permission);
-      if (verdict.isAllowed()) {
+      if (verdict.isAllowed() || isAdmittedByDefault(needs.arn(), destination)) {
         return access.ofAccount(needs.arn().account());
       }
       if (verdict.isForbidden()
@@ -95,6 +96,18 @@ public record TargetAccess(NodeContext node) {
       }
     }
     return access.refusal(() -> needs);
+  }
+
+  /**
+   * The default policy of a topic is not stored. As on AWS, it admits the alarms of its account.
+   */
+  private boolean isAdmittedByDefault(Arn source, Destination destination) {
+    return source.service().equals("cloudwatch")
+        && Arn.topic(destination.getArn())
+            .filter(name -> name.account().equals(source.account()))
+            .flatMap(node.mirror()::topic)
+            .filter(topic -> !topic.attributes().containsKey(TopicAttributes.POLICY))
+            .isPresent();
   }
 
   /** What the conditions of a policy can compare of an event that is put on a bus. */

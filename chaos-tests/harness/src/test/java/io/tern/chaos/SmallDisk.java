@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A file system of a few megabytes in memory, under the data of one node. For FullDiskTest. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private static final long MEBIBYTE = 1024 * 1024;
 
   private final Path place;
@@ -26,7 +26,7 @@ final class SmallDisk implements AutoCloseable {
    * @param freeBytes room beside that
    * @return empty where file systems cannot be mounted
    */
-  static Optional<SmallDisk> under(Path folder, long freeBytes) {
+  public static Optional<SmallDisk> under(Path folder, long freeBytes) {
     try {
       Path aside = folder.resolveSibling(folder.getFileName() + "-before");
       Files.move(folder, aside);

@@ -1,0 +1,102 @@
+package io.tern.events;
+
+import static io.tern.events.AlarmClients.ofQueue;
+import static io.tern.events.AlarmClients.onQueue;
+import static io.tern.events.EventClients.WITHIN;
+import static io.tern.events.EventClients.url;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tern.chaos.AwsClients;
+import io.tern.chaos.Backlog;
+import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeProcess;
+import io.tern.chaos.SmallDisk;
+import io.tern.chaos.TernCluster;
+import io.tern.chaos.container.ShiftedClock;
+import io.tern.commandline.Tern;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Alarms through a long stop and a full disk. */
+@Tag("recovery")
+class AlarmRecoveryTest {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void anOutageIsNoRecoveryAndAFullDiskIsReported() throws IOException {
+    try (TernCluster cluster =
+            TernCluster.prepare(ClusterSpec.ofNodes("alarm-outage", 1).leavesAtOnce());
+        EventClients aws = EventClients.of(cluster.endpoints().getFirst(), AwsClients.key("test"));
+        AlarmClients watch =
+            AlarmClients.of(cluster.endpoints().getFirst(), AwsClients.key("test"))) {
+      NodeProcess node = cluster.node(0);
+      Optional<SmallDisk> mounted =
+          SmallDisk.under(Files.createDirectories(cluster.dataOf(node)), 300L << 20);
+      assumeTrue(mounted.isPresent(), "file systems can be mounted here");
+      try (SmallDisk _ = mounted.get()) {
+        node.start();
+        node.awaitReady();
+        stopForADay(node, aws, watch);
+
+        await()
+            .atMost(WITHIN.multipliedBy(2))
+            .pollInterval(Duration.ofSeconds(1))
+            .untilAsserted(() -> {
+              // Checkpoints shorten the log, so the node has room again now and then.
+              assertThatThrownBy(() ->
+                      IntStream.range(0, 1_000)
+                          .forEach(_ -> Backlog.sendMegabyte(aws.sqs(), url("q"))))
+                  .hasMessageContaining("The disks are full");
+              assertThat(Tern.inProcess(node.address().grpc()).run("alarm", "describe", "q").out())
+                  .contains("may be out of date", "disks or memory are full");
+            });
+        assertThat(node.log()).content().contains("alarms lack the metrics of this node");
+        node.kill();
+      }
+    }
+  }
+
+  /** One sample of the five is below the threshold. */
+  private void stopForADay(NodeProcess node, EventClients aws, AlarmClients watch) {
+    var _ = aws.queue("q");
+    aws.sqs().sendMessage(r -> r.queueUrl(url("q")).messageBody("waiting"));
+    watch
+        .cloudWatch()
+        .putMetricAlarm(
+            onQueue("q")
+                .statistic("Sum")
+                .period(300)
+                .threshold(4.0)
+                .treatMissingData("ignore")
+                .build());
+    watch
+        .cloudWatch()
+        .putMetricAlarm(
+            onQueue("q").alarmName("witness").period(600).treatMissingData("ignore").build());
+    watch.setState("witness", "OK");
+    watch.setState("q", "ALARM");
+    node.kill();
+    ShiftedClock clock = ShiftedClock.create(folder.resolve("clock"));
+    // It starts at the tenth second of a minute, so that the first evaluation has a sample.
+    Duration ahead = Duration.ofDays(1).plusSeconds(10 - Instant.now().getEpochSecond() % 60);
+    clock.jump(ahead);
+    node.startIn(clock.environment());
+    node.awaitReady();
+
+    await().atMost(WITHIN).until(() -> watch.state("witness").equals("ALARM"));
+    assertThat(watch.state("q")).isEqualTo("ALARM");
+    assertThat(watch.values(ofQueue("q", "NumberOfMessagesSent"), "Sum", Instant.now().plus(ahead)))
+        .isEmpty();
+  }
+}
