@@ -12,14 +12,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.Descriptors;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import io.grpc.MethodDescriptor;
 import io.tern.chaos.NodeProcess;
 import io.tern.events.AlarmClients;
 import io.tern.events.EventClients;
+import io.tern.proto.cloudwatch.CloudWatchGrpc;
+import io.tern.proto.cloudwatch.CloudWatchProto;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +125,37 @@ class AlarmsAccessTest {
           .hasMessageContaining("cloudwatch:GetMetricData");
       assertThatThrownBy(idle.cloudWatch()::describeAlarms)
           .hasMessageContaining("cloudwatch:DescribeAlarms");
+    }
+  }
+
+  @Test
+  void everyOperationNeedsAPermission() {
+    Visitor stranger = node.user(ClosedNode.A, "stranger", "*", List.of());
+    // A request is validated before its permissions are checked.
+    List<String> members =
+        List.of(
+            "alarm_name: 'a'",
+            "alarm_names: 'a'",
+            "namespace: 'n'",
+            "metric_name: 'm'",
+            "start_time: 1",
+            "end_time: 2",
+            "period: 60",
+            "state_value: 'OK'",
+            "state_reason: 'r'",
+            "resource_arn: '" + arn("cloudwatch", "alarm:a") + "'");
+    for (MethodDescriptor<?, ?> method : CloudWatchGrpc.getServiceDescriptor().getMethods()) {
+      Descriptors.Descriptor type =
+          CloudWatchProto.getDescriptor()
+              .findMessageTypeByName(method.getBareMethodName() + "Request");
+      String request =
+          members.stream()
+              .filter(each -> type.findFieldByName(each.split(":", 2)[0]) != null)
+              .collect(Collectors.joining(" "));
+      assertThat(List.of(stranger, node.nobody))
+          .as(method.getFullMethodName())
+          .allSatisfy(who ->
+              assertThat(who.grpc(method, request).code()).containsPattern("MissingAuth|Denied"));
     }
   }
 

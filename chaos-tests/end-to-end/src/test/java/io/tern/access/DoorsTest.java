@@ -7,6 +7,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.tern.proto.access.AccessGrpc;
+import io.tern.proto.cloudwatch.CloudWatchGrpc;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.dynamodb.DynamoDbGrpc;
 import io.tern.proto.events.EventsGrpc;
@@ -157,6 +158,8 @@ class DoorsTest {
     known.add(WebhooksGrpc.SERVICE_NAME);
     // EventsAccessTest does so for these.
     known.addAll(List.of(SchedulerGrpc.SERVICE_NAME, EventsGrpc.SERVICE_NAME));
+    // AlarmsAccessTest does so for this one.
+    known.add(CloudWatchGrpc.SERVICE_NAME);
     // See the next test.
     known.add(DynamoDbGrpc.SERVICE_NAME);
     SERVICES.values().forEach(service -> known.add(service.getName()));

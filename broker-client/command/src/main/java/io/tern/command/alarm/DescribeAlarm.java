@@ -12,6 +12,7 @@ import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.console.ConnectorStatus;
 import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.console.ResourceSummary;
+import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ public final class DescribeAlarm implements Callable<Integer> {
       history.add(Value.fields().with("time", time).with("summary", item.getHistorySummary()));
     }
     return new Answer(
-        lines,
+        lines.stream().map(Printable::cell).toList(),
         ListAlarms.fields(alarm)
             .withIf(!problem.isEmpty(), "problem", problem)
             .with("settings", Value.sorted(settings))

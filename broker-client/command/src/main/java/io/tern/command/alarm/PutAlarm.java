@@ -9,6 +9,7 @@ import io.tern.definitions.setup.AlarmSetup;
 import io.tern.proto.cloudwatch.Dimension;
 import io.tern.proto.cloudwatch.PutMetricAlarmRequest;
 import io.tern.support.CommandFailure;
+import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -138,7 +139,9 @@ public final class PutAlarm implements Callable<Integer> {
     var _ = new AlarmSetup(alarm.build()).apply(session, /* dryRun= */ false);
     String problem = DescribeAlarm.problem(session, AlarmSetup.require(session, name));
     return Answer.of(
-        "alarm \"" + name + (problem.isEmpty() ? "\" is ready" : "\" is stored, but: " + problem),
+        "alarm \""
+            + name
+            + (problem.isEmpty() ? "\" is ready" : "\" is stored, but: " + Printable.cell(problem)),
         Value.fields().with("name", name).withIf(!problem.isEmpty(), "problem", problem));
   }
 
