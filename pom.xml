@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tern</groupId>
   <artifactId>tern</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tern</name>
   <description>A durable, clustered message broker that speaks Amazon SQS and SNS</description>

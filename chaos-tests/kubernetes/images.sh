@@ -27,7 +27,7 @@ for name; do
   file=$cache/images/$name.tar
   if [ "$name" = current ]; then
     file=$PWD/target/kubernetes-image.tar
-    deploy/image/tar.sh "$file" tern:0.1.0
+    deploy/image/tar.sh "$file" tern:0.2.0
   elif [ ! -e "$file" ]; then
     rm -f "$file.new"
     if [ "$name" = aws-cli ]; then

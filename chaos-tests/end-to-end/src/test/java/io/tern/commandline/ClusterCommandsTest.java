@@ -250,7 +250,7 @@ class ClusterCommandsTest {
 
   @Test
   void helpVersionAndCompletionNeedNoNode() {
-    assertThat(launcher.run("--version").done().out()).isEqualTo("tern 0.1.0\n");
+    assertThat(launcher.run("--version").done().out()).isEqualTo("tern 0.2.0\n");
     assertThat(launcher.run("--help").done().out())
         .contains("serve", "cluster", "queue", "topic", "subscription", "import", "Examples:");
     assertThat(launcher.run("queue", "--help").done().out()).contains("create", "redrive");
