@@ -28,6 +28,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas are added to and removed from a partition while its nodes run and write. */
 class GroupChangesTest {
@@ -133,6 +135,45 @@ class GroupChangesTest {
       cluster.write(leader -> leader.send(new byte[1_000]));
       assertThat(again.raft().partitions()).isEmpty();
       assertThat(again.fatal).isEmpty();
+    }
+  }
+
+  /** Ratis would replace its state with the checkpoint, and fail at the next entry. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaIsAddedAgainWithALogBeyondTheLeadersCheckpoint(boolean purged) throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
+      cluster.write(TestNode::installQueue);
+      TestNode leader = cluster.leader();
+      TestNode away = cluster.followers(leader).getFirst();
+      leader.checkpoint();
+      while (purged && leader.firstLogged() <= 0) {
+        cluster.writeMegabytes(4);
+        cluster.untilEqual();
+        leader.checkpoint();
+      }
+      cluster.write(next -> next.send(new byte[1_000]));
+      cluster.untilEqual();
+      cluster.stop(away);
+      cluster.setMembers(
+          cluster.peers().stream().filter(peer -> !peer.id().equals(away.id)).toList(), List.of());
+
+      AtomicBoolean fetched = new AtomicBoolean();
+      cluster.beforeFetch = () -> fetched.set(true);
+      var _ = cluster.leader().raft().changes().setMembers(PARTITION, cluster.peers(), List.of());
+      TestNode back = cluster.start(away.id);
+      until(() ->
+          cluster
+              .leader()
+              .raft()
+              .changes()
+              .setMembers(PARTITION, cluster.peers(), List.of())
+              .handle((_, failure) -> failure == null)
+              .join());
+      cluster.write(next -> next.send(new byte[1_000]));
+      cluster.untilEqual();
+      assertThat(fetched).isFalse();
+      assertThat(back.fatal).isEmpty();
     }
   }
 

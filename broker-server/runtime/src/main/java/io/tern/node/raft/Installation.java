@@ -1,8 +1,11 @@
 package io.tern.node.raft;
 
+import io.tern.disk.AppliedIndex;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +22,31 @@ final class Installation {
   private volatile @Nullable TermIndex first;
 
   /**
+   * Fetches a checkpoint, unless the replica's log overlaps the leader's. A leader asks every new
+   * member to install one, but Ratis fails at the next entry if the checkpoint ends before the
+   * replica's log does.
+   *
    * @param first the first entry of the leader's log
-   * @param installed what Ratis waits for
+   * @return the last entry of the checkpoint; null if none is needed, see {@link InstallationReply}
    */
-  CompletableFuture<TermIndex> begin(TermIndex first, CompletableFuture<TermIndex> installed) {
+  CompletableFuture<@Nullable TermIndex> begin(
+      TermIndex first,
+      RaftServer.@Nullable Division replica,
+      Supplier<CompletableFuture<AppliedIndex>> fetch) {
+    if (replica != null
+        && replica.getRaftLog().contains(first)
+        && replica.getRaftLog().getFlushIndex() >= first.getIndex()) {
+      return CompletableFuture.completedFuture(null);
+    }
     this.first = first;
-    return installed.whenComplete((_, failure) -> {
-      if (failure != null) {
-        this.first = null;
-      }
-    });
+    return fetch
+        .get()
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            this.first = null;
+          }
+        })
+        .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()));
   }
 
   /** The request as Ratis can take it. */

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Replication is let in only for the peer that this node is. After a disk was lost, the members
  * still have the one before it at this address; Ratis would answer and vote in its name.
  *
- * <p>An installation of a snapshot has to wait for the log. Ratis would note that it has begun,
- * fail for want of the log, and tell the leader of an installation under way for ever. For what
- * else can keep one from its end see {@link Installation}.
+ * <p>An installation of a snapshot has to wait until the replica has started. Otherwise Ratis fails
+ * that start, or tells the leader of an installation under way for ever. For what else can keep one
+ * from its end see {@link Installation}.
  */
 final class PeersOnly
     implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
@@ -84,7 +84,8 @@ final class PeersOnly
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String service = call.getMethodDescriptor().getServiceName();
     if (service != null && service.endsWith(REPLICATION)) {
-      ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(call, headers), call);
+      InstallationReply<Q, A> replies = new InstallationReply<>(call);
+      ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(replies, headers), replies);
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
           ? new QuickAppends<>(own, replicas, lostLeaders)
           : own;
@@ -113,10 +114,13 @@ final class PeersOnly
     if (!head.getReplyId().equals(self)) {
       return "This node is " + self.toStringUtf8() + ", not " + head.getReplyId().toStringUtf8();
     }
-    return request instanceof InstallSnapshotRequestProto
-            && replicas.apply(ProtoUtils.toRaftGroupId(head.getRaftGroupId())) == null
-        ? "The log is not open yet"
-        : null;
+    if (!(request instanceof InstallSnapshotRequestProto)) {
+      return null;
+    }
+    RaftServer.Division replica = replicas.apply(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+    return replica != null && RoleChanges.hasStarted(replica)
+        ? null
+        : "The replica has not started yet";
   }
 
   @SuppressWarnings("unchecked") // An installation stays one.
@@ -140,10 +144,10 @@ final class PeersOnly
 
   /** Ends a call at the first request that cannot be taken. */
   private final class OwnRequests<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, ?> call;
+    private final InstallationReply<Q, ?> call;
     private boolean refused;
 
-    OwnRequests(ServerCall.Listener<Q> next, ServerCall<Q, ?> call) {
+    OwnRequests(ServerCall.Listener<Q> next, InstallationReply<Q, ?> call) {
       super(next);
       this.call = call;
     }
@@ -157,6 +161,8 @@ final class PeersOnly
       if (why == null) {
         if (request instanceof RequestVoteRequestProto vote) {
           prepareVote(vote.getServerRequest());
+        } else if (request instanceof InstallSnapshotRequestProto install) {
+          call.received(install);
         }
         super.onMessage(asRatisTakesIt(request));
         return;

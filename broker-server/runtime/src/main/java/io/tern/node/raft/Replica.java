@@ -327,14 +327,13 @@ final class Replica extends BaseStateMachine {
 
   /** Fetches the leader's checkpoint; Ratis then pauses and reinitializes this replica. */
   @Override
-  public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
+  public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLeadersLog) {
     String leader = role.getFollowerInfo().getLeaderInfo().getId().getId().toStringUtf8();
     return installation.begin(
         firstInLeadersLog,
-        shelf
-            .fetch(leader, firstInLeadersLog.getIndex() - 1)
-            .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index())));
+        RatisNames.division(getServer().join(), partition),
+        () -> shelf.fetch(leader, firstInLeadersLog.getIndex() - 1));
   }
 
   Installation installation() {

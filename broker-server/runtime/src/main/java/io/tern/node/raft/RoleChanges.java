@@ -59,16 +59,14 @@ final class RoleChanges {
             .map(RaftPeer::getId)
             .filter(id -> !id.equals(replica.getId()))
             .toList();
-    if (!others.equals(List.of(candidate))) {
+    if (!others.equals(List.of(candidate)) || !hasStarted(replica)) {
       return;
     }
     try {
       // Ratis changes roles under this lock.
       synchronized (replica) {
         Class<?> type = replica.getClass();
-        if (!((AtomicBoolean) open(type.getDeclaredField("startComplete")).get(replica)).get()) {
-          return;
-        }
+
         if (replica.getInfo().isListener()) {
           open(type.getDeclaredMethod("setRole", RaftPeerRole.class, Object.class))
               .invoke(replica, RaftPeerRole.FOLLOWER, "asked for a vote");
@@ -77,6 +75,19 @@ final class RoleChanges {
               .invoke(replica, RaftPeerRole.FOLLOWER);
         }
       }
+    } catch (ReflectiveOperationException changed) {
+      throw unsupported(changed);
+    }
+  }
+
+  /**
+   * Whether Ratis has given the replica its first role. An earlier change of role fails its start.
+   */
+  static boolean hasStarted(RaftServer.Division replica) {
+    try {
+      return ((AtomicBoolean)
+              open(replica.getClass().getDeclaredField("startComplete")).get(replica))
+          .get();
     } catch (ReflectiveOperationException changed) {
       throw unsupported(changed);
     }

@@ -74,7 +74,7 @@ class InstallationTest {
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(
                 () -> install(channel, self, 5, 7).get(PATIENCE_SECONDS, TimeUnit.SECONDS))
-            .hasMessageContaining("The log is not open yet");
+            .hasMessageContaining("The replica has not started yet");
       }
 
       mayOpen.complete(null);
