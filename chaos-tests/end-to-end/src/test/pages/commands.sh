@@ -18,10 +18,12 @@ says 'one tea, please'
 run tern-queue-peek tern-queue-search
 says 'looked at'
 tern queue create flaky --dead-letter-queue failed --max-receives 1 --visibility-timeout 0
-seq 4 | tern queue send flaky
-eventually sh -c 'tern queue receive flaky --max 4 && tern queue search failed | grep "found 4"'
-run tern-queue-take-out
+seq 5 | tern queue send flaky
+eventually sh -c 'tern queue receive flaky --max 5 && tern queue search failed | grep "found 5"'
+run tern-queue-move-messages
 says 'moved 2 of 2'
+run tern-queue-delete-messages tern-queue-take-out
+says 'deleted 1 of 1'
 run tern-queue-purge tern-queue-redrive
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
 run tern-subscription-list tern-subscription-describe

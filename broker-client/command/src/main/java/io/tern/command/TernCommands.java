@@ -31,9 +31,11 @@ import io.tern.command.imports.ExportCommand;
 import io.tern.command.imports.ImportCommand;
 import io.tern.command.output.Console;
 import io.tern.command.queue.CreateQueue;
+import io.tern.command.queue.DeleteMessages;
 import io.tern.command.queue.DeleteQueue;
 import io.tern.command.queue.DescribeQueue;
 import io.tern.command.queue.ListQueues;
+import io.tern.command.queue.MoveMessages;
 import io.tern.command.queue.PeekMessages;
 import io.tern.command.queue.PurgeQueue;
 import io.tern.command.queue.ReceiveMessages;
@@ -184,6 +186,8 @@ public final class TernCommands {
             Branch.Leaf.of("receive", () -> new ReceiveMessages(console)),
             Branch.Leaf.of("peek", () -> new PeekMessages(console)),
             Branch.Leaf.of("search", () -> new SearchMessages(console)),
+            Branch.Leaf.of("move-messages", () -> new MoveMessages(console)),
+            Branch.Leaf.of("delete-messages", () -> new DeleteMessages(console)),
             Branch.Leaf.of("take-out", () -> new TakeOutMessages(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),

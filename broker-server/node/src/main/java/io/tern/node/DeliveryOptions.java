@@ -30,7 +30,7 @@ final class DeliveryOptions {
       split = ",",
       paramLabel = "RANGE",
       description =
-          "Private addresses or CIDR ranges that HTTP and HTTPS subscriptions (webhooks) and links may"
+          "Private addresses or CIDR ranges that HTTP and HTTPS subscriptions and links may"
               + " connect to, such as 10.1.0.0/16,127.0.0.1.")
   private List<String> allow = List.of();
 

@@ -25,7 +25,7 @@ final class PortOptions {
   @CommandLine.Option(
       names = "--port",
       description =
-          "The HTTP port for the SQS and SNS APIs (default: "
+          "The HTTP port for all AWS APIs (default: "
               + PORT
               + "). If you set it on a single node and one of the other ports is in use, those"
               + " that you did not set move to the four ports after this one.")

@@ -98,7 +98,7 @@ final class ServeCommand implements Callable<Integer> {
   @CommandLine.Option(
       names = "--behind-proxy",
       description =
-          "Trusts the X-Forwarded-Proto, X-Forwarded-Host and X-Forwarded-For headers. Use"
+          "Trusts the X-Forwarded-Proto, -Host, -Port and -For headers. Use"
               + " it only if clients cannot reach the node except through a proxy.")
   private boolean behindProxy;
 

@@ -242,6 +242,13 @@ class QueueCommandsTest {
     assertThat(tern.run("queue", "take-out", "search-me", "2", "3", "--delete"))
         .isEqualTo(
             new Outcome(1, "deleted 1 of 2\nskipped 3: it is not in the queue any more\n", ""));
+    tern.run("queue", "create", "moved-here").done();
+    assertThat(tern.run("queue", "move-messages", "search-me", "1").exit()).isEqualTo(2);
+    assertThat(tern.run("queue", "move-messages", "search-me", "1", "--to", "moved-here").out())
+        .isEqualTo("moved 1 of 1\n");
+    await().until(() -> tern.run("queue", "search", "moved-here").out().endsWith("found 1\n"));
+    assertThat(tern.run("queue", "delete-messages", "moved-here", "1").done().out())
+        .isEqualTo("deleted 1 of 1\n");
   }
 
   @Test

@@ -17,7 +17,7 @@ public final class LogicRules {
     if (command.level() < current) {
       return Rejections.of(
           ErrorCode.INVALID_PARAMETER_VALUE,
-          "The level of logic is already " + current + " and cannot be lowered.");
+          "The logic level is already " + current + " and cannot be lowered.");
     }
     return command.level() == current
         ? Decision.reply(new Reply.Done())

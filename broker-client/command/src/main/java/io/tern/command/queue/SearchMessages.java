@@ -23,8 +23,8 @@ import picocli.CommandLine;
     name = "search",
     description = {
       "Searches the messages in a queue without receiving them.",
-      "Each result has a number, which you can pass to tern queue take-out to move or"
-          + " delete that message."
+      "Each result has a number, which you can pass to tern queue move-messages or"
+          + " delete-messages."
     },
     footer = {
       "  tern queue search orders tea",

@@ -19,8 +19,8 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "create",
     description = {
-      "Subscribes a queue, a webhook, an email address or another endpoint to a topic.",
-      "Endpoints such as webhooks and email addresses must confirm the subscription before"
+      "Subscribes a queue, a URL, an email address or another endpoint to a topic.",
+      "Endpoints such as URLs and email addresses must confirm the subscription before"
           + " they receive messages."
     },
     footer = {

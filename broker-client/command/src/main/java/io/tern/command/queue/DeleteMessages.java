@@ -1,0 +1,32 @@
+package io.tern.command.queue;
+
+import io.tern.command.output.Console;
+import io.tern.command.rpc.ClientOptions;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/** {@code tern queue delete-messages}. */
+@CommandLine.Command(
+    name = "delete-messages",
+    description = {
+      "Deletes individual messages, by the numbers that tern queue search shows.",
+      "You cannot undo this. In-flight messages are skipped, and the exit code is then 1."
+    },
+    footer = "  tern queue delete-messages failed 4")
+public final class DeleteMessages implements Callable<Integer> {
+  private final Console console;
+
+  @CommandLine.Mixin private SelectedMessages messages = new SelectedMessages();
+
+  @CommandLine.Mixin private ClientOptions client = new ClientOptions();
+
+  public DeleteMessages(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    return messages.remove(console, client, new MessageDestination());
+  }
+}

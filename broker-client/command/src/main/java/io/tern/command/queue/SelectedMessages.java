@@ -1,0 +1,93 @@
+package io.tern.command.queue;
+
+import io.tern.command.output.Answer;
+import io.tern.command.output.Console;
+import io.tern.command.output.Value;
+import io.tern.command.rpc.ClientOptions;
+import io.tern.proto.console.BrowseMessagesRequest;
+import io.tern.proto.console.SkippedMessage;
+import io.tern.proto.console.TakeOutRequest;
+import io.tern.proto.console.TakeOutResult;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** The arguments that select messages by their numbers, and the call that moves or deletes them. */
+final class SelectedMessages {
+
+  @CommandLine.Parameters(index = "0", paramLabel = "NAME", description = "The name of the queue.")
+  private String name = "";
+
+  @CommandLine.Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "NUMBER",
+      description = "The message numbers, at most 100.")
+  private List<Long> numbers = new ArrayList<>();
+
+  @CommandLine.Option(
+      names = "--part",
+      paramLabel = "N",
+      description =
+          "For a queue that is spread over several partitions: the part that tern queue"
+              + " search shows.")
+  private @Nullable Integer part;
+
+  /** Deletes the messages if they have no destination. Returns the exit code. */
+  int remove(Console console, ClientOptions client, MessageDestination to) throws IOException {
+    return client.run(session -> {
+      String url = QueueNames.url(session, name);
+      TakeOutResult result =
+          session
+              .console()
+              .takeOut(
+                  TakeOutRequest.newBuilder()
+                      .setQueueUrl(url)
+                      .setPart(part(session, url))
+                      .addAllNumbers(numbers)
+                      .setTo(to.resolve(session))
+                      .build());
+      answer(result, to.count() == 0).print(client.output(), console.out());
+      return (result.getSkippedCount() == 0 ? Exit.DONE : Exit.FAILED).code();
+    });
+  }
+
+  /** Each part has a message of that number: a guess might delete the wrong one. */
+  private int part(Session session, String url) {
+    if (part != null) {
+      return part;
+    }
+    BrowseMessagesRequest look =
+        BrowseMessagesRequest.newBuilder()
+            .setQueueUrl(url)
+            .addNumbers(1)
+            .setPreviewBytes(1)
+            .build();
+    if (session.console().browseMessages(look).getParts() > 1) {
+      throw CommandFailure.usage("queue \"" + name + "\" is in several partitions: give --part");
+    }
+    return 0;
+  }
+
+  private Answer answer(TakeOutResult result, boolean delete) {
+    List<String> lines = new ArrayList<>();
+    lines.add((delete ? "deleted " : "moved ") + result.getTakenCount() + " of " + numbers.size());
+    List<Value> skipped = new ArrayList<>();
+    for (SkippedMessage message : result.getSkippedList()) {
+      lines.add("skipped " + message.getNumber() + ": " + message.getWhy());
+      skipped.add(Value.fields().with("number", message.getNumber()).with("why", message.getWhy()));
+    }
+    return new Answer(
+        lines,
+        Value.fields()
+            .with("queue", name)
+            .with("taken", result.getTakenList().stream().map(Value.Whole::new).toList())
+            .with("skipped", skipped));
+  }
+}
