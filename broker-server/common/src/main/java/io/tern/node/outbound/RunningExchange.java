@@ -78,6 +78,8 @@ final class RunningExchange {
     synchronized (this) {
       request = opened;
     }
+    // Without a handler, Vert.x logs an error for a failure that the answer reports as well.
+    opened.exceptionHandler(_ -> {});
     if (answer.isDone()) {
       drop();
       return;
