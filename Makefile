@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -60,6 +60,9 @@ kills: ## Kills nodes under load: make kills KILLS=20
 
 chaos: ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10 MINUTES=30
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.seed=$(or $(SEED),1) -Dchaos.seeds=$(or $(SEEDS),10) -Dchaos.minutes=$(or $(MINUTES),600) $(ARGS)
+
+soak: ## Every service on three secured nodes, with backups and faults; charts what one node uses: make soak MINUTES=90
+	@$(JDK) chaos-tests/chaos.sh SoakMain -Xmx10g -Dchaos.seed=$(or $(SEED),1) -Dchaos.minutes=$(or $(MINUTES),90) $(ARGS)
 
 membership: ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)

@@ -65,11 +65,30 @@ public final class ClusterClients {
     return key == null ? ANY_KEY : key;
   }
 
+  public SdkHttpClient http(Duration readTimeout) {
+    return http.computeIfAbsent(readTimeout, this::newHttpClient);
+  }
+
+  /** The environment in which the command tern reaches these nodes. */
+  public Map<String, String> environment(Collection<String> grpcTargets) {
+    return Map.of(
+        "TERN_ENDPOINT",
+        String.join(",", grpcTargets),
+        "TERN_CA",
+        tls == null ? "" : tls.file("ca.crt").toString(),
+        "AWS_ACCESS_KEY_ID",
+        key().accessKeyId(),
+        "AWS_SECRET_ACCESS_KEY",
+        key().secretAccessKey(),
+        "AWS_REGION",
+        "us-east-1");
+  }
+
   /** Points a client of the AWS SDK at one node. It tries each call once. */
   public <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B aws(
       B builder, URI endpoint, Duration readTimeout) {
     return AwsClients.at(builder, endpoint, key())
-        .httpClient(http.computeIfAbsent(readTimeout, this::newHttpClient))
+        .httpClient(http(readTimeout))
         .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()));
   }
 

@@ -11,14 +11,18 @@ import java.util.List;
 public record ServerMemory(long liveHeapBytes, long residentBytes) {
   /** Asks the process through the JDK's jcmd; whatever is garbage is collected first. */
   public static ServerMemory of(NodeProcess node) {
-    List<String> histogram = jcmd(node.pid(), "GC.class_histogram");
+    return of(node.pid());
+  }
+
+  public static ServerMemory of(long pid) {
+    List<String> histogram = jcmd(pid, "GC.class_histogram");
     long live =
         histogram.stream()
             .filter(line -> line.startsWith("Total"))
             .mapToLong(line -> Long.parseLong(line.split("\\s+", -1)[2]))
             .findFirst()
             .orElseThrow(() -> new AssertionError("no total in " + histogram));
-    return new ServerMemory(live, resident(node.pid()));
+    return new ServerMemory(live, resident(pid));
   }
 
   private static List<String> jcmd(long pid, String command) {

@@ -113,7 +113,7 @@ public final class Tern {
   }
 
   /** Starts a command that runs until it is stopped. All that it prints goes into that file. */
-  Process start(Path output, String... arguments) throws IOException {
+  public Process start(Path output, String... arguments) throws IOException {
 
     return builder(arguments).redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }

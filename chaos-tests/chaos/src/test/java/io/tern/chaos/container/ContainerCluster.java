@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -44,6 +46,7 @@ public final class ContainerCluster implements AutoCloseable {
 
   private final Network network;
   private final Links links;
+  private final Set<ContainerNode> spared = ConcurrentHashMap.newKeySet();
 
   private ContainerCluster(
       NodeContainers maker, ClusterOptions options, Network network, Links links) {
@@ -86,6 +89,16 @@ public final class ContainerCluster implements AutoCloseable {
   /** Those that belong to it now. */
   public List<ContainerNode> nodes() {
     return List.copyOf(nodes);
+  }
+
+  /** Keeps faults that choose one node away from this one. */
+  public void spare(ContainerNode node) {
+    spared.add(node);
+  }
+
+  /** The nodes that are not spared. */
+  public List<ContainerNode> targets() {
+    return nodes.stream().filter(node -> !spared.contains(node)).toList();
   }
 
   /** Those that have left too. */

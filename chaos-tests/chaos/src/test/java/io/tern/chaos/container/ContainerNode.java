@@ -155,6 +155,11 @@ public final class ContainerNode {
     return Boolean.TRUE.equals(state().getRunning());
   }
 
+  /** Its process, as this machine numbers it. */
+  public long pid() {
+    return Objects.requireNonNull(state().getPidLong());
+  }
+
   public int exitCode() {
     Long code = state().getExitCodeLong();
     return code == null ? -1 : code.intValue();

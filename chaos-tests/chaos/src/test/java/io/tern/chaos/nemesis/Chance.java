@@ -14,8 +14,9 @@ final class Chance {
   /** Any node; half of the time the one that leads most, since it has the most to lose. */
   static ContainerNode node(ContainerCluster cluster, Random chance) {
     boolean leader = chance.nextBoolean();
-    ContainerNode any = of(cluster.nodes(), chance);
-    return leader ? cluster.leader() : any;
+    ContainerNode any = of(cluster.targets(), chance);
+    ContainerNode chosen = leader ? cluster.leader() : any;
+    return cluster.targets().contains(chosen) ? chosen : any;
   }
 
   static <T> T of(List<T> all, Random chance) {

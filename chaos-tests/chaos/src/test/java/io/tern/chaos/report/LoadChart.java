@@ -4,6 +4,7 @@ import io.tern.chaos.history.FaultEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Two pictures of one workload: calls in a second, and latencies on a logarithmic scale, both with
@@ -50,12 +51,31 @@ final class LoadChart {
     return svg.append("</svg>\n").toString();
   }
 
-  private StringBuilder begin(String label) {
+  /** A quantity of a soak, on a scale that begins at zero. */
+  static String trend(TimeAxis axis, Trend trend) {
+    double highest = trend.samples().stream().mapToDouble(Trend.Sample::value).reduce(1, Math::max);
+    StringBuilder svg = frame(axis, trend.name());
+    scale(svg, "", Markup.number(Math.round(highest)), "0");
+    String points =
+        trend.samples().stream()
+            .map(sample ->
+                Markup.at(axis.x(sample.nanos()))
+                    + " "
+                    + Markup.at(BOTTOM - sample.value() / highest * (BOTTOM - TOP)))
+            .collect(Collectors.joining("L"));
+    return svg.append("<path class='ok' d='M%s'/></svg>\n".formatted(points)).toString();
+  }
+
+  private static StringBuilder frame(TimeAxis axis, String label) {
     StringBuilder svg = new StringBuilder();
     svg.append(
         "<svg viewBox='0 0 %d %d' role='img' aria-label='%s'>\n"
             .formatted(TimeAxis.WIDTH, HEIGHT, Markup.escape(label)));
-    svg.append(axis.grid(HEIGHT));
+    return svg.append(axis.grid(HEIGHT));
+  }
+
+  private StringBuilder begin(String label) {
+    StringBuilder svg = frame(axis, label);
     for (LoadSeries.Gap gap : series.gaps()) {
       long millis = (gap.untilNanos() - gap.fromNanos()) / 1_000_000;
       svg.append(

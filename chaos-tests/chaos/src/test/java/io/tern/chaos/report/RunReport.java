@@ -39,17 +39,22 @@ public final class RunReport {
     }
   }
 
-  public static void write(Path file, RunInfo info, History history, List<WorkloadVerdicts> judged)
+  public static void write(
+      Path file, RunInfo info, History history, List<WorkloadVerdicts> judged, List<Trend> trends)
       throws IOException {
-    Files.writeString(file, new RunReport(info, history, judged).page());
+    Files.writeString(file, new RunReport(info, history, judged).page(trends));
   }
 
-  private String page() {
+  private String page(List<Trend> trends) {
     StringBuilder content = new StringBuilder();
     head(content);
     content.append("<h2>Faults</h2>\n").append(timeline.svg());
     content.append(
         "<p class=\"pale\">A bar ends with the healing; pale until all nodes were ready again.</p>\n");
+    for (Trend trend : trends) {
+      content.append(Markup.element("h3", Markup.escape(trend.summary())));
+      content.append(LoadChart.trend(axis, trend));
+    }
     content.append("<h2>Verdicts</h2>\n").append(verdicts());
     violations(content);
     content.append("<h2>Load</h2>\n");

@@ -120,7 +120,7 @@ class RunReportTest {
 
   private String report(History history) throws IOException {
     Path file = folder.resolve("run.html");
-    RunReport.write(file, info(), history, Judgement.of(history));
+    RunReport.write(file, info(), history, Judgement.of(history), List.of());
     return Files.readString(file);
   }
 

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run: a new cluster, all workloads on it, the faults of a plan, then heal, drain and judge. A
@@ -51,6 +52,11 @@ final class ChaosRun {
     }
   }
 
+  /** What happens while the workloads run, if that is more than the steps of the plan. */
+  interface Procedure {
+    List<Verdict> run(ContainerCluster cluster, Faults faults);
+  }
+
   private final RunPlan plan;
   private final Recorder recorder = new Recorder();
   private final List<Verdict> clusterVerdicts = new ArrayList<>();
@@ -60,11 +66,20 @@ final class ChaosRun {
   }
 
   static Result execute(Machine machine, ClusterOptions options, RunPlan plan) {
+    return execute(
+        machine,
+        options,
+        plan,
+        plan.movesReplicas() ? (cluster, faults) -> passMeasured(plan, cluster, faults) : null);
+  }
+
+  static Result execute(
+      Machine machine, ClusterOptions options, RunPlan plan, @Nullable Procedure procedure) {
     ChaosRun run = new ChaosRun(plan);
     long began;
     try (ContainerCluster cluster = ContainerCluster.start(machine.lean(plan.needs()), options)) {
       began = System.nanoTime();
-      run.pass(cluster);
+      run.pass(cluster, procedure);
     }
     double seconds = (System.nanoTime() - began) / 1e9;
     History history = run.recorder.history();
@@ -73,7 +88,7 @@ final class ChaosRun {
     return new Result(plan, options.security(), history, verdicts, seconds);
   }
 
-  private void pass(ContainerCluster cluster) {
+  private void pass(ContainerCluster cluster, @Nullable Procedure procedure) {
     List<Workload> workloads = workloads(cluster);
     Faults faults = new Faults(cluster, recorder, plan.seed());
     String doing = "prepare";
@@ -82,9 +97,9 @@ final class ChaosRun {
       doing = "start";
       workloads.forEach(Workload::start);
       awaitAllWork();
-      if (plan.movesReplicas()) {
-        doing = "move replicas";
-        passMeasured(cluster, faults);
+      if (procedure != null) {
+        doing = plan.name();
+        clusterVerdicts.addAll(procedure.run(cluster, faults));
       } else {
         for (Step step : plan.steps()) {
           doing = step.toString();
@@ -114,14 +129,15 @@ final class ChaosRun {
   }
 
   /** Senders to every queue at every node, beside the workloads, tell what it costs. */
-  private void passMeasured(ContainerCluster cluster, Faults faults) {
+  private static List<Verdict> passMeasured(RunPlan plan, ContainerCluster cluster, Faults faults) {
+    Verdict service;
     try (ServiceGaps gaps = ServiceGaps.start(cluster)) {
       for (Step step : plan.steps()) {
         gaps.measure(step.toString(), () -> faults.pass(step));
       }
-      clusterVerdicts.add(gaps.verdict());
+      service = gaps.verdict();
     }
-    clusterVerdicts.add(ClusterChecks.spread(cluster));
+    return List.of(service, ClusterChecks.spread(cluster));
   }
 
   private List<Workload> workloads(ContainerCluster cluster) {

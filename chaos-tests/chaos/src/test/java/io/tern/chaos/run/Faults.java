@@ -68,7 +68,7 @@ final class Faults {
   }
 
   /** Time is what a fault needs; there is no condition to wait for. */
-  private static void hold(int millis) {
+  static void hold(int millis) {
     if (millis > 0) {
       await("a fault lasts")
           .atMost(Duration.ofMillis(millis + 10_000L))

@@ -8,11 +8,13 @@ import io.tern.chaos.report.RunFigures;
 import io.tern.chaos.report.RunInfo;
 import io.tern.chaos.report.RunReport;
 import io.tern.chaos.report.SummaryLine;
+import io.tern.chaos.report.Trend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Writes what a run leaves behind, under {@code target/chaos-reports}: page, figures, history. */
@@ -29,7 +31,7 @@ final class Reports {
       Files.createDirectories(FIGURES);
       RunFigures.of(info(result), result.history(), result.verdicts())
           .write(FIGURES.resolve(result.plan().name() + ".figures.json"));
-      String text = page(result);
+      String text = page(result, List.of());
       IndexPage.write(FIGURES, FOLDER.resolve("index.html"), FOLDER.resolve("index.md"));
       return text;
     } catch (IOException e) {
@@ -39,17 +41,22 @@ final class Reports {
 
   /** The same for a run with a planted bug, whose figures count nowhere. */
   static String writePageOnly(ChaosRun.Result result) {
+    return writePageOnly(result, List.of());
+  }
+
+  /** The same for a soak, with its charts. */
+  static String writePageOnly(ChaosRun.Result result, List<Trend> trends) {
     try {
-      return page(result);
+      return page(result, trends);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String page(ChaosRun.Result result) throws IOException {
+  private static String page(ChaosRun.Result result, List<Trend> trends) throws IOException {
     String name = result.plan().name();
     Path page = Files.createDirectories(FOLDER).resolve(name + ".html");
-    RunReport.write(page, info(result), result.history(), result.verdicts());
+    RunReport.write(page, info(result), result.history(), result.verdicts(), trends);
     if (!result.isGreen()) {
       HistoryFile.write(FOLDER.resolve(name + ".history"), result.history());
     }

@@ -33,7 +33,7 @@ record NodeClients(
   /** No workload waits longer for a message. */
   static final int MAX_WAIT_SECONDS = 5;
 
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+  static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
   static NodeClients of(String name, URI endpoint, ClusterClients clients) {
     return new NodeClients(

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What a workload gets.
@@ -39,6 +40,10 @@ public record WorkloadContext(
 
   WorkloadContext withRate(int perSecond) {
     return new WorkloadContext(endpoints, grpcTargets, clients, recorder, seed, perSecond);
+  }
+
+  URI endpoint(NodeClients node) {
+    return Objects.requireNonNull(endpoints.get(node.name()));
   }
 
   public List<URI> addresses() {

@@ -5,19 +5,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** All workloads there are, by name. Runs make theirs here; a new one is added here. */
 public final class Workloads {
   private static final Map<String, Function<WorkloadContext, Workload>> ALL = all();
 
+  /** Only for the soak: they need authentication, true clocks and disks that are not full. */
+  private static final Map<String, Function<WorkloadContext, Workload>> SOAK_ONLY =
+      Map.of("metrics", MetricsWorkload::new, "webhooks", WebhooksWorkload::new);
+
   private Workloads() {}
+
+  public static List<String> namesForSoak() {
+    return Stream.concat(ALL.keySet().stream(), SOAK_ONLY.keySet().stream().sorted()).toList();
+  }
 
   public static List<String> names() {
     return new ArrayList<>(ALL.keySet());
   }
 
   public static Workload create(String name, WorkloadContext context) {
-    Function<WorkloadContext, Workload> workload = ALL.get(name);
+    Function<WorkloadContext, Workload> workload =
+        (ALL.containsKey(name) ? ALL : SOAK_ONLY).get(name);
     if (workload == null) {
       throw new IllegalArgumentException("no workload " + name + ", there are " + ALL.keySet());
     }

@@ -1,0 +1,73 @@
+package io.tern.chaos.run;
+
+import io.tern.chaos.ServerMemory;
+import io.tern.chaos.container.ContainerNode;
+import io.tern.chaos.container.Shell;
+import io.tern.chaos.report.Trend;
+import io.tern.disk.SegmentStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** What a node's process uses at one moment. Measuring it causes a full garbage collection. */
+record NodeUsage(
+    long nanos,
+    ServerMemory memory,
+    long threads,
+    long openFiles,
+    long segmentBytes,
+    long otherBytes) {
+  private static final double MIB = 1 << 20;
+
+  static NodeUsage of(ContainerNode node) {
+    long pid = node.pid();
+    long otherBytes = diskBytes(node.data(), "--exclude=" + SegmentStore.FOLDER);
+    long segmentBytes = Math.max(0, diskBytes(node.data(), "--") - otherBytes);
+    return new NodeUsage(
+        System.nanoTime(),
+        ServerMemory.of(pid),
+        entries(pid, "task"),
+        entries(pid, "fd"),
+        segmentBytes,
+        otherBytes);
+  }
+
+  /** Counts hard links once. A file that is deleted meanwhile causes only a warning. */
+  private static long diskBytes(Path folder, String option) {
+    String total =
+        Shell.attempt("du", "-sk", option, folder.toString()).output().lines().toList().getLast();
+    return 1_024 * Long.parseLong(total.substring(0, total.indexOf('\t')));
+  }
+
+  private static long entries(long pid, String folder) {
+    try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), folder))) {
+      return entries.count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static List<Trend> trends(List<NodeUsage> all) {
+    return List.of(
+        new Trend("Live heap in MiB", true, samples(all, at -> at.memory.liveHeapBytes() / MIB)),
+        new Trend(
+            "Resident memory in MiB", true, samples(all, at -> at.memory.residentBytes() / MIB)),
+        new Trend("Threads", true, samples(all, at -> (double) at.threads)),
+        new Trend("Open files", true, samples(all, at -> (double) at.openFiles)),
+        new Trend(
+            "Disk without stream records in MiB", true, samples(all, at -> at.otherBytes / MIB)),
+        new Trend(
+            "Stream records, retained for a day, in MiB",
+            false,
+            samples(all, at -> at.segmentBytes / MIB)));
+  }
+
+  private static List<Trend.Sample> samples(
+      List<NodeUsage> all, ToDoubleFunction<NodeUsage> value) {
+    return all.stream().map(at -> new Trend.Sample(at.nanos, value.applyAsDouble(at))).toList();
+  }
+}

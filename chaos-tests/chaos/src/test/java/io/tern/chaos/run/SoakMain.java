@@ -1,0 +1,64 @@
+package io.tern.chaos.run;
+
+import io.tern.chaos.Security;
+import io.tern.chaos.container.Capability;
+import io.tern.chaos.container.ClusterOptions;
+import io.tern.chaos.container.Machine;
+import io.tern.chaos.nemesis.Nemeses;
+import io.tern.chaos.nemesis.Nemesis;
+import io.tern.chaos.report.Trend;
+import io.tern.chaos.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What {@code make soak} calls. The system properties are {@code chaos.minutes}, {@code chaos.seed}
+ * and {@code chaos.rate}. Ends with 1 when the run was red.
+ */
+public final class SoakMain {
+  private static final int CALLS_PER_SECOND = 133;
+  private static final int FAULT_MILLIS = 8_000;
+
+  /** None of these restarts a spared node. */
+  private static final List<String> FAULTS =
+      List.of("kill", "stop", "pause", "partition-one", "partition-one-way", "partition-bridge");
+
+  private SoakMain() {}
+
+  public static void main(String[] unused) throws IOException {
+    Machine machine = Machine.probe();
+    List<Nemesis> faults = Nemeses.possible(machine, FAULTS);
+    if (!machine.has(Capability.DOCKER) || faults.size() < FAULTS.size()) {
+      System.out.println("This machine cannot run the soak: " + machine.missing());
+      System.exit(2);
+    }
+    long seed = Long.getLong("chaos.seed", 1);
+    int rounds = (int) Math.ceilDiv(Long.getLong("chaos.minutes", 90), Soak.ROUND.toMinutes());
+    RunPlan plan =
+        RunPlan.each(
+            "soak-" + seed,
+            seed,
+            IntStream.range(0, rounds)
+                .mapToObj(round -> faults.get(round % faults.size()))
+                .toList(),
+            Workloads.namesForSoak(),
+            Integer.getInteger("chaos.rate", CALLS_PER_SECOND),
+            FAULT_MILLIS);
+    ClusterOptions options =
+        ClusterOptions.of(plan.name())
+            .withSecurity(Security.ALL)
+            .withJvmFlag("-Xmx512m")
+            .withJvmFlag("-XX:TieredStopAtLevel=4");
+    Soak soak =
+        new Soak(plan, Files.createTempDirectory(Path.of("target").toAbsolutePath(), "soak-"));
+    ChaosRun.Result result = ChaosRun.execute(machine, options, plan, soak);
+    List<Trend> trends = soak.trends(result.history());
+    trends.forEach(trend -> System.out.println("  " + trend.summary()));
+    System.out.println("  " + result.history().operations().size() + " operations");
+    System.out.println(Reports.writePageOnly(result, trends));
+    System.exit(result.isGreen() ? 0 : 1);
+  }
+}
