@@ -24,12 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -54,7 +51,7 @@ public final class Egress implements AutoCloseable {
 
   private final Vertx vertx;
   private final EgressRules rules;
-  private final ThreadPoolExecutor resolving;
+  private final LookupThreads resolving = new LookupThreads();
   private final DnsResolver lookups;
   private final long limitMillis;
   private final HttpClientAgent client;
@@ -75,15 +72,7 @@ public final class Egress implements AutoCloseable {
       long limitMillis) {
     this.vertx = vertx;
     this.rules = rules;
-    this.resolving =
-        new ThreadPoolExecutor(
-            DeliveryLimits.EGRESS_LOOKUPS,
-            DeliveryLimits.EGRESS_LOOKUPS,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(DeliveryLimits.EGRESS_EXCHANGES),
-            Thread.ofPlatform().daemon().name("lookup-", 0).factory());
-    resolving.allowCoreThreadTimeOut(true);
+
     this.lookups = new DnsResolver(names, resolving);
     this.limitMillis = limitMillis;
     this.client =
@@ -203,7 +192,7 @@ public final class Egress implements AutoCloseable {
   @Override
   public void close() {
     var _ = client.close();
-    resolving.shutdownNow();
+    resolving.close();
   }
 
   private void resolved(
