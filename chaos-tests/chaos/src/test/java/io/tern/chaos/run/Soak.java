@@ -33,6 +33,9 @@ final class Soak implements ChaosRun.Procedure {
 
   private static final int SAMPLES_IN_A_ROUND = 6;
 
+  /** Measuring the heap pauses the node, so the latency charts leave out this time after it. */
+  private static final long DISTURBED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final RunPlan plan;
   private final Path folder;
   private final List<NodeUsage> usage = new ArrayList<>();
@@ -148,7 +151,7 @@ final class Soak implements ChaosRun.Procedure {
   private Trend latency(List<Operation> sends, int percentile) {
     List<Trend.Sample> samples = new ArrayList<>();
     for (int i = 1; i < usage.size(); i++) {
-      long from = usage.get(i - 1).nanos();
+      long from = usage.get(i - 1).nanos() + DISTURBED_NANOS;
       long until = usage.get(i).nanos();
       long[] sorted =
           sends.stream()

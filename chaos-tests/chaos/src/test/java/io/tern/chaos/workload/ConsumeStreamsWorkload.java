@@ -57,6 +57,7 @@ final class ConsumeStreamsWorkload implements LoadedWorkload {
     for (int i = 0; i < RECEIVERS; i++) {
       load.client("receive-" + i, new ReceiveByStream(all, nodes));
     }
+    load.limitBacklog();
   }
 
   @Override

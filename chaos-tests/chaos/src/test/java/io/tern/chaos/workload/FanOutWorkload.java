@@ -54,6 +54,7 @@ final class FanOutWorkload implements LoadedWorkload {
     for (int i = 0; i < RECEIVERS; i++) {
       load.client("receive-" + i, new ReceiveAndDelete(queues, 1, 3));
     }
+    load.limitBacklog();
   }
 
   /** With attributes that the filters of {@link #SUBSCRIPTIONS} look at. */

@@ -42,5 +42,6 @@ final class FifoTopicWorkload implements LoadedWorkload {
     for (int i = 0; i < RECEIVERS; i++) {
       load.client("receive-" + i, new ReceiveAndDelete(queues, 1, 8));
     }
+    load.limitBacklog();
   }
 }

@@ -33,5 +33,6 @@ final class FifoWorkload implements LoadedWorkload {
     for (int i = 0; i < RECEIVERS; i++) {
       load.client("receive-" + i, new ReceiveAndDelete(queues, 2, 10));
     }
+    load.limitBacklog();
   }
 }

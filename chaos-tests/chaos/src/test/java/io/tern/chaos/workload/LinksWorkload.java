@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
@@ -27,6 +28,9 @@ final class LinksWorkload implements LoadedWorkload {
   private final Load load;
   private final ConnectorLoad connectors;
   private final Map<LoadQueue, LoadQueue> targets = new LinkedHashMap<>();
+
+  /** For each target, the bodies by message ID, in the order of their arrival. */
+  private final Map<LoadQueue, Map<String, String>> received = new ConcurrentHashMap<>();
 
   LinksWorkload(WorkloadContext context) {
     this.context = context;
@@ -60,6 +64,16 @@ final class LinksWorkload implements LoadedWorkload {
         link(tern, kind, load::fifoQueue);
       }
     }
+    load.limitBacklog(targets.values(), (_, target) -> collect(target));
+  }
+
+  private boolean collect(LoadQueue target) {
+    return load.collect(
+        target, message -> received(target).put(message.messageId(), message.body()));
+  }
+
+  private Map<String, String> received(LoadQueue target) {
+    return received.computeIfAbsent(target, _ -> new LinkedHashMap<>());
   }
 
   private void link(TernClient tern, Link.Kind kind, Function<String, QueuePlan> plan) {
@@ -94,9 +108,9 @@ final class LinksWorkload implements LoadedWorkload {
   private void drain(LoadQueue source) {
     LoadQueue target = Objects.requireNonNull(targets.get(source));
     connectors.repeat(() -> load.count(source) == 0);
-    long stored = load.count(target);
-    Set<String> arrived = new LinkedHashSet<>();
-    connectors.repeat(() -> load.collect(target, arrived::add));
+    connectors.repeat(() -> collect(target));
+    long stored = received(target).size();
+    Set<String> arrived = new LinkedHashSet<>(received(target).values());
     connectors.record(new Call.Invoke(source.name(), List.copyOf(arrived), List.copyOf(arrived)));
     // Only a standard queue may get a message twice.
     connectors.record(

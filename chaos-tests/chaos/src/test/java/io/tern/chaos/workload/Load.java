@@ -1,14 +1,18 @@
 package io.tern.chaos.workload;
 
+import io.tern.chaos.history.Delivery;
 import io.tern.chaos.history.QueueFact;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.services.firehose.model.CreateDeliveryStreamRequest;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
+import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
  * What every workload is made of: queues, topics, clients that repeat a step, and the drain. A
@@ -97,8 +101,8 @@ final class Load {
   }
 
   /** See {@link Setup#collect}. */
-  boolean collect(LoadQueue queue, Consumer<String> bodies) {
-    return setup.collect(queue, bodies);
+  boolean collect(LoadQueue queue, Consumer<Message> messages) {
+    return setup.collect(queue, messages);
   }
 
   LoadQueue subscribe(LoadTopic topic, LoadQueue queue, Subscribing how) {
@@ -110,6 +114,28 @@ final class Load {
   void client(String suffix, Step step) {
     Client client = newClient(suffix, pace);
     workers.add(workload + "-" + suffix, () -> step.run(client));
+  }
+
+  /**
+   * For a workload whose senders are faster than its receivers. Call it after the last queue is
+   * made.
+   */
+  void limitBacklog() {
+    limitBacklog(
+        queues,
+        (client, queue) -> {
+          List<Delivery> received =
+              RecordingSqs.deliveries(client.sqs().receive(queue, LimitBacklog.BATCH, 0));
+          if (!received.isEmpty()) {
+            client.sqs().deleteBatch(queue, received);
+          }
+        });
+  }
+
+  void limitBacklog(Collection<LoadQueue> limited, BiConsumer<Client, LoadQueue> consumeBatch) {
+    Client client = newClient("backlog", Pace.unlimited());
+    Step step = new LimitBacklog(limited, setup, consumeBatch);
+    workers.add(workload + "-backlog", () -> step.run(client));
   }
 
   void start() {

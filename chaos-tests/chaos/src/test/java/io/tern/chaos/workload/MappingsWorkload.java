@@ -155,7 +155,8 @@ final class MappingsWorkload implements LoadedWorkload {
         // Before the destinations are read: a report may excuse what was processed later too.
         isComplete = connectors.areAllAmong(done);
         for (Failures each : failures) {
-          isComplete &= load.collect(each.queue(), message -> givenUp(client, each, message));
+          isComplete &=
+              load.collect(each.queue(), message -> givenUp(client, each, message.body()));
         }
         progressNanos = done.size() > known ? System.nanoTime() : progressNanos;
         known = done.size();

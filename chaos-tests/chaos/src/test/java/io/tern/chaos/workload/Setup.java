@@ -139,13 +139,13 @@ final class Setup {
   }
 
   /** Takes some messages out of a queue, each at least once. True if it is empty afterwards. */
-  boolean collect(LoadQueue queue, Consumer<String> bodies) {
+  boolean collect(LoadQueue queue, Consumer<Message> found) {
     done(node -> {
       List<Message> messages =
           node.sqs()
               .receiveMessage(r -> r.queueUrl(queue.url()).maxNumberOfMessages(10))
               .messages();
-      messages.forEach(message -> bodies.accept(message.body()));
+      messages.forEach(found);
       for (Message message : messages) {
         try {
           node.sqs()

@@ -32,5 +32,6 @@ final class VisibilityWorkload implements LoadedWorkload {
     for (int i = 0; i < RECEIVERS; i++) {
       load.client("receive-" + i, new ReceiveAndHold(all));
     }
+    load.limitBacklog();
   }
 }
