@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
+/** DNS lookups take few threads, and only so many may wait. */
 class LookupThreadsTest {
   @Test
   void anIdleThreadIsUsedAgain() {

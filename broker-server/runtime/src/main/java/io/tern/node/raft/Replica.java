@@ -327,6 +327,7 @@ final class Replica extends BaseStateMachine {
 
   /** Fetches the leader's checkpoint; Ratis then pauses and reinitializes this replica. */
   @Override
+  @SuppressWarnings("NullAway") // To Ratis, null means that nothing was installed.
   public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLeadersLog) {
     String leader = role.getFollowerInfo().getLeaderInfo().getId().getId().toStringUtf8();

@@ -6,6 +6,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** The soak tells a leak from ordinary changes. */
 class TrendTest {
   @Test
   void aSlowLeakIsFoundDespiteSpikes() {
