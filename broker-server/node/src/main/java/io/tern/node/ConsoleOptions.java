@@ -16,8 +16,8 @@ final class ConsoleOptions {
       description =
           "What the web console on the admin port allows: off, metrics (no message"
               + " contents), read-only or read-write. The older names of these three are figures,"
-              + " look and change (default: read-write with authentication,"
-              + " and on loopback without --behind-proxy; else metrics).")
+              + " look and change (default: change in a closed cluster,"
+              + " and on loopback without --behind-proxy; else figures).")
   private String mode = "";
 
   @CommandLine.Option(
