@@ -279,6 +279,7 @@ class GroupChangesTest {
           cluster.peers().stream().filter(peer -> !peer.id().equals(demoted)).toList();
       List<Peer> listeners =
           cluster.peers().stream().filter(peer -> !voters.contains(peer)).toList();
+      cluster.untilEqual(); // Ratis does not count the vote of a replica with an empty log.
       cluster.stop(followers.getLast());
       var _ = leader.raft().changes().setMembers(PARTITION, voters, listeners);
       until(() -> !leader.leads());
