@@ -94,10 +94,9 @@ public final class RemoteReplicas implements ReplicaWork {
     return standings(partition, asked)
         .thenCompose(standings ->
             // The plan is some seconds old: a node may have failed since.
-            2 * standings.stream().map(Standing::peer).filter(voters::contains).count()
-                    > voters.size()
+            canElect(voters, standings)
                 ? leaderAmong(partition, standings)
-                : failed("A majority of the remaining replicas is not reachable"))
+                : failed("A majority of the remaining replicas is not reachable or has no log yet"))
         .thenCompose(leader -> {
           if (leader.peer().equals(removed)) {
             // The next try meets another leader: Ratis would close the one that is removed.
@@ -112,6 +111,13 @@ public final class RemoteReplicas implements ReplicaWork {
               .thenCompose(_ -> setMembers(partition, leader.peer(), voters))
               .thenCompose(_ -> goOnListening(partition, removed, leader.term()));
         });
+  }
+
+  /** Ratis does not count the vote of a replica with an empty log. */
+  private static boolean canElect(List<PeerId> voters, Collection<Standing> standings) {
+    long votes =
+        standings.stream().filter(each -> each.hasLog() && voters.contains(each.peer())).count();
+    return 2 * votes > voters.size();
   }
 
   /** Who loses its vote in the catalogue follows it on without one, unless the node is gone. */
@@ -174,7 +180,7 @@ public final class RemoteReplicas implements ReplicaWork {
   }
 
   /** What is needed to know of a replica. */
-  private record Standing(PeerId peer, boolean leads, long term, long applied) {}
+  private record Standing(PeerId peer, boolean leads, long term, long applied, boolean hasLog) {}
 
   private static CompletableFuture<Standing> leaderAmong(
       PartitionId partition, Collection<Standing> standings) {
@@ -198,7 +204,11 @@ public final class RemoteReplicas implements ReplicaWork {
                             .filter(replica -> replica.partition().equals(partition))
                             .map(replica ->
                                 new Standing(
-                                    peer, replica.ready(), replica.term(), replica.appliedIndex()))
+                                    peer,
+                                    replica.ready(),
+                                    replica.term(),
+                                    replica.appliedIndex(),
+                                    replica.lastLogIndex() >= 0))
                             .forEach(standings::add))
                     .exceptionally(_ -> null))
             .toList())

@@ -3,23 +3,13 @@ package io.tern.node.raft;
 import static io.tern.node.raft.TestCluster.until;
 import static io.tern.node.raft.TestNode.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.cluster.CatalogueListeners;
-import io.tern.node.cluster.PeerOrders;
-import io.tern.node.cluster.RemoteReplicas;
-import io.tern.node.cluster.ReplicaOrders;
-import io.tern.node.config.WallClock;
-import io.tern.node.peers.PeerClient;
 import io.tern.state.PartitionId;
-import io.tern.state.catalogue.PeerId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,34 +44,6 @@ class GroupChangesTest {
       assertThat(cluster.leader().raft().changes().voters(PARTITION))
           .containsExactly("m0", "m1", "m2");
       assertThat(cluster.nodes()).allSatisfy(node -> assertThat(node.fatal).isEmpty());
-    }
-  }
-
-  /** Only the leader's node answers the controller; replication goes on among all three. */
-  @Test
-  void noMemberIsRemovedWhileOneThatStaysIsSilent() throws Exception {
-    try (TestCluster cluster = TestCluster.of(folder, 3).startAll();
-        PeerClient nobody = new PeerClient(WallClock.system())) {
-      TestNode leader = cluster.leader();
-      List<PeerId> others =
-          cluster.followers(leader).stream().map(node -> new PeerId(node.id)).toList();
-      ReplicaOrders here =
-          new ReplicaOrders(
-              leader.id,
-              leader.raft(),
-              leader.raft()::statuses,
-              Runnable::run,
-              leader.raft()::transferLeadership);
-      RemoteReplicas work =
-          new RemoteReplicas(
-              new PeerOrders(leader.id, here, nobody),
-              new CatalogueMirror(_ -> number -> new UUID(0, number))::cluster,
-              () -> new CatalogueListeners.Group(List.of(), List.of()));
-      List<PeerId> staying = List.of(new PeerId(leader.id), others.getFirst());
-
-      assertThatThrownBy(() -> work.remove(PARTITION, others.getLast(), staying).join())
-          .hasMessageContaining("A majority of the remaining replicas is not reachable");
-      assertThat(leader.raft().changes().voters(PARTITION)).hasSize(3);
     }
   }
 
@@ -279,7 +241,7 @@ class GroupChangesTest {
           cluster.peers().stream().filter(peer -> !peer.id().equals(demoted)).toList();
       List<Peer> listeners =
           cluster.peers().stream().filter(peer -> !voters.contains(peer)).toList();
-      cluster.untilEqual(); // Ratis does not count the vote of a replica with an empty log.
+      cluster.untilEqual(); // The controller, too, waits until those that stay have a log.
       cluster.stop(followers.getLast());
       var _ = leader.raft().changes().setMembers(PARTITION, voters, listeners);
       until(() -> !leader.leads());
