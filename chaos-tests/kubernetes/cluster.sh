@@ -12,7 +12,7 @@ install() {
     echo 'This cluster needs root, version 1 control groups and micromamba. To use another one, set KUBECONFIG and IMAGE.' >&2
     exit 2
   fi
-  local debian=(buildah e2fsprogs containerd runc containernetworking-plugins iptables iproute2 busybox-static openssl)
+  local debian=(buildah e2fsprogs containerd runc containernetworking-plugins iptables iproute2 busybox-static openssl curl jq)
   dpkg -s "${debian[@]}" &>/dev/null || { apt-get update -qq && apt-get install -y -qq --no-install-recommends "${debian[@]}"; }
   [ -x "$tools/bin/kubelet" ] || micromamba create -q -y -p "$tools" -c conda-forge \
     kubernetes-server=1.34 kubernetes-client=1.34 kubernetes-helm etcd coredns minio-server
