@@ -24,9 +24,9 @@ run tern-queue-move-messages
 says 'moved 2 of 2'
 run tern-queue-delete-messages tern-queue-take-out
 says 'deleted 1 of 1'
-run tern-queue-purge tern-queue-redrive
+run tern-queue-purge tern-queue-redrive tern-queue-update
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
-run tern-subscription-list tern-subscription-describe
+run tern-subscription-list tern-subscription-describe tern-subscription-update
 says billing
 run tern-topic-test
 says '"kind" is "tea", not "coffee"'

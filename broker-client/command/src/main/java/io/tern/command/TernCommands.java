@@ -44,6 +44,7 @@ import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
 import io.tern.command.queue.SpreadQueue;
 import io.tern.command.queue.TakeOutMessages;
+import io.tern.command.queue.UpdateQueue;
 import io.tern.command.stream.CreateStream;
 import io.tern.command.stream.DeleteStream;
 import io.tern.command.stream.DescribeStream;
@@ -58,6 +59,7 @@ import io.tern.command.subscription.CreateSubscription;
 import io.tern.command.subscription.DeleteSubscription;
 import io.tern.command.subscription.DescribeSubscription;
 import io.tern.command.subscription.ListSubscriptions;
+import io.tern.command.subscription.UpdateSubscription;
 import io.tern.command.testmode.AdvanceClock;
 import io.tern.command.testmode.ListEmails;
 import io.tern.command.testmode.ListSms;
@@ -182,6 +184,7 @@ public final class TernCommands {
             Branch.Leaf.of("create", () -> new CreateQueue(console)),
             Branch.Leaf.of("list", () -> new ListQueues(console)),
             Branch.Leaf.of("describe", () -> new DescribeQueue(console)),
+            Branch.Leaf.of("update", () -> new UpdateQueue(console)),
             Branch.Leaf.of("send", () -> new SendMessages(console)),
             Branch.Leaf.of("receive", () -> new ReceiveMessages(console)),
             Branch.Leaf.of("peek", () -> new PeekMessages(console)),
@@ -216,6 +219,7 @@ public final class TernCommands {
             Branch.Leaf.of("create", () -> new CreateSubscription(console)),
             Branch.Leaf.of("list", () -> new ListSubscriptions(console)),
             Branch.Leaf.of("describe", () -> new DescribeSubscription(console)),
+            Branch.Leaf.of("update", () -> new UpdateSubscription(console)),
             Branch.Leaf.of("delete", () -> new DeleteSubscription(console))));
   }
 
@@ -342,9 +346,8 @@ public final class TernCommands {
 
   private static int explain(CommandLine.ParameterException mistake, String[] arguments) {
     CommandLine command = mistake.getCommandLine();
-    command
-        .getErr()
-        .println("tern: " + mistake.getMessage() + origins(command, mistake, arguments));
+    String error = mistake.getMessage() + origins(command, mistake, arguments);
+    command.getErr().println("tern: " + Hints.addedTo(error, command));
     command.getErr().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
     return Exit.USAGE.code();
   }
@@ -374,7 +377,7 @@ public final class TernCommands {
       Exception failure, CommandLine command, CommandLine.ParseResult arguments) throws Exception {
     return switch (failure) {
       case CommandFailure told -> {
-        command.getErr().println("tern: " + told.line());
+        command.getErr().println("tern: " + Hints.addedTo(told.line(), command));
         if (told.exit() == Exit.USAGE) {
           String name = command.getCommandSpec().qualifiedName();
           command.getErr().println("Try '" + name + " --help'.");

@@ -2,14 +2,12 @@ package io.tern.command.alarm;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
 import io.tern.definitions.setup.AlarmSetup;
 import io.tern.proto.cloudwatch.Dimension;
 import io.tern.proto.cloudwatch.PutMetricAlarmRequest;
 import io.tern.support.CommandFailure;
-import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -117,6 +115,21 @@ public final class PutAlarm implements Callable<Integer> {
     if (above != null && below != null) {
       throw CommandFailure.refused("give either --above or --below");
     }
+    if (!source.matches(".*[:/].*")
+        && dimensions.isEmpty()
+        && metric.matches("|Approximate(NumberOfMessages|AgeOfOldestMessage).*")) {
+      throw CommandFailure.refused(
+          "write queue:"
+              + source
+              + " for a queue, or name a custom metric of the namespace "
+              + source);
+    }
+    for (String action : actions) {
+      if (!action.matches("(arn|topic|function):.*")) {
+        throw CommandFailure.refused(
+            "--notify takes topic:NAME, function:NAME or an ARN, not \"" + action + "\"");
+      }
+    }
     if (metric.isEmpty() && !source.startsWith("queue:")) {
       throw CommandFailure.refused("name the metric of " + source);
     }
@@ -138,11 +151,7 @@ public final class PutAlarm implements Callable<Integer> {
     dimensions.forEach((key, value) -> alarm.addDimensionsBuilder().setName(key).setValue(value));
     var _ = new AlarmSetup(alarm.build()).apply(session, /* dryRun= */ false);
     String problem = DescribeAlarm.problem(session, AlarmSetup.require(session, name));
-    return Answer.of(
-        "alarm \""
-            + name
-            + (problem.isEmpty() ? "\" is ready" : "\" is stored, but: " + Printable.cell(problem)),
-        Value.fields().with("name", name).withIf(!problem.isEmpty(), "problem", problem));
+    return Answer.stored("alarm", name, problem);
   }
 
   private PutMetricAlarmRequest.Builder withSource() {

@@ -2,8 +2,8 @@ package io.tern.command.bus;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.TargetCheck;
 import io.tern.command.schedule.TargetOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.RuleSetup;
@@ -94,6 +94,8 @@ public final class PutRule implements Callable<Integer> {
                 targets,
                 Map.of())
             .apply(session, /* dryRun= */ false);
-    return Answer.of("rule \"" + name + "\" is ready", Value.fields().with("name", name));
+    List<String> all = new ArrayList<>(arns);
+    options.deadLetterQueue().ifPresent(all::add);
+    return Answer.stored("rule", name, TargetCheck.problem(session, all));
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.command.output;
 
+import io.tern.support.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -34,5 +35,15 @@ public record Answer(List<String> lines, Value document) {
       case JSON -> JsonText.write(document, out);
     }
     Console.flush(out);
+  }
+
+  /** A resource was stored; {@code problem} says why it cannot work, or is empty. */
+  public static Answer stored(String kind, String name, String problem) {
+    return of(
+        kind
+            + " \""
+            + name
+            + (problem.isEmpty() ? "\" is ready" : "\" is stored, but: " + Printable.cell(problem)),
+        Value.fields().with("name", name).withIf(!problem.isEmpty(), "problem", problem));
   }
 }

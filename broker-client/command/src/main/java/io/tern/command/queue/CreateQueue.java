@@ -5,7 +5,7 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.sqs.CreateQueueRequest;
-import io.tern.support.rpc.QueueNames;
+import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,6 +32,13 @@ public final class CreateQueue implements Callable<Integer> {
   @CommandLine.Parameters(paramLabel = "NAME", description = "The name of the queue.")
   private String name = "";
 
+  @CommandLine.Option(
+      names = "--fifo",
+      description =
+          "Creates a FIFO queue. Its name must end in .fifo, and such a name implies this"
+              + " option.")
+  private boolean fifo;
+
   @CommandLine.Mixin private QueueSettings settings = new QueueSettings();
 
   @CommandLine.Option(
@@ -48,19 +55,22 @@ public final class CreateQueue implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (fifo && !name.endsWith(".fifo")) {
+      throw CommandFailure.usage("the name of a FIFO queue must end in .fifo: " + name + ".fifo");
+    }
     settings.check(name);
     return client.ask(
         console,
         session -> {
-          String deadLetters = settings.deadLetterQueue();
-          String arn = deadLetters == null ? null : QueueNames.arn(session, deadLetters);
           String url =
               session
                   .sqs()
                   .createQueue(
                       CreateQueueRequest.newBuilder()
                           .setQueueName(name)
-                          .putAllAttributes(settings.attributes(name, arn))
+                          .putAllAttributes(
+                              name.endsWith(".fifo") ? Map.of("FifoQueue", "true") : Map.of())
+                          .putAllAttributes(settings.attributes(session))
                           .putAllTags(tags)
                           .build())
                   .getQueueUrl();

@@ -3,22 +3,17 @@ package io.tern.command.queue;
 import io.tern.command.values.Seconds;
 import io.tern.definitions.setup.RedrivePolicy;
 import io.tern.support.CommandFailure;
+import io.tern.support.rpc.QueueNames;
+import io.tern.support.rpc.Session;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** What a new queue is like, in words of people; becomes attributes of the API. For CreateQueue. */
+/** The options that set the attributes of a queue. */
 final class QueueSettings {
   /** The attribute of ours that says over how many partitions a queue is spread. */
   static final String PARTITIONS = "TernPartitions";
-
-  @CommandLine.Option(
-      names = "--fifo",
-      description =
-          "Creates a FIFO queue. Its name must end in .fifo, and such a name implies this"
-              + " option.")
-  private boolean fifo;
 
   @CommandLine.Option(
       names = "--visibility-timeout",
@@ -95,22 +90,9 @@ final class QueueSettings {
       description = "Sets any other queue attribute, by its name in the SQS API.")
   private Map<String, String> attributes = new LinkedHashMap<>();
 
-  /** The name of the dead-letter queue, if there is to be one. */
-  @Nullable String deadLetterQueue() {
-    return deadLetterQueue;
-  }
-
-  /**
-   * The attributes of the API.
-   *
-   * @param deadLetterArn of the dead-letter queue, null without one
-   */
-  Map<String, String> attributes(String name, @Nullable String deadLetterArn) {
-    check(name);
+  /** The attributes of the API for the options that were given. */
+  Map<String, String> attributes(Session session) {
     Map<String, String> all = new LinkedHashMap<>();
-    if (fifo || name.endsWith(".fifo")) {
-      all.put("FifoQueue", "true");
-    }
     put(all, "VisibilityTimeout", visibilityTimeout);
     put(all, "MessageRetentionPeriod", retention);
     put(all, "DelaySeconds", delay);
@@ -128,8 +110,10 @@ final class QueueSettings {
     if (partitions != null) {
       all.put(PARTITIONS, partitions.toString());
     }
-    if (deadLetterArn != null && maxReceives != null) {
-      all.put("RedrivePolicy", RedrivePolicy.text(deadLetterArn, maxReceives));
+    if (deadLetterQueue != null && maxReceives != null) {
+      all.put(
+          "RedrivePolicy",
+          RedrivePolicy.text(QueueNames.arn(session, deadLetterQueue), maxReceives));
     }
     all.putAll(attributes);
     return all;
@@ -141,9 +125,6 @@ final class QueueSettings {
    * @throws CommandFailure saying what does not go together
    */
   void check(String name) {
-    if (fifo && !name.endsWith(".fifo")) {
-      throw CommandFailure.usage("the name of a FIFO queue must end in .fifo: " + name + ".fifo");
-    }
     if ((deadLetterQueue == null) != (maxReceives == null)) {
       throw CommandFailure.usage("--dead-letter-queue and --max-receives must be given together");
     }

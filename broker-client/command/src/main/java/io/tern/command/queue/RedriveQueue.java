@@ -114,6 +114,7 @@ public final class RedriveQueue implements Callable<Integer> {
     }
     String to = destination == null ? "source" : QueueNames.url(session, destination);
     return completed(
+        session,
         new BatchRedrive(session, QueueNames.url(session, name), to, rate == null ? 0 : rate)
             .run(ProgressBar.on(console)));
   }
@@ -140,7 +141,7 @@ public final class RedriveQueue implements Callable<Integer> {
             task.getApproximateNumberOfMessagesMoved(),
             task.getApproximateNumberOfMessagesToMove());
         if (!task.getStatus().equals("RUNNING") && !task.getStatus().equals("CANCELLING")) {
-          return answer(task);
+          return answer(session, task);
         }
         Pause.forMillis(RpcLimits.PROGRESS_MILLIS);
       }
@@ -149,7 +150,7 @@ public final class RedriveQueue implements Callable<Integer> {
     }
   }
 
-  private Answer answer(ListMessageMoveTasksResultEntry task) {
+  private Answer answer(Session session, ListMessageMoveTasksResultEntry task) {
     if (!task.getStatus().equals("COMPLETED")) {
       throw CommandFailure.refused(
           "the move of \"%s\" ended as %s after %d messages%s"
@@ -159,10 +160,17 @@ public final class RedriveQueue implements Callable<Integer> {
                   task.getApproximateNumberOfMessagesMoved(),
                   task.getFailureReason().isEmpty() ? "" : ": " + task.getFailureReason()));
     }
-    return completed(task.getApproximateNumberOfMessagesMoved());
+    return completed(session, task.getApproximateNumberOfMessagesMoved());
   }
 
-  private Answer completed(long moved) {
+  private Answer completed(Session session, long moved) {
+    Counts left = Counts.of(QueueNames.attributes(session, QueueNames.url(session, name)));
+    long hidden = left.inFlight() + left.delayed();
+    if (hidden > 0) {
+      console
+          .err()
+          .println("tern: messages in flight or delayed are not moved; the queue has " + hidden);
+    }
     return Answer.of(
         "moved " + moved + " messages out of \"" + name + "\"",
         Value.fields().with("queue", name).with("status", "COMPLETED").with("moved", moved));

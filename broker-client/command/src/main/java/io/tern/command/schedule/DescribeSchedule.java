@@ -6,6 +6,7 @@ import io.tern.command.output.Table;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.ScheduleSetup;
+import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.scheduler.ListOccurrencesRequest;
 import io.tern.proto.scheduler.Occurrences;
 import io.tern.proto.scheduler.Target;
@@ -60,6 +61,8 @@ public final class DescribeSchedule implements Callable<Integer> {
             .orElseThrow(
                 () -> CommandFailure.refused("schedule \"" + name + "\" has just been deleted"));
     String deadLetters = target.getDeadLetterConfig().getArn();
+    String problem = TargetCheck.problem(session, List.of(target.getArn(), deadLetters));
+    String lastError = lastError(session, path.parent());
     List<List<String>> pairs =
         new ArrayList<>(
             List.of(
@@ -69,13 +72,33 @@ public final class DescribeSchedule implements Callable<Integer> {
                 List.of("Time zone", schedule.getTimeZone()),
                 List.of("Target", schedule.getTargetArn()),
                 List.of("Input", target.getInput()),
-                List.of("Dead-letter queue", deadLetters)));
+                List.of("Dead-letter queue", deadLetters),
+                List.of("Problem", problem),
+                List.of("Last error in its group", lastError)));
     ListSchedules.next(schedule).forEach(time -> pairs.add(List.of("Next", time)));
     pairs.removeIf(pair -> pair.getLast().isEmpty());
     return new Answer(
         Table.pairs(pairs),
         ListSchedules.fields(schedule)
             .withIf(target.hasInput(), "input", target.getInput())
-            .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters));
+            .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters)
+            .withIf(!problem.isEmpty(), "problem", problem)
+            .withIf(!lastError.isEmpty(), "lastErrorInGroup", lastError));
+  }
+
+  private static String lastError(Session session, String group) {
+    return session
+        .console()
+        .listResources(
+            ListResourcesRequest.newBuilder()
+                .setType("AWS::Scheduler::ScheduleGroup")
+                .setContains(group)
+                .build())
+        .getResourcesList()
+        .stream()
+        .filter(each -> each.getName().equals(group))
+        .map(each -> each.getStatus().getLastError())
+        .findFirst()
+        .orElse("");
   }
 }

@@ -2,7 +2,6 @@ package io.tern.command.schedule;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.ScheduleGroupSetup;
@@ -11,6 +10,7 @@ import io.tern.proto.scheduler.CreateScheduleRequest;
 import io.tern.proto.scheduler.Target;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +111,9 @@ public final class PutSchedule implements Callable<Integer> {
                     .setTarget(target)
                     .build())
             .apply(session, /* dryRun= */ false);
-    return Answer.of("schedule \"" + name + "\" is ready", Value.fields().with("name", name));
+    return Answer.stored(
+        "schedule",
+        name,
+        TargetCheck.problem(session, List.of(arn, options.deadLetterQueue().orElse(""))));
   }
 }

@@ -19,7 +19,7 @@ public final class TargetOptions {
   private @Nullable String role;
 
   @CommandLine.Option(
-      names = "--group-id",
+      names = {"--group", "--group-id"},
       paramLabel = "ID",
       description = "The message group for a FIFO queue.")
   private @Nullable String groupId;

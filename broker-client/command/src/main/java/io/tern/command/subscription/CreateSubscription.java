@@ -9,8 +9,6 @@ import io.tern.support.CommandFailure;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -56,29 +54,7 @@ public final class CreateSubscription implements Callable<Integer> {
       description = "The endpoint for --protocol: a URL, email address, phone number or ARN.")
   private @Nullable String address;
 
-  @CommandLine.Option(
-      names = "--filter",
-      paramLabel = "JSON",
-      description = "A filter policy. Only messages that match it are delivered.")
-  private @Nullable String filter;
-
-  @CommandLine.Option(
-      names = "--filter-body",
-      description =
-          "Applies the filter policy to the JSON message body instead of the message"
-              + " attributes.")
-  private boolean filterBody;
-
-  @CommandLine.Option(
-      names = "--raw",
-      description = "Enables raw message delivery, without the SNS JSON envelope.")
-  private boolean raw;
-
-  @CommandLine.Option(
-      names = "--attribute",
-      paramLabel = "NAME=VALUE",
-      description = "Sets any other subscription attribute, by its name in the SNS API.")
-  private Map<String, String> attributes = new LinkedHashMap<>();
+  @CommandLine.Mixin private SubscriptionSettings settings = new SubscriptionSettings();
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -108,21 +84,12 @@ public final class CreateSubscription implements Callable<Integer> {
   }
 
   private SubscribeRequest request(String topicArn, String target) {
-    SubscribeRequest.Builder request =
-        SubscribeRequest.newBuilder()
-            .setTopicArn(topicArn)
-            .setProtocol(protocol == null ? "sqs" : protocol)
-            .setEndpoint(target)
-            .setReturnSubscriptionArn(true);
-    if (filter != null) {
-      request.putAttributes("FilterPolicy", filter);
-    }
-    if (filterBody) {
-      request.putAttributes("FilterPolicyScope", "MessageBody");
-    }
-    if (raw) {
-      request.putAttributes("RawMessageDelivery", "true");
-    }
-    return request.putAllAttributes(attributes).build();
+    return SubscribeRequest.newBuilder()
+        .setTopicArn(topicArn)
+        .setProtocol(protocol == null ? "sqs" : protocol)
+        .setEndpoint(target)
+        .setReturnSubscriptionArn(true)
+        .putAllAttributes(settings.attributes())
+        .build();
   }
 }

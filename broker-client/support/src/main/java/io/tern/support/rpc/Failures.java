@@ -104,8 +104,12 @@ public final class Failures {
   }
 
   public static CommandFailure of(StatusRuntimeException refusal) {
+    // SNS's errors for filter policies name a setting of its JSON parser.
     String said =
-        Printable.cell(Optional.ofNullable(refusal.getStatus().getDescription()).orElse(""));
+        Printable.cell(
+            Optional.ofNullable(refusal.getStatus().getDescription())
+                .orElse("")
+                .replaceFirst("\n at \\[Source: REDACTED [^;]*; ", " ["));
     Optional<String> code = code(refusal);
     if (code.isPresent()) {
       String message = said.isEmpty() ? code.get() : said + " (" + code.get() + ")";

@@ -1,5 +1,6 @@
 package io.tern.support.rpc;
 
+import io.grpc.StatusRuntimeException;
 import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.GetQueueUrlRequest;
 import io.tern.proto.sqs.ListQueuesRequest;
@@ -21,7 +22,18 @@ public final class QueueNames {
    */
   public static String url(Session session, String name) {
     return find(session, name)
-        .orElseThrow(() -> CommandFailure.refused("queue \"" + name + "\" does not exist"));
+        .orElseThrow(() ->
+            CommandFailure.refused(
+                "queue \"" + name + "\" does not exist" + suggestion(session, name)));
+  }
+
+  private static String suggestion(Session session, String name) {
+    try {
+      return find(session, name + ".fifo").isPresent() ? ", but \"" + name + ".fifo\" does" : "";
+    } catch (StatusRuntimeException _) {
+      // The caller may not be allowed to know.
+      return "";
+    }
   }
 
   /** The URL of a queue, if there is one of that name. */
