@@ -26,6 +26,14 @@ final class Hints {
               "QueueAlreadyExists",
               "To change the queue, use 'tern queue update'."),
           new Hint(
+              "queue create|queue update",
+              "must be same type of queue",
+              "Either both names end in .fifo, or neither does."),
+          new Hint(
+              "queue search",
+              "queue \"[^:]*\" does not exist$",
+              "Name the queue first, and then the text to find."),
+          new Hint(
               "queue redrive",
               "configured as a Dead Letter Queue",
               "Name the dead-letter queue, not the queue that the messages return to."),
@@ -46,10 +54,23 @@ final class Hints {
               "FilterPolicy:",
               "Each key has a list of values, as in --filter '{\"kind\": [\"tea\"]}'."),
           new Hint(
+              "subscription .*",
+              "does not support nested filter policy",
+              "To filter by the message body, add --filter-body."),
+          new Hint(
+              "trace",
+              "must be a UUID",
+              "To find a message by its text, use 'tern queue search NAME TEXT'."),
+          new Hint(
+              "schedule put", "Invalid timezone", "Give an IANA time zone, such as Europe/Oslo."),
+          new Hint(
+              "schedule put", "MessageGroupId must be", "Name the message group with --group."),
+          new Hint(
               "schedule put",
               "Invalid Schedule Expression",
               "Write 'at(2040-01-31T09:00:00)', 'rate(5 minutes)' (or hours, days) or 'cron(0 2 * * ? *)'."
-                  + " Cron has six fields, and either the day or the weekday is '?'."),
+                  + " Cron has six fields, and either the day or the weekday is '?'."
+                  + " The time zone goes into --zone."),
           new Hint(
               ".*",
               "queue \"(arn|https?|queue):.*\" does not exist",

@@ -52,6 +52,14 @@ class CommonMistakesTest {
           alarm put a q ApproximateAgeOfOldestMessage     | write queue:q
           alarm put full queue:failed --notify news       | takes topic:NAME
           schedule put nightly cron(0) queue:failed       | Cron has six fields
+          schedule put a at(2040-01-01T09:00:00Z) queue:q | goes into --zone
+          schedule put a at(2040-01-01T09:00:00) queue:q --zone Oslo | such as Europe/Oslo
+          schedule put a at(2040-01-01T09:00:00) queue:jobs.fifo     | with --group
+          subscription create news.fifo --queue jobs.fifo --filter {"a":{"b":[1]}} | add --filter-body
+          subscription update news.fifo --queue jobs.fifo --raw | found no subscription
+          queue create b.fifo --dead-letter-queue failed --max-receives 1 | both names end in .fifo
+          queue search walrus                             | Name the queue first
+          trace walrus                                    | tern queue search
           """)
   void theErrorNamesTheNextStep(String command, String hint) {
     assertThat(error(command)).contains(hint);
@@ -77,7 +85,7 @@ class CommonMistakesTest {
     String nested = "--filter-body --filter {\"order\":{\"kind\":[\"tea\"]}}";
     assertThat(error(create + nested)).contains("tern subscription update");
 
-    done("subscription update " + arn + " " + nested);
+    assertThat(done("subscription update news --queue failed " + nested)).contains(arn);
 
     assertThat(done("subscription describe " + arn)).contains("MessageBody", "tea");
     assertThat(error("subscription update " + arn + " --raw --attribute Colour=red"))
@@ -94,6 +102,8 @@ class CommonMistakesTest {
                 .contains("queue:typo was not found.", ":typo failed"));
     assertThat(done("bus put-rule all {\"id\":[\"a\"]} topic:news stream:clicks topic:typo"))
         .contains("is stored, but: topic:typo was not found.");
+    assertThat(done("alarm put typos queue:faild --notify topic:nws"))
+        .contains("is stored, but: queue:faild was not found. topic:nws was not found.");
 
     done("queue create due.fifo");
     String repair = "queue update due.fifo --content-based-deduplication";
@@ -103,13 +113,36 @@ class CommonMistakesTest {
   }
 
   @Test
+  void aScheduleShowsItsNextOccurrenceInItsTimeZone() {
+    done("queue create ticks");
+    assertThat(done("schedule put later at(2090-01-31T09:00:00) queue:ticks --zone Asia/Tokyo"))
+        .contains("next occurrence: 2090-01-31T09:00:00+09:00");
+    // It fires at once, before or after the command asks.
+    assertThat(done("schedule put past at(2020-01-31T09:00:00) queue:ticks"))
+        .containsAnyOf("its time has passed in UTC", "next occurrence: 2020-01-31T09:00:00Z");
+  }
+
+  @Test
+  void aTraceWithoutARecordingPointsToTheFilters() {
+    done("topic create parcels");
+    done("queue create all");
+    done("subscription create parcels --queue all");
+    String id =
+        tern.run("topic", "publish", "parcels", "box", "--output=json")
+            .json()
+            .findValue("messageId")
+            .asText();
+    await().untilAsserted(() -> assertThat(done("trace " + id)).contains("tern topic test"));
+  }
+
+  @Test
   void aRedriveExplainsWhatItLeavesBehind() {
     done("queue create dead");
     done("queue create source --dead-letter-queue dead --max-receives 1");
     done("queue send dead direct");
     assertThat(error("queue redrive dead")).contains("has no source queue. Give --to");
 
-    done("queue receive dead --visibility 1h");
+    done("queue receive dead --visibility-timeout 1h");
     assertThat(tern.run("queue", "redrive", "dead").err()).contains("not moved; the queue has 1");
   }
 

@@ -3,6 +3,7 @@ package io.tern.command.alarm;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.TargetCheck;
 import io.tern.command.values.Seconds;
 import io.tern.definitions.setup.AlarmSetup;
 import io.tern.proto.cloudwatch.Dimension;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -150,8 +152,15 @@ public final class PutAlarm implements Callable<Integer> {
             .addAllOkActions(actions);
     dimensions.forEach((key, value) -> alarm.addDimensionsBuilder().setName(key).setValue(value));
     var _ = new AlarmSetup(alarm.build()).apply(session, /* dryRun= */ false);
-    String problem = DescribeAlarm.problem(session, AlarmSetup.require(session, name));
-    return Answer.stored("alarm", name, problem);
+    return Answer.stored("alarm", name, problem(session));
+  }
+
+  /** The node reports only its first problem, so the command looks for all mistyped names. */
+  private String problem(Session session) {
+    String missing =
+        TargetCheck.missing(session, Stream.concat(Stream.of(source), actions.stream()).toList());
+    return (missing + " " + DescribeAlarm.problem(session, AlarmSetup.require(session, name)))
+        .strip();
   }
 
   private PutMetricAlarmRequest.Builder withSource() {

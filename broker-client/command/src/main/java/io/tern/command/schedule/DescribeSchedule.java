@@ -15,6 +15,7 @@ import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
@@ -47,17 +48,7 @@ public final class DescribeSchedule implements Callable<Integer> {
     NestedName path = NestedName.of(name);
     Target target = ScheduleSetup.describe(session, path).getTarget();
     Occurrences schedule =
-        session
-            .scheduler()
-            .listOccurrences(
-                ListOccurrencesRequest.newBuilder()
-                    .setGroupName(path.parent())
-                    .setNamePrefix(path.name())
-                    .build())
-            .getSchedulesList()
-            .stream()
-            .filter(each -> each.getName().equals(path.name()))
-            .findFirst()
+        occurrences(session, path)
             .orElseThrow(
                 () -> CommandFailure.refused("schedule \"" + name + "\" has just been deleted"));
     String deadLetters = target.getDeadLetterConfig().getArn();
@@ -84,6 +75,20 @@ public final class DescribeSchedule implements Callable<Integer> {
             .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters)
             .withIf(!problem.isEmpty(), "problem", problem)
             .withIf(!lastError.isEmpty(), "lastErrorInGroup", lastError));
+  }
+
+  static Optional<Occurrences> occurrences(Session session, NestedName path) {
+    return session
+        .scheduler()
+        .listOccurrences(
+            ListOccurrencesRequest.newBuilder()
+                .setGroupName(path.parent())
+                .setNamePrefix(path.name())
+                .build())
+        .getSchedulesList()
+        .stream()
+        .filter(each -> each.getName().equals(path.name()))
+        .findFirst();
   }
 
   private static String lastError(Session session, String group) {

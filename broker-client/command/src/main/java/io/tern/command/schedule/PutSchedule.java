@@ -1,5 +1,6 @@
 package io.tern.command.schedule;
 
+import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
@@ -111,9 +112,23 @@ public final class PutSchedule implements Callable<Integer> {
                     .setTarget(target)
                     .build())
             .apply(session, /* dryRun= */ false);
-    return Answer.stored(
-        "schedule",
-        name,
-        TargetCheck.problem(session, List.of(arn, options.deadLetterQueue().orElse(""))));
+    String problem =
+        TargetCheck.problem(session, List.of(arn, options.deadLetterQueue().orElse("")));
+    Answer stored = Answer.stored("schedule", name, problem);
+    return disabled ? stored : withNextOccurrence(stored, session, path);
+  }
+
+  /** The time and its offset reveal a forgotten time zone. */
+  private Answer withNextOccurrence(Answer stored, Session session, NestedName path) {
+    try {
+      return stored.andLine(
+          DescribeSchedule.occurrences(session, path)
+              .flatMap(schedule -> ListSchedules.next(schedule).stream().findFirst())
+              .map(time -> "next occurrence: " + time)
+              .orElse("no occurrence is left: its time has passed in " + zone));
+    } catch (StatusRuntimeException _) {
+      // Storing a schedule needs no permission to list it.
+      return stored;
+    }
   }
 }

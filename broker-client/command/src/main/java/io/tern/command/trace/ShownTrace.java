@@ -37,6 +37,9 @@ final class ShownTrace {
     if (!result.getRecorded()) {
       lines.add(
           "Copies that are gone appear only if they were recorded: see tern recording start.");
+      if (!result.getTopicArn().isEmpty()) {
+        lines.add("To see whether a filter rejects this message, use tern topic test.");
+      }
     }
     result.getWarningsList().forEach(each -> lines.add("warning: " + Printable.cell(each)));
     return new Answer(
