@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Many runs added up: a page for people and the tables of docs/reliability.md. Made after a series
- * of runs from the {@link RunFigures} that they left.
+ * Many runs added up, as a web page and as Markdown tables. Made after a series of runs from the
+ * {@link RunFigures} that they left.
  */
 public final class IndexPage {
   private final List<RunFigures> runs;
