@@ -26,8 +26,10 @@ run tern-queue-delete-messages tern-queue-take-out
 says 'deleted 1 of 1'
 run tern-queue-purge tern-queue-redrive tern-queue-update
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
-run tern-subscription-list tern-subscription-describe tern-subscription-update
+run tern-subscription-list tern-subscription-describe
 says billing
+run tern-subscription-update
+says 'is updated'
 run tern-topic-test
 says '"kind" is "tea", not "coffee"'
 run tern-topology
