@@ -142,7 +142,7 @@ class CommonMistakesTest {
     done("queue send dead direct");
     assertThat(error("queue redrive dead")).contains("has no source queue. Give --to");
 
-    done("queue receive dead --visibility-timeout 1h");
+    done("queue receive dead --visibility 1h");
     assertThat(tern.run("queue", "redrive", "dead").err()).contains("not moved; the queue has 1");
   }
 

@@ -57,7 +57,7 @@ public final class ReceiveMessages implements Callable<Integer> {
   private @Nullable Seconds wait;
 
   @CommandLine.Option(
-      names = {"--visibility", "--visibility-timeout"},
+      names = "--visibility",
       paramLabel = "TIME",
       converter = Seconds.Converter.class,
       description =
