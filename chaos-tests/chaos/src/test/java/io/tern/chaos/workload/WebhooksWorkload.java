@@ -87,6 +87,8 @@ final class WebhooksWorkload implements LoadedWorkload {
                     .uri(context.endpoint(node).resolve("/hooks/" + name))
                     .putHeader("Authorization", "Bearer " + TOKEN)
                     .putHeader("Content-Type", "text/plain")
+                    // Without a length the JDK buffers the body, and silently posts it again.
+                    .putHeader("Content-Length", "" + submit.body().getBytes(UTF_8).length)
                     .build())
             .contentStreamProvider(ContentStreamProvider.fromUtf8String(submit.body()))
             .build();
