@@ -100,13 +100,13 @@
     unless tern_connector_discarded_records_total{NODES} offset 10m) > 0
   labels: {severity: warning}
   annotations:
-    summary: Connector {{ $labels.connector }} has lost records.
+    summary: The {{ $labels.kind }} {{ $labels.connector }} has lost records.
 - alert: TernConnectorBehind
   expr: max by (kind, account, connector) (tern_connector_retention_ratio{NODES}) > 0.5
   for: 1m
   labels: {severity: warning}
   annotations:
-    summary: Connector {{ $labels.connector }} is behind by more than half the retention period.
+    summary: The {{ $labels.kind }} {{ $labels.connector }} is behind by more than half the retention period.
 - alert: TernResourceFailing
   expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
   for: 5m

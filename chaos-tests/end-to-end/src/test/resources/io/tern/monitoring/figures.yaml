@@ -298,7 +298,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kind: link, account: "0", connector: lossy}
             exp_annotations:
-              summary: Connector lossy has lost records.
+              summary: The link lossy has lost records.
       - alertname: TernRecordsDiscarded
         eval_time: 15m
       - alertname: TernConnectorBehind
@@ -306,7 +306,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kind: link, account: "0", connector: slow}
             exp_annotations:
-              summary: Connector slow is behind by more than half the retention period.
+              summary: The link slow is behind by more than half the retention period.
       - alertname: TernStreamReaderBehind
         eval_time: 6m
         exp_alerts:

@@ -92,15 +92,15 @@ enum Alert {
               0,
               AlertRule.ON_INCREASE,
               "{kind} {connector}",
-              "Connector {connector} has lost records.",
-              "Search the node's log for the connector's name to see how many records were lost, and why."),
+              "The {kind} {connector} has lost records.",
+              "Search the node's log for its name to see how many records were lost, and why."),
           new AlertRule(
               "TernConnectorBehind",
               MeterName.CONNECTOR_RETENTION_RATIO,
               0.5,
               1,
               "{kind} {connector}",
-              "Connector {connector} is behind by more than half the retention period.",
+              "The {kind} {connector} is behind by more than half the retention period.",
               "Extend the retention of its source before records expire. Then repair or speed up its destination."),
           new AlertRule(
               "TernSegmentDamaged",

@@ -189,7 +189,7 @@ public final class NodeAlerts {
   }
 
   private String filled(String text, Sample sample) {
-    String kind = nouns.getOrDefault(sample.label("kind"), sample.label("kind"));
+    String kind = nouns.getOrDefault(sample.label("kind"), sample.label("kind").replace('_', ' '));
     return LABEL
         .matcher(text.replace("{node}", node).replace("{kind}", kind))
         .replaceAll(label -> Matcher.quoteReplacement(sample.label(label.group(1))));
