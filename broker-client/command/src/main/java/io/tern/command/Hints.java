@@ -32,7 +32,8 @@ final class Hints {
           new Hint(
               "queue search",
               "queue \"[^:]*\" does not exist$",
-              "Name the queue first, and then the text to find."),
+              "Name the queue first, and then the text to find. The name '*' searches all queues."),
+          new Hint("queue receive", "--visibility-timeout", "The option is called --visibility."),
           new Hint(
               "queue redrive",
               "configured as a Dead Letter Queue",
@@ -60,7 +61,7 @@ final class Hints {
           new Hint(
               "trace",
               "must be a UUID",
-              "To find a message by its text, use 'tern queue search NAME TEXT'."),
+              "To find a message by its text, use 'tern queue search NAME TEXT'. The name '*' searches all queues."),
           new Hint(
               "schedule put", "Invalid timezone", "Give an IANA time zone, such as Europe/Oslo."),
           new Hint(

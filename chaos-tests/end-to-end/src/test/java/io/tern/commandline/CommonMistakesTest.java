@@ -3,8 +3,10 @@ package io.tern.commandline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,7 @@ class CommonMistakesTest {
           subscription update news.fifo --queue jobs.fifo --raw | found no subscription
           queue create b.fifo --dead-letter-queue failed --max-receives 1 | both names end in .fifo
           queue search walrus                             | Name the queue first
+          queue receive failed --visibility-timeout 5     | is called --visibility.
           trace walrus                                    | tern queue search
           """)
   void theErrorNamesTheNextStep(String command, String hint) {
@@ -100,6 +103,11 @@ class CommonMistakesTest {
         .untilAsserted(() ->
             assertThat(done("schedule describe once"))
                 .contains("queue:typo was not found.", ":typo failed"));
+    assertThat(done("schedule list")).contains("warning: queue:typo was not found.");
+    await()
+        .untilAsserted(() ->
+            assertThat(tern.run("overview").out())
+                .contains("The schedule group default has lost records."));
     assertThat(done("bus put-rule all {\"id\":[\"a\"]} topic:news stream:clicks topic:typo"))
         .contains("is stored, but: topic:typo was not found.");
     assertThat(done("alarm put typos queue:faild --notify topic:nws"))
@@ -133,6 +141,23 @@ class CommonMistakesTest {
             .findValue("messageId")
             .asText();
     await().untilAsserted(() -> assertThat(done("trace " + id)).contains("tern topic test"));
+  }
+
+  @Test
+  void aSearchFindsAMessageWhoseQueueIsUnknown() {
+    for (String queue : List.of("zoo-a", "zoo-b", "park")) {
+      done("queue create " + queue);
+      done("queue send " + queue + " narwhal");
+    }
+    done("queue send zoo-a seal");
+
+    assertThat(done("queue search * narwhal"))
+        .contains("queue zoo-a ", "queue zoo-b ", "queue park ", "found 3");
+    assertThat(done("queue search zoo-* narwhal")).contains("looked at 3 of 3, found 2");
+    JsonNode first = tern.run("queue search zoo-* narwhal --max 1 --output json".split(" ")).json();
+    assertThat(first.at("/messages/0/queue").asText()).isEqualTo("zoo-a");
+    assertThat(first.get("total").asInt()).isEqualTo(3);
+    assertThat(first.get("complete").asBoolean()).isFalse();
   }
 
   @Test

@@ -28,12 +28,16 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern queue search orders tea",
+      "  tern queue search '*' tea",
       "  tern queue search orders 'customer.id = 17' --newest --max 1"
     })
 public final class SearchMessages implements Callable<Integer> {
   private final Console console;
 
-  @CommandLine.Parameters(index = "0", paramLabel = "NAME", description = "The name of the queue.")
+  @CommandLine.Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      description = "The name of a queue, 'PREFIX*' for several queues, or '*' for all.")
   private String name = "";
 
   @CommandLine.Parameters(
@@ -74,14 +78,17 @@ public final class SearchMessages implements Callable<Integer> {
       throw CommandFailure.usage("--max must be from 1 to " + CommandLimits.PEEKED);
     }
     return client.run(session -> {
-      String url = QueueNames.url(session, name);
+      List<String> urls =
+          isPrefix()
+              ? QueueNames.urls(session, name.substring(0, name.length() - 1), Integer.MAX_VALUE)
+              : List.of(QueueNames.url(session, name));
       ItemStream items =
           ItemStream.begin(
               client.output(), console.out(), Value.fields().with("queue", name), "messages");
       boolean complete = false;
       try {
-        for (int part = 0; part < parts; part++) {
-          search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+        for (String url : urls) {
+          searchQueue(session, url, items);
         }
         complete = !blocked && !stopped;
       } finally {
@@ -97,6 +104,10 @@ public final class SearchMessages implements Callable<Integer> {
     });
   }
 
+  private boolean isPrefix() {
+    return name.endsWith("*");
+  }
+
   private String ending() {
     return "looked at "
         + lookedAt
@@ -110,12 +121,20 @@ public final class SearchMessages implements Callable<Integer> {
             : "");
   }
 
+  private void searchQueue(Session session, String url, ItemStream items) throws IOException {
+    parts = 1;
+    for (int part = 0; part < parts; part++) {
+      search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+    }
+  }
+
   /** Goes through one part; when enough are found already, it only counts its messages. */
   private void search(Session session, BrowseMessagesRequest.Builder request, ItemStream items)
       throws IOException {
     BrowseMessagesResult page;
     if (found == max) {
       page = session.console().browseMessages(request.addNumbers(1).setPreviewBytes(1).build());
+      parts = page.getParts();
       total += page.getTotal();
       stopped |= page.getTotal() > 0;
       return;
@@ -127,7 +146,7 @@ public final class SearchMessages implements Callable<Integer> {
       parts = page.getParts();
       lookedAt += page.getLookedAt();
       for (BrowsedMessage message : page.getMessagesList()) {
-        show(message, request.getPart(), items);
+        show(message, QueueNames.of(request.getQueueUrl()), request.getPart(), items);
       }
       request.setBeyond(page.getNext());
     } while (page.getNext() > 0 && found < max);
@@ -136,7 +155,8 @@ public final class SearchMessages implements Callable<Integer> {
     blocked |= page.getIncomplete();
   }
 
-  private void show(BrowsedMessage browsed, int part, ItemStream items) throws IOException {
+  private void show(BrowsedMessage browsed, String queue, int part, ItemStream items)
+      throws IOException {
     PeekedMessage message = browsed.getPeeked();
     boolean isPublished = !browsed.getPublishedId().isEmpty();
     String origin =
@@ -147,10 +167,15 @@ public final class SearchMessages implements Callable<Integer> {
                 + browsed.getPublishedId()
             : "";
     ReceivedMessage printed = new ReceivedMessage(message.getMessage());
-    String place = (parts > 1 ? "  part " + part : "") + "  number " + message.getNumber();
+    String place =
+        (isPrefix() ? "  queue " + queue : "")
+            + (parts > 1 ? "  part " + part : "")
+            + "  number "
+            + message.getNumber();
     items.item(
         printed.lines(PeekMessages.state(message) + place + origin),
         PeekMessages.value(message, printed)
+            .withIf(isPrefix(), "queue", queue)
             .with("part", part)
             .withIf(isPublished, "publishedId", browsed.getPublishedId())
             .withIf(isPublished, "topicArn", browsed.getTopicArn()));

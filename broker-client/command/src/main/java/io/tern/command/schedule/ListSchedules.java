@@ -9,6 +9,7 @@ import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.ShortArns;
 import io.tern.proto.scheduler.Occurrences;
+import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import picocli.CommandLine;
 /** {@code tern schedule list}. */
 @CommandLine.Command(
     name = "list",
-    description = "Lists schedules with their next occurrence.",
+    description = "Lists schedules with their next occurrence, and the targets that cannot work.",
     footer = {"  tern schedule list", "  tern schedule list --group mail --prefix a"})
 public final class ListSchedules implements Callable<Integer> {
   private final Console console;
@@ -64,10 +65,17 @@ public final class ListSchedules implements Callable<Integer> {
                         .findFirst()
                         .orElse(each.getState().toLowerCase(Locale.ROOT))))
             .toList();
-    return Answer.of(
-        new Table(List.of("SCHEDULE", "EXPRESSION", "TARGET", "NEXT"), rows),
-        "no schedules",
-        Value.fields().with("schedules", all.stream().map(ListSchedules::fields).toList()));
+    String problem =
+        TargetCheck.problem(
+            session, all.stream().map(Occurrences::getTargetArn).distinct().toList());
+    Answer answer =
+        Answer.of(
+            new Table(List.of("SCHEDULE", "EXPRESSION", "TARGET", "NEXT"), rows),
+            "no schedules",
+            Value.fields()
+                .with("schedules", all.stream().map(ListSchedules::fields).toList())
+                .withIf(!problem.isEmpty(), "problem", problem));
+    return problem.isEmpty() ? answer : answer.andLine("warning: " + Printable.cell(problem));
   }
 
   /** In the schedule's time zone. */

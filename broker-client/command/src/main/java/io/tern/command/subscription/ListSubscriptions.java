@@ -23,7 +23,8 @@ import picocli.CommandLine;
     description = {
       "Lists the subscriptions of one topic or of all topics.",
       "Subscriptions whose queue does not exist in this cluster are marked, because they"
-          + " receive nothing."
+          + " receive nothing.",
+      "To see filters, use tern subscription describe or tern topic test."
     },
     footer = {"  tern subscription list", "  tern subscription list --topic new-orders"})
 public final class ListSubscriptions implements Callable<Integer> {
