@@ -343,6 +343,7 @@ final class Replica extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+    TermIndexCache.clear();
     if (self.getPeerId().equals(leader)) {
       events.elected();
     }

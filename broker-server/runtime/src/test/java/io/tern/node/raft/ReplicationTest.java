@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,16 @@ class ReplicationTest {
 
       TestNode again = restartedAsItWas(cluster, node);
       assertThat(again.fatal).isEmpty();
+    }
+  }
+
+  @Test
+  void anElectionReleasesTheCachedPositionsOfEarlierTerms() throws Exception {
+    TermIndex cached = TermIndex.valueOf(1_000_000, 7);
+    try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
+      fill(cluster, 1, 100);
+
+      assertThat(TermIndex.valueOf(1_000_000, 7)).isEqualTo(cached).isNotSameAs(cached);
     }
   }
 
