@@ -129,7 +129,8 @@ public final class RocksSettings implements AutoCloseable {
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0)
         .setManifestPreallocationSize(64 * KIBIBYTE)
-        .setMaxManifestFileSize(16 * MEBIBYTE)
+        // Every checkpoint copies the manifest. RocksDB raises this limit for a large database.
+        .setMaxManifestFileSize(64 * KIBIBYTE)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(MEBIBYTE)
         .setKeepLogFileNum(2);

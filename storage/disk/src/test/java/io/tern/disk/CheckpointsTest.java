@@ -84,6 +84,23 @@ class CheckpointsTest {
   }
 
   @Test
+  void theirRocksDbManifestDoesNotGrowWithTheAgeOfTheStore() throws IOException {
+    PartitionStore store = opened.getFirst();
+    String first = Files.readString(place(11).resolve("CURRENT"));
+    String manifest = first;
+    long index = 11;
+    while (manifest.equals(first)) {
+      index++;
+      store.write(at(index), List.of(stored(ORDERS, index, "m" + index)));
+      store.checkpoint(place(index), at(index), emptyImage());
+      manifest = Files.readString(place(index).resolve("CURRENT"));
+      assertThat(Files.size(place(index).resolve(manifest.strip()))).isLessThan(100_000);
+    }
+
+    assertThat(openFrom(place(index)).applied()).isEqualTo(at(index));
+  }
+
+  @Test
   void twoAreKept() {
     checkpoints().deleteOld();
 
