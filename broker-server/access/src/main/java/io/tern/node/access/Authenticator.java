@@ -63,7 +63,7 @@ public final class Authenticator {
       WallClock clock) {
     this.node = node;
     this.directory = directory;
-    this.sessions = new SessionCache(directory, tokens);
+    this.sessions = new SessionCache(directory, tokens, signatures, clock);
     this.lookups = new CredentialLookups(directory, barrier);
     this.uses = uses;
     this.wrong = new FailedSignatureLimiter(clock);

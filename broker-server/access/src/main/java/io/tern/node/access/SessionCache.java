@@ -1,10 +1,12 @@
 package io.tern.node.access;
 
+import io.tern.node.config.WallClock;
 import io.tern.protocols.TernException;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.signature.SignatureClaim;
+import io.tern.protocols.signature.SignatureV4;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
@@ -30,10 +32,22 @@ final class SessionCache {
   private final AccessDirectory directory;
   private final CompletableFuture<SessionTokens> tokens;
   private final TextCache<Opened> ready = new TextCache<>(AccessLimits.READY_TOKEN_CHARACTERS);
+  private final SignatureV4 signatures;
+  private final WallClock clock;
+  private volatile long cachePeriod;
 
-  SessionCache(AccessDirectory directory, CompletableFuture<SessionTokens> tokens) {
+  /**
+   * @param signatures caches the signing keys of the sessions
+   */
+  SessionCache(
+      AccessDirectory directory,
+      CompletableFuture<SessionTokens> tokens,
+      SignatureV4 signatures,
+      WallClock clock) {
     this.directory = directory;
     this.tokens = tokens;
+    this.signatures = signatures;
+    this.clock = clock;
   }
 
   /** Empty for what this cluster did not give out. */
@@ -42,11 +56,22 @@ final class SessionCache {
     if (ours == null) {
       return Optional.empty();
     }
+    clearIfDue();
     Opened known = ready.find(token);
     // A thorough change of the data key ends sessions.
     return known != null && known.claims().survivesRotation(directory.keyring(), known.generation())
         ? Optional.of(known)
         : ours.open(token).map(claims -> ready.keep(token, opened(ours, token, claims)));
+  }
+
+  /** Sessions are short-lived, so their tokens and keys would otherwise fill both caches. */
+  private void clearIfDue() {
+    long period = clock.wallMillis() / 1_000 / AccessLimits.SESSION_CACHE_SECONDS;
+    if (period != cachePeriod) {
+      cachePeriod = period;
+      ready.clear();
+      signatures.clearKeys();
+    }
   }
 
   private static Opened opened(SessionTokens ours, String token, SessionClaims claims) {

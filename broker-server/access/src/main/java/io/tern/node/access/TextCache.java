@@ -27,4 +27,9 @@ final class TextCache<T> {
     byText.put(text, made);
     return made;
   }
+
+  void clear() {
+    byText.clear();
+    characters.set(0);
+  }
 }

@@ -121,6 +121,26 @@ class ClosedClusterTest {
   }
 
   @Test
+  void aSessionIsCachedOnlyForMinutesAndStaysValid() {
+    access.put(
+        AccessNames.of(ResourceKind.ROLE, TestAccess.ACCOUNT, "worker"),
+        Map.of(AccessNames.ID, "AROA1"));
+    SessionTokens tokens = new SessionTokens(TestAccess.SEALING_KEY, new Keyring());
+    long now = System.currentTimeMillis() / 1_000;
+    RoleSession role = new RoleSession(TestAccess.ACCOUNT, "/", "worker", "tea");
+    String token = tokens.make(new SessionClaims(role, "TERS1", now, now + 900, "", "", List.of()));
+    WireRequest request = signed("TERS1", tokens.secret("TERS1", token), token);
+    SessionClaims cached = authenticator.identify(request, ORIGIN).proof().claims();
+    assertThat(authenticator.identify(request, ORIGIN).proof().claims()).isSameAs(cached);
+
+    access.clock().pass(Duration.ofMinutes(5));
+
+    assertThat(authenticator.identify(request, ORIGIN).proof().claims())
+        .isEqualTo(cached)
+        .isNotSameAs(cached);
+  }
+
+  @Test
   void whoCameWhileItWasOpenMustHaveHadTheSecret() {
     access.mode(AccessMode.OPEN);
     Identity right = authenticator.identify(signed("shop", "secret-shop", ""), ORIGIN);

@@ -30,6 +30,10 @@ final class ScopedKeys {
         : new Derived(owner, secretKey, claim.scope().key(secretKey), false);
   }
 
+  void clear() {
+    known.clear();
+  }
+
   /** Keeps the key of a proven claim. */
   void keep(Derived derived) {
     if (derived.isKept()) {

@@ -83,6 +83,11 @@ public final class SignatureV4 {
     throw mismatch(first, claim.scope().toSign(claim.moment(), first));
   }
 
+  /** Clears the derived keys. Those that are still in use are derived again. */
+  public void clearKeys() {
+    keys.clear();
+  }
+
   /** Only lists of proven signatures: whoever does not know a secret fills no memory. */
   private void keep(String text, HeaderNames names) {
     if (headers.size() >= AccessLimits.HEADER_LISTS) {

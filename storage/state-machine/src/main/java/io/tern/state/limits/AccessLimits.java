@@ -140,6 +140,9 @@ public final class AccessLimits {
   /** Characters of the session tokens that are kept opened. */
   public static final int READY_TOKEN_CHARACTERS = 2_097_152;
 
+  /** How often the cached tokens and signing keys of sessions are cleared. */
+  public static final long SESSION_CACHE_SECONDS = 300;
+
   /** How long fetched keys of an identity provider count, which may withdraw one. */
   public static final long KEY_SET_MILLIS = 3_600_000;
 
