@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
@@ -84,15 +87,31 @@ public final class ClusterClients {
         "us-east-1");
   }
 
-  /** Points a client of the AWS SDK at one node. It tries each call once. */
+  /**
+   * Points a client of the AWS SDK at one node. It tries each call once, unless the node refuses
+   * the time of the signature: the SDK keeps its correction for a clock that has since been set
+   * back, and only such a refusal resets it.
+   */
   public <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B aws(
       B builder, URI endpoint, Duration readTimeout) {
     return AwsClients.at(builder, endpoint, key())
         .httpClient(http(readTimeout))
-        .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()));
+        .overrideConfiguration(c -> c.retryStrategy(retryAfterClockSkew()));
   }
 
-  /** A client of SQS at one node, which tries each call once. */
+  private static RetryStrategy retryAfterClockSkew() {
+    return DefaultRetryStrategy.standardStrategyBuilder()
+        .useClientDefaults(false)
+        .circuitBreakerEnabled(false)
+        .maxAttempts(2)
+        .backoffStrategy(BackoffStrategy.retryImmediately())
+        .throttlingBackoffStrategy(BackoffStrategy.retryImmediately())
+        .retryOnException(
+            error -> error instanceof AwsServiceException refusal && refusal.isClockSkewException())
+        .build();
+  }
+
+  /** A client of SQS at one node; see {@link #aws}. */
   public SqsClient sqs(URI endpoint, Duration readTimeout) {
     return aws(SqsClient.builder(), endpoint, readTimeout).build();
   }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** What becomes of a call by how the server answers; above all that it is sent once. */
 class ClientCallsTest {
   private static final int HANG_UP = 0;
+  private static final int CLOCK_SKEW = 1;
   private static final int SEEDS = 12;
   private static final Outgoing MESSAGE = Outgoing.of("m1");
 
@@ -102,6 +103,17 @@ class ClientCallsTest {
   }
 
   @Test
+  void aRequestRefusedForClockSkewIsSentOnceMore() {
+    try (NodeClients node = node()) {
+      statuses.addAll(List.of(CLOCK_SKEW, CLOCK_SKEW, CLOCK_SKEW));
+      RecordingSqs sqs = sqs(node);
+      assertThat(sqs.send(queue, MESSAGE).outcome()).isEqualTo(Outcome.FAIL);
+      assertThat(sqs.send(queue, MESSAGE).outcome()).isEqualTo(Outcome.OK);
+      assertThat(requests).hasValue(4);
+    }
+  }
+
+  @Test
   void entriesThatTheAnswerLeavesOutAreUnknown() {
     try (NodeClients node = node()) {
       List<Operation> ends = sqs(node).sendBatch(queue, List.of(MESSAGE, Outgoing.of("m2")));
@@ -154,6 +166,11 @@ class ClientCallsTest {
     Integer status = statuses.poll();
     if (status != null && status == HANG_UP) {
       exchange.close();
+      return;
+    }
+    if (status != null && status == CLOCK_SKEW) {
+      respond(
+          exchange, 403, "{\"__type\":\"RequestInTheFuture\"}".getBytes(StandardCharsets.UTF_8));
       return;
     }
     byte[] body =
