@@ -38,6 +38,23 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aSearchOfSeveralQueuesSkipsThoseThatAreDenied(@TempDir Path folder) throws IOException {
+    for (String queue : List.of("searched-a", "searched-b")) {
+      var _ = new Things(node.owner, queue).get("filled-queue");
+    }
+    Visitor reader =
+        node.userWith(
+            "searcher",
+            "{'Effect':'Allow','Action':'sqs:*','Resource':'*'}",
+            "{'Effect':'Deny','Action':'sqs:*','Resource':'arn:aws:sqs:*:*:searched-a'}");
+    Path file = folder.resolve("key");
+
+    assertThat(as(reader, file, "queue search searched-* tea"))
+        .contains("queue searched-b ", "found 1; queues skipped for lack of permission: 1");
+    assertThat(as(reader, file, "queue search searched-a tea")).contains("is not authorized");
+  }
+
+  @Test
   void aCheckTakesRoleNamesAndCanTellScriptsOfARefusal() throws IOException {
     node.user(A, "checked", "*", List.of("sts:AssumeRole"));
     node.declare(

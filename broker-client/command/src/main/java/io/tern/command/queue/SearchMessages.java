@@ -1,5 +1,6 @@
 package io.tern.command.queue;
 
+import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Console;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
@@ -10,6 +11,7 @@ import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.console.BrowsedMessage;
 import io.tern.proto.messaging.PeekedMessage;
 import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
 import io.tern.support.rpc.TopicNames;
@@ -63,6 +65,7 @@ public final class SearchMessages implements Callable<Integer> {
 
   private int parts = 1;
   private int found;
+  private int deniedQueues;
   private long lookedAt;
   private long total;
   private boolean blocked;
@@ -90,7 +93,7 @@ public final class SearchMessages implements Callable<Integer> {
         for (String url : urls) {
           searchQueue(session, url, items);
         }
-        complete = !blocked && !stopped;
+        complete = !blocked && !stopped && deniedQueues == 0;
       } finally {
         items.end(
             List.of(ending()),
@@ -115,6 +118,7 @@ public final class SearchMessages implements Callable<Integer> {
         + total
         + ", found "
         + found
+        + (deniedQueues > 0 ? "; queues skipped for lack of permission: " + deniedQueues : "")
         + (blocked
             ? "; the search stopped at a long run of deleted messages, try it in the other"
                 + " direction (with or without --newest)"
@@ -123,8 +127,17 @@ public final class SearchMessages implements Callable<Integer> {
 
   private void searchQueue(Session session, String url, ItemStream items) throws IOException {
     parts = 1;
-    for (int part = 0; part < parts; part++) {
-      search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+    try {
+      for (int part = 0; part < parts; part++) {
+        search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+      }
+    } catch (StatusRuntimeException refusal) {
+      // The list has queues that the caller may not read, and one may have been deleted since.
+      if (isPrefix() && Failures.isDenied(refusal)) {
+        deniedQueues++;
+      } else if (!isPrefix() || !Failures.isMissing(refusal)) {
+        throw refusal;
+      }
     }
   }
 
