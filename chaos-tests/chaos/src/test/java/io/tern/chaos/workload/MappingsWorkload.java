@@ -12,8 +12,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -37,6 +39,10 @@ final class MappingsWorkload implements LoadedWorkload {
   private final FunctionServer server;
   private final List<UnreliableFunction> functions = new ArrayList<>();
   private final List<Failures> failures = new ArrayList<>();
+
+  /** Messages taken from each failure destination. The drain records them. */
+  private final Map<LoadQueue, Queue<String>> collected = new ConcurrentHashMap<>();
+
   private final ConnectorLoad connectors;
   private final Set<String> done = ConcurrentHashMap.newKeySet();
   private final Map<String, Answer.Written> written = new ConcurrentHashMap<>();
@@ -58,6 +64,16 @@ final class MappingsWorkload implements LoadedWorkload {
     prepareQueue(load.standardQueue("standard"), load.standardQueue("dead"), body -> body);
     prepareQueue(load.fifoQueue("fifo"), load.fifoQueue("dead"), ConnectorLoad::group);
     prepareStream();
+    load.limitBacklog(
+        failures.stream().map(Failures::queue).toList(), (_, queue) -> collect(queue));
+  }
+
+  private boolean collect(LoadQueue destination) {
+    return load.collect(destination, message -> collected(destination).add(message.body()));
+  }
+
+  private Queue<String> collected(LoadQueue destination) {
+    return collected.computeIfAbsent(destination, _ -> new ConcurrentLinkedQueue<>());
   }
 
   private void prepareQueue(QueuePlan plan, QueuePlan deadPlan, UnaryOperator<String> failsWith) {
@@ -155,8 +171,11 @@ final class MappingsWorkload implements LoadedWorkload {
         // Before the destinations are read: a report may excuse what was processed later too.
         isComplete = connectors.areAllAmong(done);
         for (Failures each : failures) {
-          isComplete &=
-              load.collect(each.queue(), message -> givenUp(client, each, message.body()));
+          isComplete &= collect(each.queue());
+          Queue<String> messages = collected(each.queue());
+          while (!messages.isEmpty()) {
+            givenUp(client, each, messages.remove());
+          }
         }
         progressNanos = done.size() > known ? System.nanoTime() : progressNanos;
         known = done.size();
