@@ -13,8 +13,9 @@ import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
- * The AWS SDK's clients of one node, shared by the threads of a {@link Load}. They try once, so
- * that an attempt is a recorded operation, and leave checking digests to the checkers.
+ * The AWS SDK's clients of one node, shared by the threads of a {@link Load}. They repeat only a
+ * call that was refused for clock skew, so a recorded operation takes effect at most once. They
+ * leave checking digests to the checkers.
  *
  * @param polling for receives that wait up to {@link #MAX_WAIT_SECONDS}
  */
