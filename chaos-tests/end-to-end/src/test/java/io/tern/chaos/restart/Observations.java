@@ -2,6 +2,7 @@ package io.tern.chaos.restart;
 
 import static org.awaitility.Awaitility.await;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +26,15 @@ public final class Observations {
   private final Set<String> deleted = ConcurrentHashMap.newKeySet();
   private final Queue<String> failedCalls = new ConcurrentLinkedQueue<>();
   private final Queue<String> repetitions = new ConcurrentLinkedQueue<>();
+  private final Queue<String> retries = new ConcurrentLinkedQueue<>();
   private final Queue<String> disorder = new ConcurrentLinkedQueue<>();
   private final Map<String, Integer> lastOfGroup = new ConcurrentHashMap<>();
   private final AtomicLong calls = new AtomicLong();
-  private final AtomicLong attempts = new AtomicLong();
   private final AtomicLong longestMillis = new AtomicLong();
 
-  void attempt() {
-    attempts.incrementAndGet();
+  /** Records the time of day, so that the cause can be looked up in the nodes' logs. */
+  void retried(String operation, String outcome) {
+    retries.add("%.1f s (%s): %s after %s".formatted(seconds(), Instant.now(), operation, outcome));
   }
 
   /** A call ended well. */
@@ -97,8 +99,8 @@ public final class Observations {
   }
 
   String summary() {
-    return "%d messages, %d calls, %d more attempts by the SDK, the longest send or delete %d ms"
-        .formatted(sent.size(), calls.get(), attempts.get() - calls.get(), longestMillis.get());
+    return "%d messages, %d calls, the longest send or delete %d ms, %d retries by the SDK %s"
+        .formatted(sent.size(), calls.get(), longestMillis.get(), retries.size(), retries);
   }
 
   private double seconds() {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.retries.api.RetryStrategy;
@@ -57,7 +59,7 @@ public final class SdkLoad implements AutoCloseable {
         AwsClients.at(SqsClient.builder(), endpoint)
             .httpClientBuilder(http)
             .overrideConfiguration(
-                c -> c.retryStrategy(retries).addExecutionInterceptor(new CountAttempts(seen)))
+                c -> c.retryStrategy(retries).addExecutionInterceptor(new RecordRetries(seen)))
             .build();
   }
 
@@ -244,12 +246,24 @@ public final class SdkLoad implements AutoCloseable {
     }
   }
 
-  /** Tells what the SDK hides: the attempts of each call. */
-  private record CountAttempts(Observations seen) implements ExecutionInterceptor {
+  /** Tells what the SDK hides: each retry, and how the attempt before it ended. */
+  private record RecordRetries(Observations seen) implements ExecutionInterceptor {
+    private static final ExecutionAttribute<String> OUTCOME = new ExecutionAttribute<>("outcome");
+
     @Override
     public void beforeTransmission(
         Context.BeforeTransmission context, ExecutionAttributes attributes) {
-      seen.attempt();
+      String previous = attributes.getAttribute(OUTCOME);
+      if (previous != null) {
+        seen.retried(attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME), previous);
+      }
+      attributes.putAttribute(OUTCOME, "no response");
+    }
+
+    @Override
+    public void afterTransmission(
+        Context.AfterTransmission context, ExecutionAttributes attributes) {
+      attributes.putAttribute(OUTCOME, "HTTP " + context.httpResponse().statusCode());
     }
   }
 }
