@@ -72,7 +72,8 @@ class ClosedReleaseTest {
             for (String step : List.of("accept", "prefer", "require")) {
               tern.set("tls.nodes", step);
             }
-            assertThat(tern.tern("access", "mode", "closed")).endsWith("closed");
+            // kubectl does not keep the order between this output and the warning on stderr.
+            assertThat(tern.tern("access", "mode", "closed").lines()).contains("closed");
             seen.awaitCalls();
           });
       assertThat(tern.tern("queue", "receive", "kept")).contains("from before");
