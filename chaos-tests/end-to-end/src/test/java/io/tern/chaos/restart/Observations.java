@@ -32,7 +32,7 @@ public final class Observations {
   private final AtomicLong calls = new AtomicLong();
   private final AtomicLong longestMillis = new AtomicLong();
 
-  /** Records the time of day, so that the cause can be looked up in the nodes' logs. */
+  /** Records a retry with its time of day, by which its cause can be found in the nodes' logs. */
   void retried(String operation, String outcome) {
     retries.add("%.1f s (%s): %s after %s".formatted(seconds(), Instant.now(), operation, outcome));
   }
