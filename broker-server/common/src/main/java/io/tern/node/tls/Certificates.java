@@ -9,9 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class Certificates {
   private final @Nullable PemFile authority;
   private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
   private final NodeTrust trust = new NodeTrust(this::authorities, this::refused);
+  private final Executor handshakes = Handshakes.newExecutor();
   private volatile Reading current;
   private volatile String refusal = "";
   private String toldRefusal = "";
@@ -62,6 +65,18 @@ public final class Certificates {
     this.key = key;
     this.authority = authority;
     this.current = read();
+    if (authority != null) {
+      try {
+        Handshakes.warmUp(current.context());
+      } catch (SSLException unusable) {
+        throw certificate.wrong("cannot be used: " + unusable.getMessage());
+      }
+    }
+  }
+
+  /** Computes the handshakes of accepted connections. Clients and nodes each have their own. */
+  public Executor handshakes() {
+    return handshakes;
   }
 
   /** For a connection that is accepted now. */

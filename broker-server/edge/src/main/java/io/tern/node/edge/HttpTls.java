@@ -77,7 +77,7 @@ final class HttpTls extends ChannelInboundHandlerAdapter {
     parameters.setProtocols(PortTls.VERSIONS.toArray(String[]::new));
     parameters.setApplicationProtocols(PROTOCOLS);
     engine.setSSLParameters(parameters);
-    SslHandler handler = new SslHandler(engine);
+    SslHandler handler = new SslHandler(engine, tls.certificates().handshakes());
     handler.setHandshakeTimeoutMillis(ConnectionLimits.HANDSHAKE_MILLIS);
     return handler;
   }

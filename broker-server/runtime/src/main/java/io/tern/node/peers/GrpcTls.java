@@ -1,14 +1,18 @@
 package io.tern.node.peers;
 
+import io.grpc.internal.FixedObjectPool;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -34,6 +38,8 @@ public final class GrpcTls implements ProtocolNegotiator {
 
   private GrpcTls(PortTls tls) {
     this.tls = tls;
+    // Netty's first engine loads about 900 classes of Bouncy Castle, too many for an event loop.
+    var _ = context().newEngine(UnpooledByteBufAllocator.DEFAULT);
   }
 
   /** Lets the server speak TLS. */
@@ -69,6 +75,12 @@ public final class GrpcTls implements ProtocolNegotiator {
 
   @Override
   public void close() {}
+
+  private ProtocolNegotiator negotiator() {
+    return InternalNettyServerCredentials.toNegotiator(
+            NettySslContextServerCredentials.create(context()))
+        .newNegotiator(new FixedObjectPool<>(tls.certificates().handshakes()));
+  }
 
   private SslContext context() {
     return new JdkSslContext(
@@ -112,9 +124,7 @@ public final class GrpcTls implements ProtocolNegotiator {
         return;
       }
       ProtocolNegotiator chosen =
-          isTls
-              ? InternalProtocolNegotiators.serverTls(context())
-              : InternalProtocolNegotiators.serverPlaintext();
+          isTls ? negotiator() : InternalProtocolNegotiators.serverPlaintext();
       context
           .pipeline()
           .replace(this, null, chosen.newHandler(calls))

@@ -7,13 +7,17 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.thirdparty.io.grpc.internal.FixedObjectPool;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalNettyServerCredentials;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettySslContextServerCredentials;
 import org.apache.ratis.thirdparty.io.grpc.netty.ProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -35,6 +39,8 @@ final class RaftTls implements ProtocolNegotiator {
 
   private RaftTls(PortTls tls) {
     this.tls = tls;
+    // Netty's first engine loads about 900 classes of Bouncy Castle, too many for an event loop.
+    var _ = context().newEngine(UnpooledByteBufAllocator.DEFAULT);
   }
 
   /** Lets the server speak TLS. */
@@ -68,6 +74,12 @@ final class RaftTls implements ProtocolNegotiator {
 
   @Override
   public void close() {}
+
+  private ProtocolNegotiator negotiator() {
+    return InternalNettyServerCredentials.toNegotiator(
+            NettySslContextServerCredentials.create(context()))
+        .newNegotiator(new FixedObjectPool<>(tls.certificates().handshakes()));
+  }
 
   private SslContext context() {
     return new JdkSslContext(
@@ -111,9 +123,7 @@ final class RaftTls implements ProtocolNegotiator {
         return;
       }
       ProtocolNegotiator chosen =
-          isTls
-              ? InternalProtocolNegotiators.serverTls(context())
-              : InternalProtocolNegotiators.serverPlaintext();
+          isTls ? negotiator() : InternalProtocolNegotiators.serverPlaintext();
       context
           .pipeline()
           .replace(this, null, chosen.newHandler(calls))
