@@ -37,6 +37,18 @@ tag() {
   for socket in "$state"/m*/containerd.sock; do run ctr -a "$socket" -n k8s.io images tag --force "$@" >/dev/null; done
 }
 
+# Copies the pods' logs until the cluster is down, because Kubernetes deletes them with the pod.
+keep_logs() {
+  mkdir -p "$1"
+  # Hard links keep the last lines too, but need the same file system.
+  local how=--link
+  [ "$(stat -c %d "$1")" = "$(stat -c %d "$state")" ] || how=--update
+  while [ -d "$state" ]; do
+    cp -a "$how" "$state"/m*/pods/. "$1" 2>/dev/null || true
+    sleep 5
+  done
+}
+
 up() {
   [ ! -e "$state" ] || { echo "$state exists; run down first." >&2 && exit 1; }
   install
@@ -76,6 +88,6 @@ down() {
 }
 
 case ${1:-} in
-  install | up | load | tag | run | down) "$@" ;;
-  *) echo "usage: cluster.sh up [IMAGE.tar...] | load IMAGE.tar... | tag IMAGE NAME... | run COMMAND... | down | install" >&2 && exit 2 ;;
+  install | up | load | tag | run | keep_logs | down) "$@" ;;
+  *) echo "usage: cluster.sh up [IMAGE.tar...] | load IMAGE.tar... | tag IMAGE NAME... | run COMMAND... | keep_logs DIRECTORY | down | install" >&2 && exit 2 ;;
 esac

@@ -20,7 +20,9 @@ images=$($here/images.sh current aws-cli 90938bb5 c0cdcc6d)
 mapfile -t images <<<"$images"
 
 $here/cluster.sh up
-trap '$here/cluster.sh down' EXIT
+rm -rf target/pod-logs
+$here/cluster.sh keep_logs target/pod-logs &
+trap '$here/cluster.sh down; wait' EXIT
 $here/cluster.sh load "${images[@]}"
 $here/cluster.sh tag docker.io/library/tern:0.2.0 docker.io/library/tern:0.2.1 registry.example.org/tern:0.2.0
 TERN_IMAGE=tern:0.2.0 TERN_FIRST_IMAGE=tern:90938bb5 $here/cluster.sh run \
