@@ -191,8 +191,12 @@ final class ClusterTraining {
     TernNode of(T each) throws Exception;
   }
 
+  /**
+   * Uses platform threads. Virtual threads that initialize the same classes can deadlock in JDK 25:
+   * they pin every carrier while the one that holds a class loader's lock waits for a carrier.
+   */
   private static <T> List<TernNode> together(List<T> all, Step<T> step) throws Exception {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(NODES)) {
       List<Callable<TernNode>> steps =
           all.stream().<Callable<TernNode>>map(each -> () -> step.of(each)).toList();
       List<TernNode> done = new ArrayList<>();
