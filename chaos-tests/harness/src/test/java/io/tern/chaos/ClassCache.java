@@ -65,14 +65,14 @@ final class ClassCache {
     Process process =
         new ProcessBuilder(line)
             .redirectErrorStream(true)
-            .redirectOutput(cache.resolveSibling("training.log").toFile())
+            .redirectOutput(data.resolve("training.log").toFile())
             .start();
     if (!process.waitFor(MADE_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+      Files.write(data.resolve("threads.txt"), ServerMemory.jcmd(process.pid(), "Thread.print"));
       process.destroyForcibly();
     }
     if (!Files.exists(made)) {
-      throw new IllegalStateException(
-          "no class cache; see " + cache.resolveSibling("training.log"));
+      throw new IllegalStateException("no class cache; see the files in " + data);
     }
     Path whole = cache.resolveSibling("tern.aot." + ProcessHandle.current().pid());
     Files.copy(made, whole, StandardCopyOption.REPLACE_EXISTING);

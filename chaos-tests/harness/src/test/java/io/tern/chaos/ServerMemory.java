@@ -5,10 +5,23 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** How much a server holds: bytes of live objects, after a collection, and of the whole process. */
-public record ServerMemory(long liveHeapBytes, long residentBytes) {
+/**
+ * How much memory a server uses.
+ *
+ * @param bytesByClass the live objects after a collection, the largest class first
+ */
+public record ServerMemory(Map<String, Long> bytesByClass, long residentBytes) {
+  private static final Pattern HISTOGRAM_ROW = Pattern.compile(" *\\d+: +\\d+ +(\\d+) +(\\S+).*");
+
+  /** The collector fills unused parts of the heap with these, and the histogram counts them. */
+  private static final String FILLER = "jdk.internal.vm.Filler";
+
   /** Asks the process through the JDK's jcmd; whatever is garbage is collected first. */
   public static ServerMemory of(NodeProcess node) {
     return of(node.pid());
@@ -16,16 +29,30 @@ public record ServerMemory(long liveHeapBytes, long residentBytes) {
 
   public static ServerMemory of(long pid) {
     List<String> histogram = jcmd(pid, "GC.class_histogram");
-    long live =
-        histogram.stream()
-            .filter(line -> line.startsWith("Total"))
-            .mapToLong(line -> Long.parseLong(line.split("\\s+", -1)[2]))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError("no total in " + histogram));
-    return new ServerMemory(live, resident(pid));
+    if (histogram.stream().noneMatch(line -> line.startsWith("Total"))) {
+      throw new AssertionError("no total in " + histogram);
+    }
+    Map<String, Long> bytesByClass = new LinkedHashMap<>();
+    for (String line : histogram) {
+      Matcher row = HISTOGRAM_ROW.matcher(line);
+      if (row.matches() && !row.group(2).contains(FILLER)) {
+        bytesByClass.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum);
+      }
+    }
+    return new ServerMemory(bytesByClass, resident(pid));
   }
 
-  private static List<String> jcmd(long pid, String command) {
+  public long liveHeapBytes() {
+    return bytesByClass.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  @Override
+  public String toString() {
+    return "%d MiB live heap, %d MiB resident"
+        .formatted(liveHeapBytes() >> 20, residentBytes >> 20);
+  }
+
+  static List<String> jcmd(long pid, String command) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
       Process process =

@@ -22,6 +22,8 @@ record NodeUsage(
     long segmentBytes,
     long otherBytes) {
   private static final double MIB = 1 << 20;
+  private static final double KIB = 1 << 10;
+  private static final int CHARTED_CLASSES = 10;
 
   static NodeUsage of(ContainerNode node) {
     long pid = node.pid();
@@ -64,6 +66,19 @@ record NodeUsage(
             "Stream records, retained for a day, in MiB",
             false,
             samples(all, at -> at.segmentBytes / MIB)));
+  }
+
+  /** The largest classes whose objects keep growing, to explain a rise of the live heap. */
+  static List<Trend> risingClasses(List<NodeUsage> all) {
+    return all.getLast().memory.bytesByClass().keySet().stream()
+        .map(name ->
+            new Trend(
+                "Objects of " + name + " in KiB",
+                false,
+                samples(all, at -> at.memory.bytesByClass().getOrDefault(name, 0L) / KIB)))
+        .filter(Trend::keepsRising)
+        .limit(CHARTED_CLASSES)
+        .toList();
   }
 
   private static List<Trend.Sample> samples(

@@ -145,6 +145,7 @@ final class Soak implements ChaosRun.Procedure {
             .toList();
     trends.add(latency(sends, 50));
     trends.add(latency(sends, 99));
+    trends.addAll(NodeUsage.risingClasses(usage));
     return trends;
   }
 

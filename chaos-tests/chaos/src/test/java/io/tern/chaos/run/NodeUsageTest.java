@@ -1,0 +1,35 @@
+package io.tern.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.chaos.ServerMemory;
+import io.tern.chaos.report.Trend;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** The soak measures live objects only, and names the classes that leak. */
+class NodeUsageTest {
+  @Test
+  void onlyAGrowingClassIsCharted() {
+    List<NodeUsage> usage =
+        LongStream.range(0, 90)
+            .mapToObj(minute -> usage(minute, Map.of("Cache", 1_000L, "Leak", 100 + minute)))
+            .toList();
+    assertThat(NodeUsage.risingClasses(usage))
+        .extracting(Trend::name)
+        .containsExactly("Objects of Leak in KiB");
+  }
+
+  @Test
+  void aHistogramOfARealProcessHasNoFillers() {
+    assertThat(ServerMemory.of(ProcessHandle.current().pid()).bytesByClass().keySet())
+        .contains(NodeUsageTest.class.getName(), "[B")
+        .noneMatch(name -> name.contains("jdk.internal.vm.Filler"));
+  }
+
+  private static NodeUsage usage(long minute, Map<String, Long> bytesByClass) {
+    return new NodeUsage(minute, new ServerMemory(bytesByClass, 0), 0, 0, 0, 0);
+  }
+}
