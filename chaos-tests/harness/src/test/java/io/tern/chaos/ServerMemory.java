@@ -19,9 +19,6 @@ import java.util.regex.Pattern;
 public record ServerMemory(Map<String, Long> bytesByClass, long residentBytes) {
   private static final Pattern HISTOGRAM_ROW = Pattern.compile(" *\\d+: +\\d+ +(\\d+) +(\\S+).*");
 
-  /** The collector fills unused parts of the heap with these, and the histogram counts them. */
-  private static final String FILLER = "jdk.internal.vm.Filler";
-
   /** Asks the process through the JDK's jcmd; whatever is garbage is collected first. */
   public static ServerMemory of(NodeProcess node) {
     return of(node.pid());
@@ -35,7 +32,7 @@ public record ServerMemory(Map<String, Long> bytesByClass, long residentBytes) {
     Map<String, Long> bytesByClass = new LinkedHashMap<>();
     for (String line : histogram) {
       Matcher row = HISTOGRAM_ROW.matcher(line);
-      if (row.matches() && !row.group(2).contains(FILLER)) {
+      if (row.matches()) {
         bytesByClass.merge(row.group(2), Long.parseLong(row.group(1)), Long::sum);
       }
     }
