@@ -24,7 +24,7 @@ class InterruptedStartTest {
 
   /** In about its first 100 ms the JVM itself can fail on SIGTERM, before any of our code runs. */
   @ParameterizedTest
-  @ValueSource(ints = {300, 500, 700, 900, 1_100, 1_300, 1_500, 1_700, 2_000})
+  @ValueSource(ints = {200, 300, 500, 700, 900, 1_100, 1_300, 1_500, 1_700, 2_000})
   void itEndsWithoutATrace(int workMillis) throws IOException {
     NodeAddress address = NodeAddress.alone();
     Path log = folder.resolve("n1.log");
