@@ -30,6 +30,7 @@ import io.tern.node.grpc.BackupCalls;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.joining.Discovery;
 import io.tern.node.joining.Joining;
+import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.LeaderCache;
@@ -238,6 +239,8 @@ public final class TernNode {
     raft.start();
     PeriodicTask.start(timer, "ending overdue calls", 1_000, peers::endOverdue);
     HeapMonitor.start(memory, timer, metrics, clock);
+    metrics.gauge(MeterName.ROCKSDB_CACHE, rocks::cacheBytes);
+    metrics.gauge(MeterName.ROCKSDB_CACHE_LIMIT, rocks::cacheLimitBytes);
     members.start(timer, metrics);
     keeper.start(metrics);
     PeriodicTask.start(

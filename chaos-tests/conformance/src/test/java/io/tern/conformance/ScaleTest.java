@@ -75,6 +75,9 @@ class ScaleTest {
     assertThat(queue.counts())
         .isEqualTo(new QueueCounts(GROUPS + 1 - received.get(), received.get(), 0));
     assertThat(ServerMemory.of(cluster.node(0)).liveHeapBytes()).isLessThan(HEAP_BYTES);
+    assertThat(metric("tern_rocksdb_cache_bytes"))
+        .isPositive()
+        .isLessThanOrEqualTo(metric("tern_rocksdb_cache_limit_bytes"));
     service.sqs().deleteQueue(r -> r.queueUrl(queue.url()));
   }
 
@@ -91,7 +94,9 @@ class ScaleTest {
                         .visibilityTimeout(TestQueue.LONG)
                         .waitTimeSeconds(20))));
       }
-      await().atMost(Duration.ofSeconds(15)).until(this::parkedPolls, parked -> parked == POLLS);
+      await()
+          .atMost(Duration.ofSeconds(15))
+          .until(() -> metric("tern_parked_polls"), parked -> parked == POLLS);
       for (int i = 0; i < POLLS; i++) {
         queue.send("m" + i);
       }
@@ -139,12 +144,12 @@ class ScaleTest {
     assertThat(ServerMemory.of(cluster.node(0)).liveHeapBytes()).isLessThan(HEAP_BYTES);
   }
 
-  private long parkedPolls() {
+  private long metric(String name) {
     return cluster
         .node(0)
         .metrics()
         .lines()
-        .filter(line -> line.startsWith("tern_parked_polls"))
+        .filter(line -> line.startsWith(name))
         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }

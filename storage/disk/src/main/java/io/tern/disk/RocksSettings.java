@@ -81,8 +81,7 @@ public final class RocksSettings implements AutoCloseable {
     this.budget = budget;
     this.openFiles = openFiles;
     hasty = new CompressionOptions().setLevel(HASTY_LZ4);
-    // The memtable budget is accounted for in the cache; both together are its size.
-    blockCache = new LRUCache(budget.blockCacheBytes() + budget.memtableBytes());
+    blockCache = new LRUCache(cacheLimitBytes());
     memtableBudget = new WriteBufferManager(budget.memtableBytes(), blockCache, false);
     databaseOptions = databaseOptions(budget.backgroundThreads(), openFiles);
     for (Table table : Table.values()) {
@@ -100,6 +99,18 @@ public final class RocksSettings implements AutoCloseable {
   /** Loads the native library, once for the process; whoever comes meanwhile waits. */
   public static void loadLibrary() {
     RocksDB.loadLibrary();
+  }
+
+  /** The memtable budget is accounted for in the cache; both together are its size. */
+  public long cacheLimitBytes() {
+    return budget.blockCacheBytes() + budget.memtableBytes();
+  }
+
+  /**
+   * Native memory of cached blocks and memtables. A scrape may overlap closing, and then gets 0.
+   */
+  public synchronized long cacheBytes() {
+    return blockCache.isOwningHandle() ? blockCache.getUsage() : 0;
   }
 
   int openFiles() {
@@ -232,7 +243,7 @@ public final class RocksSettings implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     List.<RocksObject>of(flushOptions, writeOptions, scanOptions, readOptions)
         .forEach(RocksObject::close);
     tableOptions.values().forEach(RocksObject::close);

@@ -49,6 +49,9 @@ public enum MeterName implements MetricName {
       "tern_memory_reserved_bytes", "Heap bytes reserved from a share of the memory budget"),
   RESERVED_LIMIT("tern_memory_share_bytes", "Size of a share of the memory budget"),
   RESERVATIONS_WAITING("tern_memory_waiting", "Batches or requests that wait for room in a share"),
+  ROCKSDB_CACHE("tern_rocksdb_cache_bytes", "Native memory of RocksDB's block cache and memtables"),
+  ROCKSDB_CACHE_LIMIT(
+      "tern_rocksdb_cache_limit_bytes", "Cache size at which RocksDB evicts blocks"),
   FIGURE_BYTES("tern_figures_bytes", "Heap bytes used by the console's statistics"),
   PARKED_POLLS("tern_parked_polls", "Long polls waiting at this node"),
   DISK_FREE("tern_disk_free_bytes", "Free bytes on the data directory's disk"),
