@@ -39,6 +39,23 @@ public record ServerMemory(Map<String, Long> bytesByClass, long residentBytes) {
     return new ServerMemory(bytesByClass, resident(pid));
   }
 
+  /** What the process has allocated with glibc's malloc and not yet freed. */
+  public static long nativeBytes(long pid) {
+    String report = String.join("\n", jcmd(pid, "System.native_heap_info"));
+    long freeBytes = mallocTotal(report, "fast") + mallocTotal(report, "rest");
+    return mallocTotal(report, "current") + mallocTotal(report, "mmap") - freeBytes;
+  }
+
+  /** In the report of malloc_info(3), the totals follow the figures of each arena. */
+  private static long mallocTotal(String report, String type) {
+    return Pattern.compile("type=\"" + type + "\".* size=\"(\\d+)\"")
+        .matcher(report)
+        .results()
+        .mapToLong(row -> Long.parseLong(row.group(1)))
+        .reduce((_, later) -> later)
+        .orElseThrow(() -> new AssertionError("no " + type + " in " + report));
+  }
+
   public long liveHeapBytes() {
     return bytesByClass.values().stream().mapToLong(Long::longValue).sum();
   }

@@ -1,5 +1,7 @@
 package io.tern.chaos.run;
 
+import static org.awaitility.Awaitility.await;
+
 import io.tern.chaos.ServerMemory;
 import io.tern.chaos.container.ContainerNode;
 import io.tern.chaos.container.Shell;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 record NodeUsage(
     long nanos,
     ServerMemory memory,
+    long nativeBytes,
+    long cacheBytes,
     long threads,
     long openFiles,
     long segmentBytes,
@@ -32,10 +36,25 @@ record NodeUsage(
     return new NodeUsage(
         System.nanoTime(),
         ServerMemory.of(pid),
+        ServerMemory.nativeBytes(pid),
+        cacheBytes(node),
         entries(pid, "task"),
         entries(pid, "fd"),
         segmentBytes,
         otherBytes);
+  }
+
+  private static long cacheBytes(ContainerNode node) {
+    return await("metrics of " + node.nodeId())
+        .atMost(Soak.ROUND)
+        .ignoreException(UncheckedIOException.class)
+        .until(() -> node.get("/metrics"), page -> page.statusCode() == 200)
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("tern_rocksdb_cache_bytes"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Counts hard links once. A file that is deleted meanwhile causes only a warning. */
@@ -58,6 +77,14 @@ record NodeUsage(
         new Trend("Live heap in MiB", true, samples(all, at -> at.memory.liveHeapBytes() / MIB)),
         new Trend(
             "Resident memory in MiB", true, samples(all, at -> at.memory.residentBytes() / MIB)),
+        new Trend(
+            "Native allocations without the RocksDB cache in MiB",
+            true,
+            samples(all, at -> (at.nativeBytes - at.cacheBytes) / MIB)),
+        new Trend(
+            "RocksDB cache, which fills up to its limit, in MiB",
+            false,
+            samples(all, at -> at.cacheBytes / MIB)),
         new Trend("Threads", true, samples(all, at -> (double) at.threads)),
         new Trend("Open files", true, samples(all, at -> (double) at.openFiles)),
         new Trend(
