@@ -38,6 +38,8 @@ final class NodeDefinitions {
           "Throttling",
           "ConcurrentAccess",
           "ConcurrentModificationException",
+          "ConflictException",
+          "ResourceAlreadyExistsException",
           "ResourceInUseException",
           "AWS.SimpleQueueService.QueueDeletedRecently");
 

@@ -9,6 +9,8 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
+import io.tern.events.AlarmClients;
+import io.tern.events.EventClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,10 +18,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -84,6 +88,64 @@ class DefinitionsTest {
         .hasMessageContaining("wrong.yaml: line 54: subscription of dev-orders to News")
         .hasMessageContaining("FilterPolicy")
         .hasMessageNotContaining("serving node=");
+  }
+
+  @Test
+  void aStartCreatesRulesSchedulesAndAlarmsAndKeepsTheirPause() {
+    startPauseAndRestart(1);
+  }
+
+  @Test
+  @Tag("cluster")
+  void threeNodesCreateTheSameRulesSchedulesAndAlarms() {
+    startPauseAndRestart(3);
+  }
+
+  private static void startPauseAndRestart(int nodes) {
+    ClusterSpec spec =
+        ClusterSpec.ofNodes("definitions-events-" + nodes, nodes)
+            .relaxed()
+            .leavesAtOnce()
+            .withFlags(
+                "--access", "closed", "--root-access-key", "test", "--root-secret-key", "test")
+            .withFlags("--definitions=" + TEMPLATE.resolveSibling("events.yaml"));
+    AwsBasicCredentials key = AwsBasicCredentials.create("test", "test");
+    try (TernCluster cluster = TernCluster.start(spec)) {
+      URI endpoint = cluster.endpoints().getFirst();
+      try (EventClients aws = EventClients.of(endpoint, key);
+          AlarmClients alarms = AlarmClients.of(endpoint, key)) {
+        aws.put("till", "{}");
+        assertThat(aws.next("sales").body()).contains("till");
+        aws.events().disableRule(r -> r.name("sold"));
+        var schedule = aws.scheduler().getSchedule(r -> r.name("monthly"));
+        aws.scheduler()
+            .updateSchedule(r ->
+                r.name("monthly")
+                    .state("DISABLED")
+                    .scheduleExpression("rate(1 day)")
+                    .flexibleTimeWindow(schedule.flexibleTimeWindow())
+                    .target(schedule.target()));
+        alarms.cloudWatch().disableAlarmActions(r -> r.alarmNames("busy"));
+      }
+      cluster.nodes().forEach(NodeProcess::kill);
+      cluster.nodes().forEach(NodeProcess::start);
+      cluster.nodes().forEach(NodeProcess::awaitReady);
+      assertPaused(endpoint, key);
+    }
+  }
+
+  private static void assertPaused(URI endpoint, AwsBasicCredentials key) {
+    try (EventClients aws = EventClients.of(endpoint, key);
+        AlarmClients alarms = AlarmClients.of(endpoint, key)) {
+      var rule = aws.events().describeRule(r -> r.name("sold"));
+      var schedule = aws.scheduler().getSchedule(r -> r.name("monthly"));
+      var alarm = alarms.cloudWatch().describeAlarms().metricAlarms().getFirst();
+      assertThat(
+              List.<Object>of(
+                  rule.stateAsString(), schedule.stateAsString(), alarm.actionsEnabled()))
+          .containsExactly("DISABLED", "DISABLED", false);
+      assertThat(schedule.scheduleExpression()).isEqualTo("rate(30 days)");
+    }
   }
 
   private static ClusterSpec spec(String name, int nodes, Path file) {

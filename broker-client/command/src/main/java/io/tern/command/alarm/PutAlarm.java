@@ -151,7 +151,8 @@ public final class PutAlarm implements Callable<Integer> {
             .addAllAlarmActions(actions)
             .addAllOkActions(actions);
     dimensions.forEach((key, value) -> alarm.addDimensionsBuilder().setName(key).setValue(value));
-    var _ = new AlarmSetup(alarm.build()).apply(session, /* dryRun= */ false);
+    var _ =
+        new AlarmSetup(alarm.setActionsEnabled(true).build()).apply(session, /* dryRun= */ false);
     return Answer.stored("alarm", name, problem(session));
   }
 

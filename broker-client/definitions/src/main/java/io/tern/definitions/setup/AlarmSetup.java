@@ -81,8 +81,12 @@ public record AlarmSetup(PutMetricAlarmRequest alarm) implements Setup {
 
   @Override
   public Found apply(Session session, boolean dryRun) {
-    PutMetricAlarmRequest wanted = settings(alarm, ShortArns.of(session)::expanded).build();
     MetricAlarm old = find(session, name()).orElse(null);
+    PutMetricAlarmRequest.Builder listed = settings(alarm, ShortArns.of(session)::expanded);
+    if (old != null && !alarm.hasActionsEnabled()) {
+      listed.setActionsEnabled(old.getActionsEnabled());
+    }
+    PutMetricAlarmRequest wanted = listed.build();
     boolean differs =
         old == null
             || !settings(old, each -> each).addAllTags(wanted.getTagsList()).build().equals(wanted);

@@ -80,14 +80,14 @@ public record RuleSetup(PutRuleRequest rule, List<Target> targets, Map<String, S
   @Override
   public Found apply(Session session, boolean dryRun) {
     ShortArns arns = ShortArns.of(session);
-    PutRuleRequest settings =
-        ShortArns.changed(
-            PutRuleRequest.newBuilder().setState("ENABLED").mergeFrom(rule).build(),
-            arns::expanded);
-    List<Target> wanted =
-        targets.stream().map(each -> ShortArns.changed(each, arns::expanded)).toList();
     Optional<RuleSetup> found =
         Failures.unlessMissing(() -> describe(session, NestedName.of(name())));
+    String state = found.map(old -> old.rule().getState()).orElse("ENABLED");
+    PutRuleRequest settings =
+        ShortArns.changed(
+            PutRuleRequest.newBuilder().setState(state).mergeFrom(rule).build(), arns::expanded);
+    List<Target> wanted =
+        targets.stream().map(each -> ShortArns.changed(each, arns::expanded)).toList();
     boolean differs =
         found
             .filter(old ->

@@ -13,6 +13,7 @@ import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.SameFields;
 import io.tern.support.rpc.Session;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A schedule, which may have {@link ShortArns} and needs neither a role nor a window. */
@@ -73,13 +74,14 @@ public record ScheduleSetup(CreateScheduleRequest schedule) implements Setup {
 
   @Override
   public Found apply(Session session, boolean dryRun) {
+    Optional<CreateScheduleRequest> existing =
+        Failures.unlessMissing(() -> describe(session, NestedName.of(name())));
+    String state = existing.orElse(DEFAULTS).getState();
     CreateScheduleRequest wanted =
         ShortArns.changed(
-            DEFAULTS.toBuilder().mergeFrom(schedule).build(), ShortArns.of(session)::expanded);
-    Found found =
-        Failures.unlessMissing(() -> describe(session, NestedName.of(name())))
-            .map(old -> Found.differing(!old.equals(wanted)))
-            .orElse(Found.NOTHING);
+            DEFAULTS.toBuilder().setState(state).mergeFrom(schedule).build(),
+            ShortArns.of(session)::expanded);
+    Found found = existing.map(old -> Found.differing(!old.equals(wanted))).orElse(Found.NOTHING);
     if (found == Found.NOTHING && !dryRun) {
       session.scheduler().createSchedule(wanted.toBuilder().setAllowsPastStart(true).build());
     } else if (found == Found.DIFFERENT && !dryRun) {

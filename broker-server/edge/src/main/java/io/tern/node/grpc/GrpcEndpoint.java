@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The gRPC port for clients: the operations of the services, streams of messages, the cluster, and
@@ -88,7 +89,22 @@ public final class GrpcEndpoint {
       LogFeeds logs,
       Authenticator authenticator,
       RequestAuthorizer authorizer,
-      AccessApi access) {}
+      AccessApi access) {
+
+    /** The tables of everything that {@link #operations} answers over gRPC. */
+    List<OperationTable> tables() {
+      return Stream.concat(services.stream(), Stream.of(OperationTable.console())).toList();
+    }
+
+    CompletableFuture<GetAccountResult> account(Caller caller) {
+      return CompletableFuture.completedFuture(
+          GetAccountResult.newBuilder()
+              .setAccount(caller.account())
+              .setRegion(caller.region())
+              .setAllowsEverything(!authorizer.isClosed())
+              .build());
+    }
+  }
 
   /**
    * Makes the parts; nothing listens yet.
@@ -203,8 +219,7 @@ public final class GrpcEndpoint {
   private List<ServerServiceDefinition> definitions() {
     UnaryServices unary = new UnaryServices(ports);
     List<ServerServiceDefinition> all = new ArrayList<>();
-    apis.services().forEach(table -> all.add(unary.of(table, apis.operations())));
-    all.add(unary.of(OperationTable.console(), apis.operations()));
+    apis.tables().forEach(table -> all.add(unary.of(table, apis.operations())));
     all.addAll(List.of(messaging(unary), access(unary), cluster(unary)));
     return all;
   }
@@ -262,12 +277,7 @@ public final class GrpcEndpoint {
     if (!caller.signed() && apis.authorizer().isClosed()) {
       throw new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
     }
-    return CompletableFuture.completedFuture(
-        GetAccountResult.newBuilder()
-            .setAccount(caller.account())
-            .setRegion(caller.region())
-            .setAllowsEverything(!apis.authorizer().isClosed())
-            .build());
+    return apis.account(caller);
   }
 
   private ServerServiceDefinition cluster(UnaryServices unary) {

@@ -13,7 +13,9 @@ import io.tern.node.access.Origin;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.OperationHandlers.Handler;
 import io.tern.node.tracing.RequestTrace;
+import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
 import io.tern.state.limits.Limits;
@@ -32,12 +34,14 @@ public final class LocalChannel extends Channel {
   private static final String HOST = "localhost";
   private static final Executor THREADS = Thread::startVirtualThread;
 
+  private final GrpcEndpoint.Apis apis;
   private final List<OperationTable> services;
   private final OperationHandlers handlers;
   private final Identity identity;
 
   public LocalChannel(GrpcEndpoint.Apis apis) {
-    this.services = apis.services();
+    this.apis = apis;
+    this.services = apis.tables();
     // A new table takes over the handlers, but not their guard.
     this.handlers = new OperationHandlers(OperationTable.TERN).and(apis.operations());
     this.identity = apis.authenticator().named("", Origin.of(HOST));
@@ -50,6 +54,15 @@ public final class LocalChannel extends Channel {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+    return new Call<>(handler(method), Objects.requireNonNullElse(options.getExecutor(), THREADS));
+  }
+
+  private Handler<Message, Message> handler(MethodDescriptor<?, ?> method) {
+    if (method
+        .getFullMethodName()
+        .equals(MessagingGrpc.getGetAccountMethod().getFullMethodName())) {
+      return (caller, _) -> apis.account(caller);
+    }
     Operation operation =
         services.stream()
             .filter(table -> table.grpc().getName().equals(method.getServiceName()))
@@ -57,17 +70,17 @@ public final class LocalChannel extends Channel {
             .filter(Objects::nonNull)
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException(method.getFullMethodName()));
-    return new Call<>(operation, Objects.requireNonNullElse(options.getExecutor(), THREADS));
+    return (caller, request) -> handlers.handle(operation, caller, request);
   }
 
   private final class Call<Q, A> extends ClientCall<Q, A> {
-    private final Operation operation;
+    private final Handler<Message, Message> handler;
     private final Executor callbacks;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private @Nullable Listener<A> listener;
 
-    Call(Operation operation, Executor callbacks) {
-      this.operation = operation;
+    Call(Handler<Message, Message> handler, Executor callbacks) {
+      this.handler = handler;
       this.callbacks = callbacks;
     }
 
@@ -80,9 +93,11 @@ public final class LocalChannel extends Channel {
     public void sendMessage(Q request) {
       Caller caller =
           new Caller(identity, "http://" + HOST, null, RequestTrace.NONE, false, THREADS, gone);
+      // The timer store accepts no change until the node has loaded its policies.
       var _ =
-          handlers
-              .handle(operation, caller, (Message) request)
+          apis.authorizer()
+              .informed(caller)
+              .thenCompose(_ -> handler.handle(caller, (Message) request))
               .orTimeout(Limits.EXCHANGE_MILLIS, TimeUnit.MILLISECONDS)
               .whenCompleteAsync(this::answer, callbacks);
     }
