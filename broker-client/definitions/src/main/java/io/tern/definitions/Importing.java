@@ -2,6 +2,7 @@ package io.tern.definitions;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.tern.definitions.setup.BusSetup;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.Named;
 import io.tern.definitions.setup.RedrivePolicy;
@@ -9,6 +10,7 @@ import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamSettings;
 import io.tern.definitions.setup.StreamSetup;
 import io.tern.proto.firehose.DeliveryStreamDescription;
+import io.tern.proto.messaging.GetAccountRequest;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sqs.CreateQueueRequest;
@@ -332,7 +334,9 @@ public final class Importing {
     try {
       return new Step(setup.kind().words(), setup.name(), outcome(setup.apply(session, dryRun)));
     } catch (StatusRuntimeException | CommandFailure failure) {
-      if (!plan.format().equals(TemplateFile.FORMAT) || !isLasting(failure)) {
+      if (!plan.format().equals(TemplateFile.FORMAT)
+          || !isLasting(failure)
+          || wouldLoseDeny(setup)) {
         throw failure;
       }
       skipped.put(
@@ -342,6 +346,15 @@ public final class Importing {
               : String.valueOf(failure.getMessage()));
       return new Step(setup.kind().words(), setup.name(), Outcome.SKIPPED);
     }
+  }
+
+  private boolean wouldLoseDeny(Setup setup) {
+    return setup instanceof BusSetup bus
+        && bus.policy().toLowerCase(Locale.ROOT).contains("\"deny\"")
+        && !session
+            .messaging()
+            .getAccount(GetAccountRequest.getDefaultInstance())
+            .getAllowsEverything();
   }
 
   /** Not an outage, nor a race with another node that applies the same file. */

@@ -8,6 +8,7 @@ import io.tern.definitions.setup.Named;
 import io.tern.definitions.setup.Setup;
 import io.tern.proto.firehose.CreateDeliveryStreamRequest;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -57,25 +59,49 @@ final class TemplateConnectors {
   private final TemplateReferences references;
   private final Account account;
   private final PlanDraft draft;
+  private final TemplateEvents events;
+  private final TemplatePolicies policies;
+  private final TemplateBusPolicies busPolicies;
   private final Set<String> titles = new HashSet<>();
 
   TemplateConnectors(Element template, ReadOptions options, Account account, PlanDraft draft) {
     this.references = new TemplateReferences(template, options, account, true);
     this.account = account;
     this.draft = draft;
+    this.events = new TemplateEvents(references, account);
+    this.policies = new TemplatePolicies(draft);
+    this.busPolicies = new TemplateBusPolicies(account, policies);
   }
 
   static boolean isConnector(Element resource) {
-    return Set.of(MAPPING, DELIVERY_STREAM).contains(TemplateReferences.type(resource))
+    return Set.of(MAPPING, DELIVERY_STREAM, TemplateBusPolicies.TYPE)
+            .contains(TemplateReferences.type(resource))
         || TemplateEvents.TYPES.contains(TemplateReferences.type(resource));
   }
 
   /**
-   * Adds the connectors that the resource is or implies.
+   * Adds the connectors that the resources are or imply.
    *
    * @param others is told of a delivery stream
    */
-  void read(Element resource, TemplateReferences others) {
+  void readAll(Collection<Element> resources, TemplateReferences others) {
+    for (Element each : resources) {
+      if (TemplateReferences.type(each).equals(TemplateBusPolicies.TYPE)) {
+        orSkip(
+            each,
+            each.name(),
+            () -> {
+              Element given = properties(each, each);
+              busPolicies.add(each, events.name(each).parent(), given);
+            },
+            policies::skipped);
+      }
+    }
+    resources.forEach(each -> read(each, others));
+    busPolicies.skipRemaining();
+  }
+
+  private void read(Element resource, TemplateReferences others) {
     String id = resource.name();
     switch (TemplateReferences.type(resource)) {
       case MAPPING ->
@@ -107,22 +133,25 @@ final class TemplateConnectors {
                       .fields()
                       .values()
                       .forEach(each -> event(resource, each)));
-      case TemplateEvents.BUS,
-          TemplateEvents.RULE,
+      case TemplateEvents.BUS -> orSkip(resource, id, () -> addBus(resource), policies::skipped);
+      case TemplateEvents.RULE,
           TemplateEvents.GROUP,
           TemplateEvents.SCHEDULE,
           TemplateEvents.ALARM ->
-          orSkip(resource, id, () -> addEvents(resource));
+          orSkip(resource, id, () -> addEvents(resource, properties(resource, resource)));
       default -> {}
     }
   }
 
-  private void addEvents(Element resource) {
+  private void addBus(Element resource) {
     Element given = properties(resource, resource);
-    add(
-        resource,
-        new TemplateEvents(references, account)
-            .read(resource, given, tags(resource.name(), given.get("Tags"))));
+    String name = events.name(resource).name();
+    addEvents(resource, busPolicies.join(resource.name(), name, given));
+    busPolicies.planned(name);
+  }
+
+  private void addEvents(Element resource, Element given) {
+    add(resource, events.read(resource, given, tags(resource.name(), given.get("Tags"))));
   }
 
   private void event(Element function, Element event) {
@@ -159,12 +188,21 @@ final class TemplateConnectors {
   }
 
   private void orSkip(Element at, String what, Runnable reading) {
+    orSkip(at, what, reading, (_, _) -> {});
+  }
+
+  private void orSkip(
+      Element at, String what, Runnable reading, BiConsumer<Element, UnknownValue> skipped) {
     try {
       reading.run();
-    } catch (UnknownValue unknown) {
-      draft.skipped(at, what, unknown.reason());
     } catch (IllegalArgumentException mistake) {
-      draft.skipped(at, what, String.valueOf(mistake.getMessage()).replace(at.place() + ": ", ""));
+      UnknownValue cause =
+          mistake instanceof UnknownValue unknown
+              ? unknown
+              : new UnknownValue(
+                  at.place(), String.valueOf(mistake.getMessage()).replace(at.place() + ": ", ""));
+      draft.skipped(at, what, cause.reason());
+      skipped.accept(at, cause);
     }
   }
 

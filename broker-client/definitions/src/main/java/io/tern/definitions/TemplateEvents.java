@@ -55,7 +55,7 @@ record TemplateEvents(TemplateReferences references, Account account) {
     };
   }
 
-  private NestedName name(Element resource) {
+  NestedName name(Element resource) {
     if (TemplateReferences.type(resource).equals(ALARM)) {
       return new NestedName(NestedName.DEFAULT, references.name(resource, "AlarmName", "", 255));
     }

@@ -80,7 +80,7 @@ final class TemplateFile {
     List<Resource> resources = new ArrayList<>();
     Collection<Element> all = template.require("Resources", "the template").fields().values();
     TemplateConnectors connectors = new TemplateConnectors(template, options, account, file.draft);
-    all.forEach(each -> connectors.read(each, file.references));
+    connectors.readAll(all, file.references);
     for (Element each : all) {
       if (!TemplateConnectors.isConnector(each)) {
         file.unlessUnknown(each, () -> resources.add(file.resource(each)));

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 record TemplatePolicies(PlanDraft draft) {
   private static final Pattern POLICY_TYPE =
-      Pattern.compile("(?i)\"AWS::(SQS|SNS|Kinesis)::\\w+Policy\"");
+      Pattern.compile("(?i)\"AWS::(SQS|SNS|Kinesis|Events)::\\w+Policy\"");
 
   /**
    * The statements that can be read; empty if there are none. If a Deny is lost, those that allow
@@ -64,15 +64,27 @@ record TemplatePolicies(PlanDraft draft) {
    * is judged by its text: a policy that shows no effect at all may deny something too.
    */
   void skipped(Element resource, UnknownValue unknown) {
-    boolean isMacro = TemplateFile.isMacro(resource);
-    if (TemplateReferences.isSwitchedOff(unknown)
-        || !POLICY_TYPE.matcher((isMacro ? resource : resource.get("Type")).json()).find()) {
+    if (TemplateReferences.isSwitchedOff(unknown) || !hasPolicy(resource)) {
       return;
     }
     String text = resource.json().toLowerCase(Locale.ROOT);
     if (text.contains("deny") || !text.contains("allow")) {
       lost(resource, resource.name(), unknown);
     }
+  }
+
+  private static boolean hasPolicy(Element resource) {
+    if (TemplateFile.isMacro(resource)) {
+      return POLICY_TYPE.matcher(resource.json()).find();
+    }
+    return switch (TemplateReferences.type(resource)) {
+      case TemplateEvents.BUS -> resource.get("Properties").has("Policy");
+      // The form with a Principal instead of a Statement can only allow.
+      case TemplateBusPolicies.TYPE ->
+          resource.get("Properties").has("Statement")
+              || !resource.get("Properties").has("Principal");
+      default -> POLICY_TYPE.matcher(resource.get("Type").json()).find();
+    };
   }
 
   private void lost(Element at, String id, UnknownValue unknown) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.chaos.AwsClients;
+import io.tern.proto.events.EventsGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,32 @@ class LostDenyTest {
       assertThatThrownBy(() -> tables.describeTable(r -> r.tableName("absent")))
           .hasMessageContaining("not found");
     }
+  }
+
+  @Test
+  void aBusIsImportedWithItsDenyOrTheImportFails(@TempDir Path folder) throws IOException {
+    String template =
+        """
+        Resources:
+          Guard:
+            Type: AWS::Events::EventBusPolicy
+            Properties:
+              EventBusName: !Ref Payments
+              StatementId: guard
+              Statement: {Effect: Deny, Action: "events:PutEvents", Principal: "*", Resource: !GetAtt Payments.Arn}
+          Payments: {Type: AWS::Events::EventBus}
+        """;
+    Path file = Files.writeString(folder.resolve("bus.yaml"), template);
+    assertThat(node.tern("import", file.toString())).doesNotContain("skipped");
+    node.userWith("bus_clerk", statement("Allow", "events:*", "*"))
+        .grpc(EventsGrpc.getPutEventsMethod(), "entries { event_bus_name: 'Payments' }")
+        .refused();
+
+    Files.writeString(file, template.replace("Deny,", "Deny, Condition: {Unknown: {a: b}},"));
+    assertThat(node.tern("import", file.toString()))
+        .contains("Payments", "Unknown")
+        .doesNotContain("skipped");
+    node.owner.grpc(EventsGrpc.getDeleteEventBusMethod(), "name: 'Payments'").done();
   }
 
   @Test
