@@ -139,6 +139,36 @@ class EventsAccessTest {
   }
 
   @Test
+  @Tag("security")
+  void theServicePrincipalDoesNotAdmitTheRulesOfAnotherAccount() throws IOException {
+    String service = "{'Service':'events.amazonaws.com'}";
+    String queue = owner.queue("own-rules");
+    String letters = owner.queue("their-letters");
+    setPolicy("own-rules", ClosedNode.policy("Allow", "sqs:SendMessage", "{'AWS':'" + B + "'}"));
+    setPolicy("their-letters", ClosedNode.policy("Allow", "sqs:SendMessage", service));
+    Visitor partner = node.user(B, "partner", "*", List.of("*"));
+    try (EventClients other = clients(partner)) {
+      other.rule("earlier", t -> t.arn(queue).deadLetterConfig(d -> d.arn(letters)));
+      setPolicy("own-rules", ClosedNode.policy("Allow", "sqs:SendMessage", service));
+      assertThatThrownBy(() -> other.rule("later", t -> t.arn(queue)))
+          .hasMessageFindingMatch("(?i)sqs:SendMessage");
+
+      other.put("earlier", "{}");
+      assertThat(node.awaitOutput(partner, "overview", "their-letters failed")).contains("earlier");
+      assertThat(owner.take("their-letters")).isEmpty();
+      setPolicy(
+          "their-letters",
+          ClosedNode.policy(
+              "Allow",
+              "sqs:SendMessage",
+              service + ",'Condition':{'StringEquals':{'aws:SourceAccount':'" + B + "'}}"));
+      assertThat(attributes(owner.next("their-letters")))
+          .containsEntry("ERROR_CODE", "NO_PERMISSIONS");
+      assertThat(owner.take("own-rules")).isEmpty();
+    }
+  }
+
+  @Test
   void aBusPolicyAdmitsAnotherAccountForOneSource() {
     String bus = owner.events().createEventBus(r -> r.name("shared")).eventBusArn();
     PutEventsRequestEntry sale =

@@ -93,6 +93,10 @@ record Condition(
     if (each == Each.ONE && isList) {
       return false;
     }
+    // One permitted source or target must not let the others of its request pass.
+    if (each == Each.ONE && found.size() > 1 && !otherwise && !key.startsWith("aws:")) {
+      return false;
+    }
     boolean ofAll = each == Each.ALL;
     for (String value : found) {
       if (value.length() > AccessLimits.COMPARED_CHARACTERS) {

@@ -2,8 +2,10 @@ package io.tern.topics.filter;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tern.state.limits.Limits;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -70,6 +72,34 @@ public final class FilterPolicy implements ParsedPolicy {
   /** Whether this pattern is also valid with SNS's limits on $or, wildcards and decimals. */
   public boolean isPatternWithinSnsLimits() {
     return parse(text, scope, EVENTS_WITHIN_SNS) instanceof FilterPolicy;
+  }
+
+  /**
+   * The strings that this pattern accepts at a path, or an empty list if it does not name the path.
+   * Absent if they cannot be listed, as with a prefix, or a branch of $or that accepts any value.
+   */
+  public Optional<List<String>> literals(String path) {
+    Set<String> literals = new LinkedHashSet<>();
+    boolean acceptsAny = false;
+    for (Rule rule : rules) {
+      List<FieldTest> tests =
+          rule.tests().stream().filter(test -> test.path().equals(path)).toList();
+      acceptsAny |= tests.isEmpty();
+      for (FieldTest test : tests) {
+        if (test.absent()) {
+          return Optional.empty();
+        }
+        for (Pattern pattern : test.patterns()) {
+          if (!(pattern instanceof Pattern.Equal(Value.Text(String literal)))) {
+            return Optional.empty();
+          }
+          literals.add(literal);
+        }
+      }
+    }
+    return acceptsAny && !literals.isEmpty()
+        ? Optional.empty()
+        : Optional.of(List.copyOf(literals));
   }
 
   FilterPolicy only(Rule rule) {

@@ -9,10 +9,13 @@ import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
 import io.tern.node.service.Definitions;
 import io.tern.node.targets.Members;
+import io.tern.proto.cloudwatch.PutMetricAlarmRequest;
 import io.tern.protocols.Needs;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Finds the alarms of a request. One that names none needs its permission on {@code alarm:*}. */
 record AlarmResolver(Definitions<Alarm> alarms) implements ResourceResolver {
@@ -25,7 +28,24 @@ record AlarmResolver(Definitions<Alarm> alarms) implements ResourceResolver {
         .upToDate(caller.home())
         .thenApply(_ ->
             Resources.of(
-                checked.stream().map(name -> alarms.about(right.action(), name)).toList()));
+                checked.stream()
+                    .map(name -> alarms.about(right.action(), name).with(conditionKeys(request)))
+                    .toList()));
+  }
+
+  private static Map<String, List<String>> conditionKeys(Message request) {
+    if (!(request instanceof PutMetricAlarmRequest put)) {
+      return Map.of();
+    }
+    return Map.of(
+        "cloudwatch:alarmactions",
+        Stream.of(
+                put.getAlarmActionsList(),
+                put.getOkActionsList(),
+                put.getInsufficientDataActionsList())
+            .flatMap(List::stream)
+            .distinct()
+            .toList());
   }
 
   @Override

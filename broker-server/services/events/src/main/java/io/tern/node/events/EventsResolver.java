@@ -15,6 +15,7 @@ import io.tern.proto.events.PutEventsRequest;
 import io.tern.protocols.Needs.Right;
 import io.tern.protocols.TernException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,8 +43,9 @@ record EventsResolver(Buses buses, Rules rules, Timers timers) implements Resour
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
     if (!(request instanceof PutEventsRequest put)) {
       return caller
-          .bringHome(timers.upToDate())
-          .thenApply(_ -> Resources.of(List.of(about(right.action(), named(caller, request)))));
+          .bringHome(timers.upToDate().thenCompose(_ -> RuleConditionKeys.of(request)))
+          .thenApply(keys ->
+              Resources.of(List.of(about(right.action(), named(caller, request)).with(keys))));
     }
     // The handler passes a barrier of its own, so only a bus that may be new needs one here.
     boolean areKnown =
@@ -84,8 +86,11 @@ record EventsResolver(Buses buses, Rules rules, Timers timers) implements Resour
   }
 
   private AccessRequest about(String action, DefinitionName name) {
-    return name instanceof BusName bus
-        ? bus.about(action, buses.known(bus).orElse(null))
-        : rules.about(action, name);
+    if (name instanceof BusName bus) {
+      return bus.about(action, buses.known(bus).orElse(null));
+    }
+    // Only the account of a bus can create its rules.
+    AccessRequest rule = rules.about(action, name);
+    return rule.with(Map.of("events:creatoraccount", List.of(rule.owner())));
   }
 }

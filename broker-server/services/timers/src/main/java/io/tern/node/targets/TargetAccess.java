@@ -26,10 +26,8 @@ import java.util.Optional;
  * failing that it acts as its author, like any connector.
  */
 public record TargetAccess(NodeContext node) {
-  /** A rule can forward any event, so an author who may put only some of them needs a role. */
-  private static final Map<String, List<String>> ANY_EVENT =
-      Map.of(
-          "events:source", UnknownFact.UNSUPPORTED, "events:detail-type", UnknownFact.UNSUPPORTED);
+  /** An account that no policy names. */
+  private static final String STRANGER = "unknown";
 
   /**
    * Returns the route as it is to be stored. The mirror must be up to date.
@@ -58,6 +56,7 @@ public record TargetAccess(NodeContext node) {
       // The policy is often set after the target, so its absence is no reason to refuse.
       each.setNeedsPolicy(
           usesPolicy(each.build())
+              && !isForeignTarget(route.build(), each.build())
               && caller.signed()
               && !authorizer.allows(caller, permission.action(), permission.resource()));
       if (!each.getNeedsPolicy()) {
@@ -84,18 +83,51 @@ public record TargetAccess(NodeContext node) {
     ConnectorNeeds needs = needs(route, List.of(permission));
     if (usesPolicy(destination)) {
       Verdict verdict = access.ofService(needs, permission);
-      if (verdict.isAllowed() || isAdmittedByDefault(needs.arn(), destination)) {
+      if ((verdict.isAllowed() && mayActAsService(route, destination))
+          || isAdmittedByDefault(needs.arn(), destination)) {
         return access.ofAccount(needs.arn().account());
       }
       if (verdict.isForbidden()
           || destination.getNeedsPolicy()
           || node.config().security().access().strictDeliveries()) {
         return Optional.of(
-            "Its policy does not allow %s for %s.amazonaws.com on behalf of %s."
-                .formatted(permission.action(), needs.arn().service(), route.getSourceArn()));
+            isForeignTarget(route, destination)
+                ? "A target in another account needs a role that its policy allows."
+                : "Its policy does not allow %s for %s.amazonaws.com on behalf of %s."
+                    .formatted(permission.action(), needs.arn().service(), route.getSourceArn()));
       }
     }
     return access.refusal(() -> needs);
+  }
+
+  /**
+   * A policy that allows the service without a condition must not admit the rules of all accounts.
+   * A dead-letter queue cannot have a role, so its policy may name a rule of another account.
+   */
+  private boolean mayActAsService(Route route, Destination destination) {
+    if (!isRuleOfAnotherAccount(route, destination)) {
+      return true;
+    }
+    Arn rule = Arn.split(route.getSourceArn()).orElseThrow();
+    Route ofStranger =
+        route.toBuilder()
+            .setSourceArn(Arn.of(rule.service(), rule.region(), STRANGER, rule.resource()))
+            .build();
+    return !isForeignTarget(route, destination)
+        && !node.connectors()
+            .ofService(needs(ofStranger, List.of()), permission(route, destination))
+            .isAllowed();
+  }
+
+  private static boolean isForeignTarget(Route route, Destination destination) {
+    return destination.getArn().equals(route.getTarget().getArn())
+        && isRuleOfAnotherAccount(route, destination);
+  }
+
+  private static boolean isRuleOfAnotherAccount(Route route, Destination destination) {
+    Arn source = Arn.split(route.getSourceArn()).orElseThrow();
+    return source.service().equals("events")
+        && !source.account().equals(Arn.split(destination.getArn()).orElseThrow().account());
   }
 
   /**
@@ -112,7 +144,18 @@ public record TargetAccess(NodeContext node) {
 
   /** What the conditions of a policy can compare of an event that is put on a bus. */
   public static Map<String, List<String>> conditionKeys(String source, String detailType) {
-    return Map.of("events:source", List.of(source), "events:detail-type", List.of(detailType));
+    return conditionKeys(List.of(source), List.of(detailType), /* isBusInvocation= */ false);
+  }
+
+  private static Map<String, List<String>> conditionKeys(
+      List<String> source, List<String> detailType, boolean isBusInvocation) {
+    return Map.of(
+        "events:source",
+        source,
+        "events:detail-type",
+        detailType,
+        "events:eventbusinvocation",
+        List.of(Boolean.toString(isBusInvocation)));
   }
 
   private static boolean usesPolicy(Destination destination) {
@@ -121,6 +164,7 @@ public record TargetAccess(NodeContext node) {
         && (kind == TargetKind.QUEUE || kind == TargetKind.TOPIC);
   }
 
+  /** A rule can forward any event, so an author who may put only some of them needs a role. */
   private static Permission permission(Route route, Destination destination) {
     return new Permission(
         TargetKind.of(destination.getArn()).action(),
@@ -130,7 +174,10 @@ public record TargetAccess(NodeContext node) {
         TargetKind.of(destination.getArn()) != TargetKind.BUS
             ? Map.of()
             : route.getEventSource().isEmpty()
-                ? ANY_EVENT
+                ? conditionKeys(
+                    UnknownFact.UNSUPPORTED,
+                    UnknownFact.UNSUPPORTED,
+                    isRuleOfAnotherAccount(route, destination))
                 : conditionKeys(route.getEventSource(), route.getDetailType()));
   }
 
