@@ -52,8 +52,13 @@ final class ElectionTimeouts {
     return backoff.timeoutMillis();
   }
 
-  /** After so long it does; and a leader that no majority has answered steps down. */
-  int maxMillis() {
+  /** After so long it does, so that a failover fits into the time for which a request is routed. */
+  int dueMillis() {
+    return minMillis() + settings.electionMaxMillis() - settings.electionMinMillis();
+  }
+
+  /** After so long a leader that no majority has answered steps down. */
+  private int maxMillis() {
     return maxMillis(minMillis());
   }
 

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Begins an election when it is due. Ratis looks only after each random sleep, which can be twice
  * the longest timeout after a leader's end, and only the follower with more of the log can win.
- * Here a follower stands after the longest timeout, or after the shortest if the leader's
- * connection broke. The former grows with {@link ElectionTimeouts}; the latter does not, since a
- * broken connection is no sign of a slow machine.
+ * Here a follower stands half a second after its timeout, or after the shortest timeout if the
+ * leader's connection broke. The former grows with {@link ElectionTimeouts}; the latter does not,
+ * since a broken connection is no sign of a slow machine.
  *
  * <p>The conditions are those of Ratis: neither follower has heard of the leader for the shortest
- * timeout, so its lease is over, and the other has promised its vote. Groups that have not three
- * voters are left to Ratis.
+ * timeout, and the other has promised its vote. Groups that have not three voters are left to
+ * Ratis.
  */
 final class ElectionTrigger implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionTrigger.class);
@@ -77,10 +77,10 @@ final class ElectionTrigger implements AutoCloseable {
     }
     timeouts.look(replicas, server.getProperties());
     // Only what is due before the next look: a replica that waits ignores a broken connection.
-    int dueMillis = timeouts.maxMillis() - settings.electionMinMillis();
+    int dueMillis = timeouts.dueMillis() - settings.electionMinMillis();
     for (RaftServer.Division replica : replicas) {
       if (missesLeader(replica, dueMillis)) {
-        long waitMillis = Math.max(0, timeouts.maxMillis() - silenceMillis(replica));
+        long waitMillis = Math.max(0, timeouts.dueMillis() - silenceMillis(replica));
         standIn(waitMillis, timeouts.minMillis(), replica);
       }
     }
