@@ -49,9 +49,11 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
       steps.quick(() -> ratis.onMessage(request));
     } else {
       steps.slow(() -> {
-        ratis.onMessage(request);
         replica =
             replicas.apply(ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()));
+        Optional.ofNullable(replica)
+            .ifPresent(found -> RoleChanges.preparePromotion(found, append));
+        ratis.onMessage(request);
       });
     }
   }
@@ -79,7 +81,9 @@ final class QuickAppends<Q> extends ServerCall.Listener<Q> {
     long unwritten =
         entries == 0 ? 0 : append.getEntries(0).getIndex() - 1 - known.getRaftLog().getFlushIndex();
     return info.getLifeCycleState() == LifeCycle.State.RUNNING
-        && (info.isFollower() || info.isListener())
+        && info.isFollower()
+        // Without a leader, a new term or a vote may be on its way to the disk, under a lock.
+        && info.getLeaderId() != null
         && info.getCurrentTerm() == append.getLeaderTerm()
         && entries <= APPENDED_ENTRIES
         && unwritten >= 0

@@ -5,17 +5,20 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
 /**
  * Lets a partition elect a leader while a replica gains or loses its vote. Ratis has no API for
- * either correction, hence the reflection; see decision 0042.
+ * these corrections, hence the reflection; see decision 0042.
  */
 final class RoleChanges {
   private RoleChanges() {}
@@ -68,8 +71,7 @@ final class RoleChanges {
         Class<?> type = replica.getClass();
 
         if (replica.getInfo().isListener()) {
-          open(type.getDeclaredMethod("setRole", RaftPeerRole.class, Object.class))
-              .invoke(replica, RaftPeerRole.FOLLOWER, "asked for a vote");
+          becomeFollower(replica, "asked for a vote");
         } else if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
           open(type.getDeclaredMethod("startAsPeer", RaftPeerRole.class))
               .invoke(replica, RaftPeerRole.FOLLOWER);
@@ -81,16 +83,46 @@ final class RoleChanges {
   }
 
   /**
-   * Whether Ratis has given the replica its first role. An earlier change of role fails its start.
+   * Called before Ratis takes entries. To promote a listener, Ratis waits for its election timer to
+   * stop while it holds a lock that the timer needs. Changing the role first keeps the timer
+   * running.
    */
-  static boolean hasStarted(RaftServer.Division replica) {
+  static void preparePromotion(RaftServer.Division replica, AppendEntriesRequestProto append) {
+    ByteString self = replica.getId().toByteString();
+    boolean promotes =
+        replica.getInfo().isListener()
+            && append.getEntriesList().stream()
+                .filter(LogEntryProto::hasConfigurationEntry)
+                .map(LogEntryProto::getConfigurationEntry)
+                .reduce((_, later) -> later)
+                .filter(members -> members.getOldPeersCount() == 0)
+                .filter(members ->
+                    members.getPeersList().stream().anyMatch(voter -> voter.getId().equals(self)))
+                .isPresent();
+    if (promotes && hasStarted(replica)) {
+      synchronized (replica) {
+        if (replica.getInfo().isListener()
+            && append.getLeaderTerm() >= replica.getInfo().getCurrentTerm()) {
+          becomeFollower(replica, "promoted");
+        }
+      }
+    }
+  }
+
+  private static void becomeFollower(RaftServer.Division replica, String reason) {
     try {
-      return ((AtomicBoolean)
-              open(replica.getClass().getDeclaredField("startComplete")).get(replica))
-          .get();
+      open(replica.getClass().getDeclaredMethod("setRole", RaftPeerRole.class, Object.class))
+          .invoke(replica, RaftPeerRole.FOLLOWER, reason);
     } catch (ReflectiveOperationException changed) {
       throw unsupported(changed);
     }
+  }
+
+  /**
+   * Whether Ratis has given the replica its first role. An earlier change of role fails its start.
+   */
+  static boolean hasStarted(RaftServer.Division replica) {
+    return ((AtomicBoolean) RatisInternals.field(replica, "startComplete")).get();
   }
 
   private static <T extends AccessibleObject> T open(T member) {
