@@ -33,6 +33,7 @@ final class QuickReplies implements ClientInterceptor, InternalConfigurator {
   @Override
   public void configureChannelBuilder(ManagedChannelBuilder<?> channel) {
     channel.intercept(this);
+    RaftConnections.keepAlive(channel);
   }
 
   @Override

@@ -1,0 +1,69 @@
+package io.tern.node.raft;
+
+import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.Limits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+
+/**
+ * Gives the connections of the Raft port the deadlines and keepalives of the peer port. Ratis sets
+ * none, and would keep a connection to a vanished machine until the kernel gives up on it.
+ */
+final class RaftConnections {
+  private RaftConnections() {}
+
+  /** On Linux, gRPC also closes a connection whose data stays unacknowledged for the timeout. */
+  static void keepAlive(ManagedChannelBuilder<?> channel) {
+    // A configurator is given the inner builder, which has no options for the transport.
+    Object transport = RatisInternals.field(channel, "clientTransportFactoryBuilder");
+    ((NettyChannelBuilder) RatisInternals.field(transport, "this$0"))
+        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, Limits.PEER_CONNECT_MILLIS)
+        .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(ClusterLimits.PEER_ANSWER_SECONDS, TimeUnit.SECONDS);
+  }
+
+  static NettyServerBuilder keepAlive(NettyServerBuilder server) {
+    return server
+        .permitKeepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS / 2, TimeUnit.SECONDS)
+        .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(ClusterLimits.PEER_ANSWER_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /**
+   * The channel for votes, reads and entries to a member. If it has failed, it resolves the name
+   * and connects again now. Ratis does that only for a leader; gRPC would wait up to two minutes.
+   */
+  static ManagedChannel channel(RaftServer server, String peer) throws IOException {
+    Object client =
+        ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc())
+            .getProxies()
+            .getProxy(RaftPeerId.valueOf(peer));
+    ManagedChannel channel = (ManagedChannel) RatisInternals.field(client, "channel");
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.resetConnectBackoff();
+    }
+    return channel;
+  }
+
+  /** The event loops of the incoming and the outgoing connections. */
+  static List<Executor> loops(RaftServer server) {
+    List<Executor> loops = new ArrayList<>();
+    for (String group : List.of("serverWorkers", "clientWorkers")) {
+      ((EventLoopGroup) RatisInternals.field(server.getServerRpc(), group)).forEach(loops::add);
+    }
+    return loops;
+  }
+}
