@@ -162,7 +162,7 @@ final class Departure implements DepartingNode {
     // One after another: each pause is as short as can be, and they do not add up for a caller.
     for (PartitionId partition : led()) {
       // Whether a follower answers is known best from replication.
-      Optional<String> successor = ports.raft().successor(partition, leave);
+      Optional<String> successor = ports.raft().handovers().successor(partition, leave);
       if (successor.isPresent() && handOver(partition, successor.get())) {
         moved.add(partition);
         someStay = true;

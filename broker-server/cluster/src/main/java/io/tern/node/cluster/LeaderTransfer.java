@@ -36,7 +36,7 @@ public final class LeaderTransfer {
     LeaderTerm term = leading.get();
     return term.hold()
         .orTimeout(REST_MILLIS, TimeUnit.MILLISECONDS)
-        .thenCompose(_ -> raft.transferLeadership(partition, successor))
+        .thenCompose(_ -> raft.handovers().transfer(partition, successor))
         .whenComplete((_, failure) -> {
           if (failure != null) {
             term.goOn();

@@ -202,7 +202,7 @@ class GroupChangesTest {
       cluster.write(leader -> leader.send(new byte[1_000]));
       cluster.untilEqual();
       assertThat(changes.voters(PARTITION)).containsExactly("m0", "m1", "n0");
-      cluster.leader().raft().transferLeadership(PARTITION, "m1").get(20, TimeUnit.SECONDS);
+      cluster.leader().raft().handovers().transfer(PARTITION, "m1").get(20, TimeUnit.SECONDS);
       until(() -> cluster.leader().id.equals("m1"));
       assertThat(cluster.nodes()).allSatisfy(node -> assertThat(node.fatal).isEmpty());
     }
@@ -350,7 +350,7 @@ class GroupChangesTest {
   static void remove(TestCluster cluster, String id, List<Peer> members) throws Exception {
     TestNode leaving = cluster.running(id);
     if (leaving.leads()) {
-      leaving.raft().transferLeadership(PARTITION, null).get(20, TimeUnit.SECONDS);
+      leaving.raft().handovers().transfer(PARTITION, null).get(20, TimeUnit.SECONDS);
       until(() -> !cluster.leader().equals(leaving));
     }
     leaving.raft().changes().leave(PARTITION);

@@ -49,7 +49,7 @@ class MemberRemovalTest {
       RaftNode raft = answering.raft();
       ReplicaOrders here =
           new ReplicaOrders(
-              answering.id, raft, raft::statuses, Runnable::run, raft::transferLeadership);
+              answering.id, raft, raft::statuses, Runnable::run, raft.handovers()::transfer);
       RemoteReplicas work =
           new RemoteReplicas(
               new PeerOrders(answering.id, here, nobody),

@@ -2,24 +2,17 @@ package io.tern.node.raft;
 
 import io.tern.node.config.WallClock;
 import io.tern.state.limits.CatchUpLimits;
-import java.util.Collections;
-import java.util.Map;
-import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.rpc.RpcFactory;
-import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +34,7 @@ final class PeerAppender extends GrpcLogAppender {
   private final WallClock clock = WallClock.system();
   private final @Nullable AppendThrottle pace;
   private final HeartbeatTicks ticks;
+  private final PeerAppenders.Term term;
 
   /** Used by the thread of the appender alone. */
   private boolean asked;
@@ -53,17 +47,14 @@ final class PeerAppender extends GrpcLogAppender {
   /** Those that the pace was last told of; used by the thread of the appender alone. */
   private @Nullable RaftConfiguration members;
 
-  private PeerAppender(
-      RaftServer.Division server,
-      LeaderState leader,
-      FollowerInfo follower,
-      QuickerFollower quicker) {
-    super(server, leader, follower);
+  PeerAppender(RaftServer.Division server, PeerAppenders.Term term, FollowerInfo follower) {
+    super(server, term, follower);
+    this.term = term;
     this.ticks = new HeartbeatTicks(server.properties().minRpcTimeoutMs() / 2);
     this.pace =
         RatisNames.partition(server.getMemberId().getGroupId()).isCatalogue()
             ? null
-            : new AppendThrottle(follower.getId(), quicker, clock.monotonicNanos());
+            : new AppendThrottle(follower.getId(), term.quicker(), clock.monotonicNanos());
   }
 
   /**
@@ -78,11 +69,18 @@ final class PeerAppender extends GrpcLogAppender {
                 .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
             != null;
     if (isMember || getLeaderState().isFollowerBootstrapping(getFollower())) {
+      term.leadership().started(this);
       super.start();
     } else {
       // Removes this appender, and makes another only for a member.
       getLeaderState().restart(this);
     }
+  }
+
+  @Override
+  public CompletableFuture<LifeCycle.State> stopAsync() {
+    term.stopped(this);
+    return super.stopAsync();
   }
 
   @Override
@@ -230,38 +228,5 @@ final class PeerAppender extends GrpcLogAppender {
         requestFirstIndex,
         replyNextIndex,
         super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex));
-  }
-
-  /** Ratis makes one by its name, from its properties. */
-  static final class Type implements RpcType {
-    @Override
-    public String name() {
-      return Type.class.getName();
-    }
-
-    @Override
-    public RpcFactory newFactory(Parameters parameters) {
-      return new Factory(parameters);
-    }
-  }
-
-  private static final class Factory extends GrpcFactory {
-    private final Map<LeaderState, QuickerFollower> terms =
-        Collections.synchronizedMap(new WeakHashMap<>());
-
-    Factory(Parameters parameters) {
-      super(parameters);
-    }
-
-    @Override
-    public LogAppender newLogAppender(
-        RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      if (server.getInfo().getLeaderId() == null) {
-        // The term is only beginning.
-        RoleChanges.prepareLeader(server.getRaftConf());
-      }
-      return new PeerAppender(
-          server, leader, follower, terms.computeIfAbsent(leader, _ -> new QuickerFollower()));
-    }
   }
 }

@@ -67,7 +67,8 @@ final class PeersOnly
     if (tls != null) {
       RaftTls.serve(builder, tls);
     }
-    return builder
+    return RaftConnections.keepAlive(builder)
+        .intercept(new ConfirmedReads(replicas))
         .intercept(this)
         .callExecutor(this)
         .channelFactory(RaftAcceptor.of(new ConnectionLimiter(ConnectionLimits.PEER_CONNECTIONS)));

@@ -106,8 +106,9 @@ final class RaftMaintenance implements AutoCloseable {
       if (!node.isOpen(partition)) {
         return;
       }
-      node.helpStuckFollower(
-          partition, followers.computeIfAbsent(partition, _ -> new StuckFollowers()));
+      node.handovers()
+          .helpStuckFollower(
+              partition, followers.computeIfAbsent(partition, _ -> new StuckFollowers()));
       checkLog(partition);
       long nowNanos = clock.monotonicNanos();
       node.replica(partition).checkProgress(nowNanos);

@@ -22,13 +22,8 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replication of all partitions of this node: one Ratis server, a group for each partition. The
@@ -36,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * {@link TermListener}.
  */
 public final class RaftNode implements Replication, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-  private static final long TRANSFER_MILLIS = 3_000;
 
   private final ExecutorService endings =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("raft-terms").factory());
@@ -48,6 +41,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   private final DiskProbe probe;
   private final Healings healings;
   private final HostedReplicas hosted;
+  private final Handovers handovers;
   final RaftMaintenance caretaker;
 
   /**
@@ -95,6 +89,7 @@ public final class RaftNode implements Replication, AutoCloseable {
             new RatisHost(settings, self, clientId, calls, ports.tls()),
             healings,
             founding);
+    this.handovers = new Handovers(hosted, clientId, this::nextCall);
     this.caretaker = new RaftMaintenance(settings, this, ports);
   }
 
@@ -158,8 +153,12 @@ public final class RaftNode implements Replication, AutoCloseable {
    * applied everything that was committed before the call.
    */
   public CompletableFuture<Void> barrier(PartitionId partition) {
-    return RaftErrors.succeeded(
-        call(partition, Message.EMPTY, RaftClientRequest.readRequestType()));
+    return division(partition)
+        .map(LeadershipCheck::beforeRead)
+        .orElseGet(() -> CompletableFuture.completedFuture(null))
+        .thenCompose(_ ->
+            RaftErrors.succeeded(
+                call(partition, Message.EMPTY, RaftClientRequest.readRequestType())));
   }
 
   private CompletableFuture<RaftClientReply> call(
@@ -220,68 +219,8 @@ public final class RaftNode implements Replication, AutoCloseable {
     return partitions().stream().map(this::status).toList();
   }
 
-  /**
-   * Gives the leadership to another node, or to whichever stands best when no target is named.
-   * Refused by this node when it does not lead.
-   */
-  public CompletableFuture<Void> transferLeadership(
-      PartitionId partition, @Nullable String target) {
-    RaftServer.Division division = hosted.division(partition);
-    if (division == null) {
-      return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));
-    }
-    String successor = target == null ? RatisNames.bestSuccessor(division, Set.of()) : target;
-    return successor == null
-        ? CompletableFuture.failedFuture(
-            RaftFailure.unavailable("No other node is up to date with this partition"))
-        : endTerm(partition, successor);
-  }
-
-  /** Who could take over at once from this node, which leads; none of the excluded. */
-  public Optional<String> successor(PartitionId partition, Set<String> excluded) {
-    return Optional.ofNullable(hosted.division(partition))
-        .filter(division -> division.getInfo().isLeaderReady())
-        .map(division -> RatisNames.upToDateSuccessor(division, excluded));
-  }
-
-  /** Without a successor this node steps down where it leads, and may be elected again. */
-  CompletableFuture<Void> endTerm(PartitionId partition, @Nullable String successor) {
-    RaftServer running = hosted.server();
-    if (running == null) {
-      return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));
-    }
-    try {
-      CompletableFuture<Void> ending =
-          RaftErrors.succeeded(
-              running.transferLeadershipAsync(
-                  new TransferLeadershipRequest(
-                      clientId,
-                      running.getId(),
-                      RatisNames.group(partition),
-                      nextCall(),
-                      successor == null ? null : RaftPeerId.valueOf(successor),
-                      TRANSFER_MILLIS)));
-      if (successor != null) {
-        var _ = ending.whenComplete((_, failure) -> goOn(partition, failure));
-      }
-      return ending;
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(RaftErrors.ofCall(e));
-    }
-  }
-
-  /**
-   * When a successor was not to be reached at all, Ratis 3.3.0 takes this leader for one that is
-   * stepping down, and refuses all entries until somebody is elected.
-   */
-  private void goOn(PartitionId partition, @Nullable Throwable failure) {
-    RaftServer.Division division = hosted.division(partition);
-    if (failure != null
-        && division != null
-        && division.getInfo().isLeader()
-        && RaftErrors.isStillSteppingDown(failure)) {
-      var _ = endTerm(partition, null);
-    }
+  public Handovers handovers() {
+    return handovers;
   }
 
   @Override
@@ -332,26 +271,6 @@ public final class RaftNode implements Replication, AutoCloseable {
   /** For the caretaker. */
   Optional<RaftServer.Division> division(PartitionId partition) {
     return Optional.ofNullable(hosted.division(partition));
-  }
-
-  /** For the caretaker: makes a new leader when only that helps one of the followers. */
-  void helpStuckFollower(PartitionId partition, StuckFollowers followers) {
-    RaftServer.Division division = hosted.division(partition);
-    if (division == null) {
-      return;
-    }
-    followers
-        .look(division)
-        .ifPresent(stuck -> {
-          String successor = RatisNames.bestSuccessor(division, Set.of(stuck));
-          LOG.warn(
-              "Follower {} is not catching up with partition {}; moving leadership to {}",
-              stuck,
-              partition.number(),
-              successor == null ? "whoever is elected" : successor);
-          followers.forget();
-          var _ = endTerm(partition, successor);
-        });
   }
 
   /** This node's replica is damaged and not yet brought back. */

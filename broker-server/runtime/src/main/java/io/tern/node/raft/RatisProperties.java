@@ -28,12 +28,15 @@ final class RatisProperties {
   /** A leader that has lost its majority waits this long before it stands for election again. */
   private static final TimeDuration STEP_DOWN = millis(2_000);
 
+  /** The deadline of a call to another node. */
+  static final long REQUEST_MILLIS = 3_000;
+
   private RatisProperties() {}
 
   static RaftProperties of(RaftSettings settings, Peer self) {
     RaftProperties p = new RaftProperties();
     storageFolder(p, settings.raftFolder());
-    RaftConfigKeys.Rpc.setType(p, new PeerAppender.Type());
+    RaftConfigKeys.Rpc.setType(p, new PeerAppenders.Type());
     listen(p, settings.host(), self.raftPort());
     GrpcConfigKeys.setMessageSizeMax(p, bytes(4L * RaftSettings.APPEND_BYTES));
     GrpcConfigKeys.setFlowControlWindow(p, bytes(4 * MEBIBYTE));
@@ -71,7 +74,7 @@ final class RatisProperties {
         p, millis(settings.firstElectionMinMillis()));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
         p, millis(settings.firstElectionMaxMillis()));
-    RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(3_000));
+    RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(REQUEST_MILLIS));
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, STEP_DOWN);
     RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
     RaftServerConfigKeys.setSleepDeviationThreshold(p, millis(1_000));
@@ -114,7 +117,9 @@ final class RatisProperties {
 
   private static void reads(RaftProperties p) {
     Read.setOption(p, Read.Option.LINEARIZABLE);
-    Read.setLeaderLeaseEnabled(p, true);
+    // LeadershipCheck comes before every read, in place of these two.
+    Read.setLeaderLeaseEnabled(p, false);
+    Read.setLeaderHeartbeatCheckEnabled(p, false);
     Read.setTimeout(p, millis(5_000));
   }
 

@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  */
 final class StreamSteps {
   /** A stream has one of its threads at most, and gRPC reads on only when a message is done. */
-  private static final Executor POOL =
+  static final Executor POOL =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("raft-stream-", 0).factory());
 
   private final Executor inOrder = MoreExecutors.newSequentialExecutor(POOL);

@@ -29,7 +29,7 @@ class LogRetentionTest {
         cluster.checkpointAll();
       }
       TestCluster.until(() -> {
-        var _ = first.raft().transferLeadership(TestNode.PARTITION, null);
+        var _ = first.raft().handovers().transfer(TestNode.PARTITION, null);
         return cluster.leader() != first;
       });
 

@@ -69,7 +69,8 @@ class PeersOnlyTest {
         RaftNode leader = cluster.leader().raft();
         assertThat(
                 leader
-                    .transferLeadership(TestNode.PARTITION, gone.id)
+                    .handovers()
+                    .transfer(TestNode.PARTITION, gone.id)
                     .handle((_, failure) -> RaftFailure.causeOf(failure))
                     .get(20, TimeUnit.SECONDS))
             .isInstanceOf(RaftFailure.class);

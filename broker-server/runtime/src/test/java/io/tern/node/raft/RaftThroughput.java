@@ -90,7 +90,7 @@ final class RaftThroughput implements TermListener {
       if (driver) {
         drive(node, Integer.parseInt(args[2]), rows(args[4]));
       } else {
-        var _ = led.thenCompose(_ -> node.transferLeadership(PARTITION, "n0"));
+        var _ = led.thenCompose(_ -> node.handovers().transfer(PARTITION, "n0"));
         waitForEndOfInput();
       }
     }

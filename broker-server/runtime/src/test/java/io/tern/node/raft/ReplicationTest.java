@@ -209,7 +209,7 @@ class ReplicationTest {
       TestNode leader = cluster.startAll().leader();
       cluster.stop(cluster.followers(leader).getFirst());
       long term = leader.raft().status(TestNode.PARTITION).term();
-      leader.raft().endTerm(TestNode.PARTITION, null).get(20, TimeUnit.SECONDS);
+      leader.raft().handovers().endTerm(TestNode.PARTITION, null).get(20, TimeUnit.SECONDS);
       fill(cluster, 1, 1);
       assertThat(leader.raft().status(TestNode.PARTITION).term()).isGreaterThan(term);
     }
@@ -306,7 +306,7 @@ class ReplicationTest {
   /** Asks again where the successor missed its moment and the same node was elected. */
   private static TestNode successor(TestCluster cluster, TestNode leader) {
     TestCluster.until(() -> {
-      var _ = kindOf(leader.raft().transferLeadership(TestNode.PARTITION, null));
+      var _ = kindOf(leader.raft().handovers().transfer(TestNode.PARTITION, null));
       return cluster.leader() != leader;
     });
     return cluster.leader();

@@ -14,6 +14,7 @@ import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.raft.SharedBarrier;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.DefinitionReader;
 import io.tern.node.service.LevelSender;

@@ -1,20 +1,20 @@
-package io.tern.node.timers;
+package io.tern.node.raft;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One barrier for many callers. Each waits for one that began after its call. */
-final class SharedBarrier {
+public final class SharedBarrier {
   private final Supplier<CompletableFuture<Void>> barrier;
   private @Nullable CompletableFuture<Void> next;
   private boolean isRunning;
 
-  SharedBarrier(Supplier<CompletableFuture<Void>> barrier) {
+  public SharedBarrier(Supplier<CompletableFuture<Void>> barrier) {
     this.barrier = barrier;
   }
 
-  CompletableFuture<Void> pass() {
+  public CompletableFuture<Void> pass() {
     CompletableFuture<Void> mine;
     synchronized (this) {
       if (next == null) {

@@ -1,0 +1,114 @@
+package io.tern.node.raft;
+
+import io.tern.state.PartitionId;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ends this node's terms, and chooses who leads next. {@link RaftNode} has one. */
+public final class Handovers {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+  private static final long TRANSFER_MILLIS = 3_000;
+
+  private final HostedReplicas hosted;
+  private final ClientId clientId;
+  private final LongSupplier calls;
+
+  Handovers(HostedReplicas hosted, ClientId clientId, LongSupplier calls) {
+    this.hosted = hosted;
+    this.clientId = clientId;
+    this.calls = calls;
+  }
+
+  /**
+   * Gives the leadership to another node, or to whichever stands best when no target is named.
+   * Refused by this node when it does not lead.
+   */
+  public CompletableFuture<Void> transfer(PartitionId partition, @Nullable String target) {
+    RaftServer.Division division = hosted.division(partition);
+    if (division == null) {
+      return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));
+    }
+    String successor = target == null ? RatisNames.bestSuccessor(division, Set.of()) : target;
+    return successor == null
+        ? CompletableFuture.failedFuture(
+            RaftFailure.unavailable("No other node is up to date with this partition"))
+        : endTerm(partition, successor);
+  }
+
+  /** Who could take over at once from this node, which leads; none of the excluded. */
+  public Optional<String> successor(PartitionId partition, Set<String> excluded) {
+    return Optional.ofNullable(hosted.division(partition))
+        .filter(division -> division.getInfo().isLeaderReady())
+        .map(division -> RatisNames.upToDateSuccessor(division, excluded));
+  }
+
+  /** Without a successor this node steps down where it leads, and may be elected again. */
+  CompletableFuture<Void> endTerm(PartitionId partition, @Nullable String successor) {
+    RaftServer running = hosted.server();
+    if (running == null) {
+      return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));
+    }
+    try {
+      CompletableFuture<Void> ending =
+          RaftErrors.succeeded(
+              running.transferLeadershipAsync(
+                  new TransferLeadershipRequest(
+                      clientId,
+                      running.getId(),
+                      RatisNames.group(partition),
+                      calls.getAsLong(),
+                      successor == null ? null : RaftPeerId.valueOf(successor),
+                      TRANSFER_MILLIS)));
+      if (successor != null) {
+        var _ = ending.whenComplete((_, failure) -> goOn(partition, failure));
+      }
+      return ending;
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(RaftErrors.ofCall(e));
+    }
+  }
+
+  /**
+   * When a successor was not to be reached at all, Ratis 3.3.0 takes this leader for one that is
+   * stepping down, and refuses all entries until somebody is elected.
+   */
+  private void goOn(PartitionId partition, @Nullable Throwable failure) {
+    RaftServer.Division division = hosted.division(partition);
+    if (failure != null
+        && division != null
+        && division.getInfo().isLeader()
+        && RaftErrors.isStillSteppingDown(failure)) {
+      var _ = endTerm(partition, null);
+    }
+  }
+
+  /** For the caretaker: makes a new leader when only that helps one of the followers. */
+  void helpStuckFollower(PartitionId partition, StuckFollowers followers) {
+    RaftServer.Division division = hosted.division(partition);
+    if (division == null) {
+      return;
+    }
+    followers
+        .look(division)
+        .ifPresent(stuck -> {
+          String successor = RatisNames.bestSuccessor(division, Set.of(stuck));
+          LOG.warn(
+              "Follower {} is not catching up with partition {}; moving leadership to {}",
+              stuck,
+              partition.number(),
+              successor == null ? "whoever is elected" : successor);
+          followers.forget();
+          var _ = endTerm(partition, successor);
+        });
+  }
+}
