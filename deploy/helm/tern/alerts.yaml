@@ -74,6 +74,12 @@
   labels: {severity: warning}
   annotations:
     summary: Node {{ or $labels.pod $labels.instance }} cannot use the bucket of tiered storage. Old records may be unreadable, and new ones fill the disk quota.
+- alert: TernNodeStalled
+  expr: tern_node_stalled{NODES} > 0
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: Node {{ or $labels.pod $labels.instance }} is stuck, unreachable or much slower than the others.
 - alert: TernSegmentDamaged
   expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
   for: 10m

@@ -71,6 +71,10 @@ final class CatchUp {
     }
   }
 
+  boolean isDone() {
+    return done.isDone();
+  }
+
   /** Runs the task once, as soon as every replica has caught up. */
   void whenDone(Runnable task) {
     var _ = done.thenRun(task);

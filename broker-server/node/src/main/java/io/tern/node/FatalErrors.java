@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.disk.DiskFault;
 import io.tern.node.cluster.NodeRefused;
 import io.tern.node.connections.FileDescriptorBudget;
+import io.tern.node.health.NodeStuck;
 import io.tern.node.raft.ReplicaFailure;
 import io.tern.state.LogicUnknown;
 import java.nio.file.AccessDeniedException;
@@ -10,6 +11,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +24,15 @@ final class FatalErrors {
   private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
   private static final int EXIT_ON_FAULT = 70;
   private static final int DEPTH = 20;
+  private static final int LOG_SECONDS = 5;
 
   private FatalErrors() {}
 
   /** Ends the process: a half-dead node is worse than none. Of many failures the first tells. */
   static synchronized void halt(Throwable reason, Path data) {
+    // The log may be on the disk that hangs.
+    CompletableFuture.delayedExecutor(LOG_SECONDS, TimeUnit.SECONDS, Runnable::run)
+        .execute(() -> Runtime.getRuntime().halt(EXIT_ON_FAULT));
     of(reason, data)
         .ifPresentOrElse(
             words -> LOG.error("the node stops: {}", words),
@@ -38,7 +45,7 @@ final class FatalErrors {
   /** Empty when it is neither the disk nor the cluster. */
   static Optional<String> of(Throwable failure, Path data) {
     Throwable root = root(failure);
-    if (root instanceof NodeRefused || root instanceof LogicUnknown) {
+    if (root instanceof NodeRefused || root instanceof NodeStuck || root instanceof LogicUnknown) {
       return Optional.of(String.valueOf(root.getMessage()));
     }
     Optional<DiskFault> fault =

@@ -29,6 +29,7 @@ import io.tern.node.kubernetes.IssuerKeys;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CommandSender;
+import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.service.NodeContext;
@@ -43,7 +44,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Who may do what on this node: everything that ports and operations ask. {@link TernNode}'s. */
@@ -213,9 +213,18 @@ final class NodeAccess {
     }
   }
 
-  /** What sees to the first key and the mode. */
-  AccessBootstrap first(CommandSender sender, BooleanSupplier isLeader) {
-    return new AccessBootstrap(config, folder, mirror, this, keyring, sender, isLeader);
+  /** From now on sets up the first key and the mode, whenever this node leads the catalogue. */
+  void bootstrap(ScheduledExecutorService timer, PartitionRouter router) {
+    AccessBootstrap first =
+        new AccessBootstrap(
+            config,
+            folder,
+            mirror,
+            this,
+            keyring,
+            router,
+            () -> router.term(PartitionId.CATALOGUE).isPresent());
+    PeriodicTask.start(timer, "setting up the root access key", 1_000, first::round);
   }
 
   RequestAuthorizer authorizer(QueueDirectory queues, ResourceResolvers resolvers) {

@@ -1,8 +1,13 @@
 package io.tern.node;
 
+import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.health.Watchdog;
+import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.PartitionRouter;
+import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.RaftNode;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
@@ -10,9 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Whether the node can serve, and if not, why, in one line. Kept by {@link TernNode}. */
 final class NodeHealth {
+  private final RaftNode raft;
+  private final CatchUp catchUp;
+  private final Watchdog watchdog;
   private final WallClock clock;
 
   /** Since when nobody is known to lead a partition. */
@@ -22,8 +31,40 @@ final class NodeHealth {
   private volatile boolean serving;
   private volatile boolean stopping;
 
-  NodeHealth(WallClock clock) {
+  NodeHealth(
+      String self,
+      RaftNode raft,
+      PartitionRouter router,
+      PeerClient peers,
+      CatchUp catchUp,
+      WallClock clock,
+      Consumer<Throwable> fatal) {
+    this.raft = raft;
+    this.catchUp = catchUp;
     this.clock = clock;
+    this.watchdog =
+        new Watchdog(
+            self,
+            new Watchdog.Ports(
+                raft.progress(),
+                raft.handovers(),
+                new LeaderTransfer(router, raft),
+                router,
+                peers,
+                catchUp::isDone,
+                clock,
+                fatal));
+  }
+
+  Watchdog watchdog() {
+    return watchdog;
+  }
+
+  /** Replication has started. */
+  void watch(NodeThreads threads, NodeMetrics metrics) {
+    watchdog.watchLoops("the timer thread", List.of(threads.timer()));
+    watchdog.watchPool("the pool for disk reads", threads.diskReads());
+    watchdog.start(metrics);
   }
 
   /** The cluster exists; what is left of the start is the definitions file and the ports. */
@@ -32,7 +73,8 @@ final class NodeHealth {
   }
 
   /** The AWS port answers. */
-  void serving() {
+  void serving(NodePorts ports) {
+    ports.watchLoops(watchdog);
     serving = true;
   }
 
@@ -40,7 +82,18 @@ final class NodeHealth {
     stopping = true;
   }
 
-  Health now(RaftNode raft, CatchUp catchUp, NodeReachability others) {
+  Health now(NodeReachability others) {
+    Health replicas = ofReplicas(others);
+    // A stall that all nodes share must not take them all out of a load balancer.
+    boolean serves = replicas.ready() || replicas.degraded();
+    return watchdog
+        .stall()
+        .filter(_ -> !stopping)
+        .map(stall -> new Health(false, stall.reason(), serves && stall.isShared()))
+        .orElse(replicas);
+  }
+
+  private Health ofReplicas(NodeReachability others) {
     if (stopping) {
       return new Health(false, "stopping");
     }
@@ -52,15 +105,13 @@ final class NodeHealth {
       return new Health(false, "starting: the catalogue " + why);
     }
     List<PartitionId> down =
-        raft.partitions().stream()
-            .filter(each -> isLeaderless(each, hasLeader(raft, each)))
-            .toList();
+        raft.partitions().stream().filter(each -> isLeaderless(each, hasLeader(each))).toList();
     if (!down.isEmpty()) {
       String why = raft.isHealing(down.getFirst()) ? " is being healed" : " has no leader";
       boolean servesTheRest =
-          raft.partitions().stream().anyMatch(each -> hasLeader(raft, each))
+          raft.partitions().stream().anyMatch(this::hasLeader)
               && catchUp.waitsOnlyFor(down)
-              && down.stream().allMatch(each -> isNoBetterElsewhere(each, raft, others));
+              && down.stream().allMatch(each -> isNoBetterElsewhere(each, others));
       return new Health(false, "partition " + down.getFirst().number() + why, servesTheRest);
     }
     return catchUp
@@ -83,13 +134,12 @@ final class NodeHealth {
     return since != null && now - since >= TimeUnit.MILLISECONDS.toNanos(Limits.ROUTE_MILLIS);
   }
 
-  private static boolean hasLeader(RaftNode raft, PartitionId partition) {
+  private boolean hasLeader(PartitionId partition) {
     return raft.knownLeader(partition).filter(leader -> !leader.isEmpty()).isPresent();
   }
 
   /** A node with a damaged replica stays unready, so that the last good copy cannot be evicted. */
-  private static boolean isNoBetterElsewhere(
-      PartitionId partition, RaftNode raft, NodeReachability others) {
+  private boolean isNoBetterElsewhere(PartitionId partition, NodeReachability others) {
     return raft.isHealing(partition)
         ? others.isIntactOnNoOther(partition)
         : others.isLedByNoOther(partition);

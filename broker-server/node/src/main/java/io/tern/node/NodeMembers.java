@@ -131,7 +131,8 @@ final class NodeMembers {
             refused);
     this.operations = operations(raft, mirror, router, clock);
     this.logs = NodeLogs.of(raft, mirror, router, clock);
-    this.controllers = () -> new ControllerTask(mirror, config, work, router, clock);
+    this.controllers =
+        () -> new ControllerTask(mirror, config, work, router, raft.handovers()::unfit, clock);
   }
 
   private static ClusterOperations operations(

@@ -4,6 +4,7 @@ import io.grpc.Server;
 import io.tern.node.cluster.DepartureService;
 import io.tern.node.cluster.PeerService;
 import io.tern.node.config.TernConfig;
+import io.tern.node.health.Watchdog;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.CheckpointSender;
 import io.tern.node.partition.PartitionRouter;
@@ -25,7 +26,8 @@ final class NodePeerPort {
       NodeThreads threads,
       NodeMembers members,
       NodeStats readings,
-      Departure departure) {
+      Departure departure,
+      Watchdog watchdog) {
     this.config = config;
     this.server =
         PeerServers.of(
@@ -38,6 +40,7 @@ final class NodePeerPort {
                 members.orders()),
             members.admission(),
             readings.service(),
+            watchdog,
             new DepartureService(departure));
   }
 

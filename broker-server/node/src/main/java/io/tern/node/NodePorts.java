@@ -24,6 +24,7 @@ import io.tern.node.edge.HttpPort;
 import io.tern.node.edge.PageAuthorizer;
 import io.tern.node.edge.ReplicasPage;
 import io.tern.node.grpc.GrpcEndpoint;
+import io.tern.node.health.Watchdog;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.metrics.RequestMetrics;
@@ -39,9 +40,11 @@ import io.tern.protocols.OperationTable;
 import io.tern.state.limits.AccessLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -189,6 +192,13 @@ final class NodePorts {
     table.add("AddPartitions", AddPartitionsRequest.class, (_, r) -> changes.addPartitions(r));
     table.add("ChangeSettings", ChangeSettingsRequest.class, (_, r) -> changes.changeSettings(r));
     console.serve(new ConsolePages.Services(table, apis.authorizer(), signIns));
+  }
+
+  void watchLoops(Watchdog watchdog) {
+    watchdog.watchLoops(
+        "an event loop of the HTTP ports", ((VertxInternal) vertx).nettyEventLoopGroup());
+    watchdog.watchLoops(
+        "an event loop of the gRPC port", Objects.requireNonNull(grpc).eventLoops());
   }
 
   /** Tells those who watch the health over gRPC how the node is. */

@@ -2,7 +2,6 @@ package io.tern.node;
 
 import io.tern.definitions.Definitions;
 import io.tern.disk.MessageReader;
-import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
@@ -30,7 +29,6 @@ import io.tern.node.grpc.BackupCalls;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.joining.Discovery;
 import io.tern.node.joining.Joining;
-import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.LeaderCache;
@@ -131,7 +129,7 @@ public final class TernNode {
       this.config = Discovery.complete(options, folder, waiting::tell, clock);
       this.enrolment = Joining.of(config, folder, keys::adopt, waiting::tell, clock);
     }
-    this.rocks = rocks();
+    this.rocks = NodeDatabases.settings(config, connections, metrics);
     String self = enrolment.peer();
     this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
@@ -150,13 +148,13 @@ public final class TernNode {
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
     this.tenants = tenants(keys);
     this.keeper = keeper(keys);
-    this.nodeHealth = new NodeHealth(clock);
+
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = members.catchUp(List.of(access::caughtUp, readings::caughtUp), timer);
+    this.nodeHealth = new NodeHealth(self, raft, router, peers, catchUp, clock, this::fail);
     this.departures = new PeerDepartures(peers, mirror::cluster);
     this.departure = departure(stopTimes);
-    this.peerPort =
-        new NodePeerPort(config, raft, router, tenants, threads, members, readings, departure);
+    this.peerPort = peerPort();
     this.ports =
         new NodePorts(
             vertx,
@@ -170,11 +168,17 @@ public final class TernNode {
             raft::statuses);
   }
 
-  private RocksSettings rocks() {
-    return new RocksSettings(
-        RocksBudget.beside(Runtime.getRuntime().maxMemory()),
-        connections.shares().databaseFiles(),
-        config.security().masterKey().isGiven());
+  private NodePeerPort peerPort() {
+    return new NodePeerPort(
+        config,
+        raft,
+        router,
+        tenants,
+        threads,
+        members,
+        readings,
+        departure,
+        nodeHealth.watchdog());
   }
 
   private Services services(@Nullable SigningKey signingKey, List<Service.Factory> additional)
@@ -237,17 +241,13 @@ public final class TernNode {
     ports.openAdmin(connections);
     peerPort.open();
     raft.start();
+    nodeHealth.watch(threads, metrics);
     PeriodicTask.start(timer, "ending overdue calls", 1_000, peers::endOverdue);
     HeapMonitor.start(memory, timer, metrics, clock);
-    metrics.gauge(MeterName.ROCKSDB_CACHE, rocks::cacheBytes);
-    metrics.gauge(MeterName.ROCKSDB_CACHE_LIMIT, rocks::cacheLimitBytes);
+
     members.start(timer, metrics);
     keeper.start(metrics);
-    PeriodicTask.start(
-        timer,
-        "setting up the root access key",
-        1_000,
-        access.first(router, this::leadsCatalogue)::round);
+    access.bootstrap(timer, router);
     Bytes sealingKey = NodePorts.await(mirror.sealingKey());
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
@@ -260,7 +260,7 @@ public final class TernNode {
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
     ports.openConsole(apis, access.signIns(sealingKey));
     catchUp.begin();
-    nodeHealth.serving();
+    nodeHealth.serving(ports);
     services.started();
     ports.tellHealth();
     AccountCheck.tell(config.identity(), mirror);
@@ -289,6 +289,7 @@ public final class TernNode {
       nodeHealth.stopping();
       ports.beginLeaving();
       departure.run();
+      nodeHealth.watchdog().close();
       ports.beginStop();
       router.shortenWaits(0);
       services.stopping();
@@ -346,7 +347,7 @@ public final class TernNode {
   }
 
   private HealthPages.Health health() {
-    return nodeHealth.now(raft, catchUp, members.reach());
+    return nodeHealth.now(members.reach());
   }
 
   private CompletableFuture<Void> catalogueBarrier() {
@@ -372,10 +373,6 @@ public final class TernNode {
         access.authenticator(),
         authorizer,
         access.api(this::caughtUp, router, services.tables(), resolvers));
-  }
-
-  private boolean leadsCatalogue() {
-    return router.term(PartitionId.CATALOGUE).isPresent();
   }
 
   /** Ends when the mirror has all that was acknowledged before on any node. */

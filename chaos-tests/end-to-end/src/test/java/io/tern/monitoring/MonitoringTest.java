@@ -40,6 +40,7 @@ class MonitoringTest {
           "TernWebhookRejects",
           "TernSchedulesLate",
           "TernSegmentDamaged",
+          "TernNodeStalled",
           "TernStreamReaderBehind",
           "TernApplicationBehind",
           "TernMappingFailing",

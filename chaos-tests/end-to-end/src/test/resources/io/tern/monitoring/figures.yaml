@@ -26,6 +26,8 @@ tests:
         values: 1x20
       - series: tern_link_looping{job="tern",instance="n1",remote="west",link="round"}
         values: 0 1x20
+      - series: tern_node_stalled{job="tern",instance="n1"}
+        values: 1x20
       - series: tern_segment_damaged_files{job="tern",instance="n1",partition="1"}
         values: 1x20
       - series: tern_index_bytes{job="tern",instance="n1"}
@@ -100,6 +102,12 @@ tests:
           - exp_labels: {severity: warning, remote: west, link: round}
             exp_annotations:
               summary: Link round is part of a loop, and holds messages back.
+      - alertname: TernNodeStalled
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: Node n1 is stuck, unreachable or much slower than the others.
       - alertname: TernSegmentDamaged
         eval_time: 11m
         exp_alerts:

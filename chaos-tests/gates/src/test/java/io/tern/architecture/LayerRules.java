@@ -67,6 +67,7 @@ final class LayerRules {
           "encryption",
           "api",
           "access",
+          "health",
           "cluster",
           "joining",
           "catalogue",

@@ -103,6 +103,14 @@ enum Alert {
               "The {kind} {connector} is behind by more than half the retention period.",
               "Extend the retention of its source before records expire. Then repair or speed up its destination."),
           new AlertRule(
+              "TernNodeStalled",
+              MeterName.STALLED,
+              0,
+              1,
+              "node {node}",
+              "Node {node} is stuck, unreachable or much slower than the others.",
+              "Search the node's log for \"node stalled\", which names the cause. Do not stop any other node."),
+          new AlertRule(
               "TernSegmentDamaged",
               MeterName.SEGMENTS_DAMAGED,
               0,

@@ -17,6 +17,7 @@ import io.tern.state.placement.PlacementLimits;
 import io.tern.state.placement.PlacementPlanner;
 import io.tern.state.placement.PlacementStep;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ final class Controller {
    * @param mirror the catalogue as this node knows it
    * @param configured the members of the first start
    * @param sender the way to the partitions, the catalogue too
+   * @param unfit the peers that should be given no leadership
    */
   record Ports(
       CatalogueMirror mirror,
@@ -53,7 +55,8 @@ final class Controller {
       ReplicaWork work,
       CommandSender sender,
       WallClock clock,
-      boolean manualFinalize) {}
+      boolean manualFinalize,
+      Supplier<Set<String>> unfit) {}
 
   /**
    * A controller at the begin of its term.
@@ -69,7 +72,7 @@ final class Controller {
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
     this.leftovers = new RemovedNodeCleanup(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);
-    this.leaders = new LeaderBalancer(ports.work(), ports.clock(), again);
+    this.leaders = new LeaderBalancer(ports.work(), ports.unfit(), ports.clock(), again);
   }
 
   /** Looks at the cluster and begins what is next. Never waits. */

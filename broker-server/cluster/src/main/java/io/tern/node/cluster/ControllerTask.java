@@ -6,10 +6,12 @@ import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.LeaderTask;
 import io.tern.state.limits.ClusterLimits;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,11 +40,18 @@ public final class ControllerTask implements LeaderTask {
       TernConfig config,
       ReplicaWork work,
       CommandSender sender,
+      Supplier<Set<String>> unfit,
       WallClock clock) {
     this.controller =
         new Controller(
             new Controller.Ports(
-                mirror, config.members(), work, sender, clock, config.lifecycle().manualFinalize()),
+                mirror,
+                config.members(),
+                work,
+                sender,
+                clock,
+                config.lifecycle().manualFinalize(),
+                unfit),
             this::again);
     var _ =
         thread.scheduleWithFixedDelay(

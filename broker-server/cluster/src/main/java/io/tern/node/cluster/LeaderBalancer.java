@@ -6,17 +6,20 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.placement.ClusterHealth;
 import io.tern.state.placement.ClusterHealth.ReplicaOf;
 import io.tern.state.placement.ClusterView;
 import io.tern.state.placement.LeaderPlan;
 import io.tern.state.placement.LeaderPlan.Transfer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,7 @@ final class LeaderBalancer {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
 
   private final ReplicaWork work;
+  private final Supplier<Set<String>> unfit;
   private final WallClock clock;
   private final Runnable ended;
   private final TreeMap<PartitionId, Long> movedNanos = new TreeMap<>();
@@ -44,8 +48,9 @@ final class LeaderBalancer {
   private @Nullable Transfer transfer;
   private CompletableFuture<Void> transferring = CompletableFuture.completedFuture(null);
 
-  LeaderBalancer(ReplicaWork work, WallClock clock, Runnable ended) {
+  LeaderBalancer(ReplicaWork work, Supplier<Set<String>> unfit, WallClock clock, Runnable ended) {
     this.work = work;
+    this.unfit = unfit;
     this.clock = clock;
     this.ended = ended;
     this.unrestNanos = clock.monotonicNanos();
@@ -63,10 +68,23 @@ final class LeaderBalancer {
     }
     noteElections(now);
     noteRestarts(view, absent);
-    Optional<Transfer> next = LeaderPlan.next(view, now);
+    Optional<Transfer> next = LeaderPlan.next(withoutUnfit(view), now);
     if (next.isPresent() && isTimely(view, next.get())) {
       begin(next.get());
     }
+  }
+
+  /** The plan leaves those nodes alone. Their own watchdogs hand over what they lead. */
+  private ClusterView withoutUnfit(ClusterView view) {
+    TreeMap<PeerId, Long> awayMillis = new TreeMap<>(view.health().awayMillis());
+    Set<String> avoided = unfit.get();
+    awayMillis.keySet().removeIf(peer -> avoided.contains(peer.text()));
+    return new ClusterView(
+        view.nodes(),
+        view.placements(),
+        view.settings(),
+        new ClusterHealth(awayMillis, view.health().behind()),
+        view.weights());
   }
 
   /** Any leader that is not where this class has put it means that something happens. */

@@ -19,12 +19,28 @@ public final class LeaderTransfer {
   /** Entries take milliseconds; without a majority they take for ever. */
   private static final long REST_MILLIS = 2_000;
 
+  private static final long FORCED_REST_MILLIS = 100;
+
   private final PartitionRouter router;
   private final RaftNode raft;
 
   public LeaderTransfer(PartitionRouter router, RaftNode raft) {
     this.router = router;
     this.raft = raft;
+  }
+
+  /** For a leader that is stuck, and cannot wait for its entries. It blocks. */
+  public void force(PartitionId partition, String successor) {
+    Optional<LeaderTerm> leading = router.term(partition);
+    // The successor needs the last entries to win its election.
+    leading.ifPresent(term ->
+        term.hold().completeOnTimeout(null, FORCED_REST_MILLIS, TimeUnit.MILLISECONDS).join());
+    try {
+      raft.handovers().force(partition, successor);
+    } catch (RuntimeException failure) {
+      leading.ifPresent(LeaderTerm::goOn);
+      throw failure;
+    }
   }
 
   /** Ends when the other node leads, or with the reason why this one goes on. */
@@ -36,6 +52,9 @@ public final class LeaderTransfer {
     LeaderTerm term = leading.get();
     return term.hold()
         .orTimeout(REST_MILLIS, TimeUnit.MILLISECONDS)
+        .exceptionally(_ -> {
+          throw RaftFailure.unavailable("The leader's last entries were not committed in time");
+        })
         .thenCompose(_ -> raft.handovers().transfer(partition, successor))
         .whenComplete((_, failure) -> {
           if (failure != null) {

@@ -238,6 +238,21 @@ class ControllerTest {
     rest(world);
   }
 
+  @Test
+  void anUnfitNodeIsGivenNoLeadership() {
+    World world = started(1, 6, "a1", "b1", "c1");
+    rest(world);
+    world.unfit.add("c1");
+    world.replicas.set(peer("c1"), false);
+    world.pass(30_000);
+    world.replicas.set(peer("c1"), true);
+    world.pass(2 * ClusterLimits.LEADER_REST_MILLIS);
+    assertThat(led(world)).doesNotContainKey(peer("c1"));
+
+    world.unfit.clear();
+    rest(world);
+  }
+
   private static void assertLeadsOnlyAfterAWhile(World world, String name) {
     long backMillis = world.wallMillis();
     world.await(name + " leads", () -> led(world).containsKey(peer(name)));

@@ -22,8 +22,10 @@ import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +42,7 @@ final class World implements WallClock, CommandSender {
   private static final long TICK_MILLIS = 250;
   private static final int TICKS_PER_ROUND = 4;
 
+  final Set<String> unfit = new HashSet<>();
   final Random random;
   final Replicas replicas;
   final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
@@ -87,7 +90,8 @@ final class World implements WallClock, CommandSender {
 
   private Controller begin() {
     return new Controller(
-        new Controller.Ports(mirror, first, replicas, this, this, false), () -> again = true);
+        new Controller.Ports(mirror, first, replicas, this, this, false, () -> unfit),
+        () -> again = true);
   }
 
   /** The node registers as a real one does; another peer under its name has an empty disk. */

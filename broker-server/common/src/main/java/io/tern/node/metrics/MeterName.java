@@ -40,6 +40,8 @@ public enum MeterName implements MetricName {
   NODES_KNOWN("tern_nodes_known", "Nodes in the cluster, excluding removed nodes"),
   MAJORITY_ZONES("tern_majority_zones", "Zones that hold a majority of some partition's replicas"),
   NODES_REACHED("tern_nodes_reached", "Nodes that this node can reach, including itself"),
+  STALLED(
+      "tern_node_stalled", "1 while this node is stuck, unreachable or much slower than others"),
   REPLICAS_DIFFERING(
       "tern_replicas_differing",
       "Replicas on this node that differ from another replica at the same log entry"),

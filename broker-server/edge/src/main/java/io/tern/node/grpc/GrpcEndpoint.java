@@ -46,6 +46,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -154,6 +155,10 @@ public final class GrpcEndpoint {
     ServingStatus status = node.get().ready() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
     services.forEach(service -> health.setStatus(service, status));
+  }
+
+  public Iterable<? extends Executor> eventLoops() {
+    return loops.all();
   }
 
   /** Ends the streams and backups whose callers have lost access, or have stopped reading. */

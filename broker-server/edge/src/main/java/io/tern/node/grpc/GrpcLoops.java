@@ -30,6 +30,10 @@ final class GrpcLoops {
         .directExecutor();
   }
 
+  Iterable<? extends Executor> all() {
+    return loops;
+  }
+
   /** The loop that the caller is on. */
   Executor current() {
     return GrpcAcceptor.current(loops)

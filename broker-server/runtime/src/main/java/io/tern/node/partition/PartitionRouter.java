@@ -51,6 +51,7 @@ public final class PartitionRouter implements CommandSender {
   private final WallClock clock;
   private final Map<PartitionId, LeaderTerm> terms = new ConcurrentHashMap<>();
   private final OpenWaits waits = new OpenWaits();
+  private volatile boolean isOutdated;
 
   public PartitionRouter(
       String self,
@@ -86,6 +87,11 @@ public final class PartitionRouter implements CommandSender {
         (end, millis) -> {
           var _ = timer.schedule(end, millis, TimeUnit.MILLISECONDS);
         });
+  }
+
+  /** Whether to route nothing, because requests were checked against outdated keys and policies. */
+  public void refuseAll(boolean isOutdated) {
+    this.isOutdated = isOutdated;
   }
 
   /** The term of a partition that this node leads. */
@@ -252,6 +258,10 @@ public final class PartitionRouter implements CommandSender {
 
   /** A question that waited for long at a leader that fell has time to find the next. */
   private <T> CompletableFuture<T> route(PartitionId partition, long waitMillis, Call<T> call) {
+    if (isOutdated) {
+      return CompletableFuture.failedFuture(
+          RaftFailure.unavailable("This node's copy of the catalogue is out of date"));
+    }
     long patienceMillis = Limits.ROUTE_MILLIS + waitMillis;
     long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
     Attempts<T> attempts = new Attempts<>(partition, call, deadline);

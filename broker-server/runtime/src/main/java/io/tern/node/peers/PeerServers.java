@@ -46,6 +46,11 @@ public final class PeerServers {
         .build();
   }
 
+  /** The event loops of the peer port. */
+  public static Iterable<? extends Executor> loops() {
+    return PeerLoops.ALL;
+  }
+
   /** The stream of calls is served on the event loop; all else may block, and has gRPC's pool. */
   private static <Q, A> @Nullable Executor executor(ServerCall<Q, A> call, Metadata unused) {
     String method = call.getMethodDescriptor().getFullMethodName();

@@ -8,7 +8,7 @@ import org.apache.ratis.util.AtomicFileOutputStream;
 /**
  * Writes a small file as votes are written, so that a disk that is full or fails is noticed while
  * nothing else is written: Ratis would go on with a vote that it cannot keep. Used by {@link
- * RaftNode} at start and by {@link RaftMaintenance} now and then.
+ * RaftNode} at start and by the watchdog every few seconds.
  */
 final class DiskProbe {
   private static final int BYTES = 4_096;

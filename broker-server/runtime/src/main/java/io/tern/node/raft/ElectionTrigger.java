@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -17,7 +16,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,7 +133,7 @@ final class ElectionTrigger implements AutoCloseable {
             .getServerRpc()
             .requestVote(
                 RequestVoteRequestProto.newBuilder()
-                    .setServerRequest(head(replica, replica.getId(), other))
+                    .setServerRequest(RatisNames.head(replica, replica.getId(), other))
                     .setPreVote(true)
                     .setCandidateTerm(term)
                     .setCandidateLastEntry(last.toProto())
@@ -152,7 +150,7 @@ final class ElectionTrigger implements AutoCloseable {
       // now.
       server.startLeaderElection(
           StartLeaderElectionRequestProto.newBuilder()
-              .setServerRequest(head(replica, leader, replica.getId()))
+              .setServerRequest(RatisNames.head(replica, leader, replica.getId()))
               .setLeaderLastEntry(last.toProto())
               .build());
       return false;
@@ -179,14 +177,6 @@ final class ElectionTrigger implements AutoCloseable {
     return voters.remove(leader) && voters.remove(replica.getId()) && voters.size() == 1
         ? voters.getFirst()
         : null;
-  }
-
-  private static RaftRpcRequestProto.Builder head(
-      RaftServer.Division replica, RaftPeerId from, RaftPeerId to) {
-    return RaftRpcRequestProto.newBuilder()
-        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(replica.getMemberId().getGroupId()))
-        .setRequestorId(from.toByteString())
-        .setReplyId(to.toByteString());
   }
 
   @Override

@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +26,7 @@ public final class Handovers {
   private final HostedReplicas hosted;
   private final ClientId clientId;
   private final LongSupplier calls;
+  private volatile Set<String> unfit = Set.of();
 
   Handovers(HostedReplicas hosted, ClientId clientId, LongSupplier calls) {
     this.hosted = hosted;
@@ -38,7 +43,8 @@ public final class Handovers {
     if (division == null) {
       return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));
     }
-    String successor = target == null ? RatisNames.bestSuccessor(division, Set.of()) : target;
+    String successor =
+        target == null ? RatisNames.bestSuccessor(division, unfit::contains) : target;
     return successor == null
         ? CompletableFuture.failedFuture(
             RaftFailure.unavailable("No other node is up to date with this partition"))
@@ -49,7 +55,63 @@ public final class Handovers {
   public Optional<String> successor(PartitionId partition, Set<String> excluded) {
     return Optional.ofNullable(hosted.division(partition))
         .filter(division -> division.getInfo().isLeaderReady())
-        .map(division -> RatisNames.upToDateSuccessor(division, excluded));
+        .flatMap(division ->
+            preferringFit(
+                excluded::contains, which -> RatisNames.upToDateSuccessor(division, which)));
+  }
+
+  /** Of these followers, the one that answers and has most of the log. It takes no lock. */
+  public Optional<String> bestOf(PartitionId partition, Set<String> candidates) {
+    return Optional.ofNullable(hosted.division(partition))
+        .flatMap(division ->
+            preferringFit(
+                Predicate.not(candidates::contains),
+                which -> RatisNames.bestSuccessor(division, which)));
+  }
+
+  private Optional<String> preferringFit(
+      Predicate<String> excluded, Function<Predicate<String>, @Nullable String> choice) {
+    return Optional.ofNullable(choice.apply(excluded.or(unfit::contains)))
+        .or(() -> Optional.ofNullable(choice.apply(excluded)));
+  }
+
+  /** The peers that should be given no leadership, according to the watchdog. */
+  public Set<String> unfit() {
+    return unfit;
+  }
+
+  public void avoid(Set<String> unfit) {
+    this.unfit = unfit;
+  }
+
+  /**
+   * Has a follower begin an election now, and waits until it has. Unlike {@link #transfer}, it
+   * needs neither this node's disk nor a lock of its replica. Uncommitted entries end as unknown.
+   */
+  public void force(PartitionId partition, String successor) {
+    RaftServer.Division division = hosted.division(partition);
+    long term = division == null ? 0 : division.getInfo().getCurrentTerm();
+    if (division == null || !division.getInfo().isLeader()) {
+      throw RaftFailure.notLeader(null);
+    }
+    StartLeaderElectionRequestProto request =
+        StartLeaderElectionRequestProto.newBuilder()
+            .setServerRequest(
+                RatisNames.head(division, division.getId(), RaftPeerId.valueOf(successor)))
+            .setLeaderLastEntry(TermIndex.valueOf(term, 0).toProto())
+            .build();
+    try {
+      if (!division
+          .getRaftServer()
+          .getServerRpc()
+          .startLeaderElection(request)
+          .getServerReply()
+          .getSuccess()) {
+        throw RaftFailure.unavailable(successor + " did not begin an election");
+      }
+    } catch (IOException failure) {
+      throw RaftErrors.ofCall(failure);
+    }
   }
 
   /** Without a successor this node steps down where it leads, and may be elected again. */
@@ -101,7 +163,9 @@ public final class Handovers {
     followers
         .look(division)
         .ifPresent(stuck -> {
-          String successor = RatisNames.bestSuccessor(division, Set.of(stuck));
+          String successor =
+              RatisNames.bestSuccessor(
+                  division, peer -> peer.equals(stuck) || unfit.contains(peer));
           LOG.warn(
               "Follower {} is not catching up with partition {}; moving leadership to {}",
               stuck,

@@ -352,6 +352,10 @@ final class HostedReplicas {
     return replica;
   }
 
+  RaftHealthCalls healthCalls() {
+    return host.health;
+  }
+
   @Nullable RaftServer server() {
     return server;
   }

@@ -2,10 +2,7 @@ package io.tern.node.raft;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.metrics.MetricRegistries;
-import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.metrics.RaftLogMetricsBase;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
 
@@ -22,14 +19,7 @@ public record LogStats(long bytes, double flushMeanSeconds, double flushP99Secon
   private static final double LEAST_FLUSHES_PER_SECOND = 0.001;
 
   static Optional<LogStats> of(RaftServer.Division division) {
-    return MetricRegistries.global()
-        .get(
-            new MetricRegistryInfo(
-                division.getMemberId().toString(),
-                "ratis",
-                RaftLogMetricsBase.RATIS_LOG_WORKER_METRICS,
-                RaftLogMetricsBase.RATIS_LOG_WORKER_METRICS_DESC))
-        .map(meters -> read((RatisMeters) meters));
+    return RatisMeters.ofLog(division).map(LogStats::read);
   }
 
   private static LogStats read(RatisMeters log) {

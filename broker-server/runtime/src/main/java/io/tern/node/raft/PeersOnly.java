@@ -18,6 +18,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -77,7 +78,10 @@ final class PeersOnly
   /** Appends begin on the event loop, see {@link QuickAppends}; other calls on gRPC's pool. */
   @Override
   public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-    return StreamSteps.isOfAppends(call.getMethodDescriptor()) ? Runnable::run : null;
+    MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+    return StreamSteps.isOfAppends(method) || RaftHealthCalls.carries(method)
+        ? Runnable::run
+        : null;
   }
 
   @Override
@@ -90,6 +94,9 @@ final class PeersOnly
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
           ? new QuickAppends<>(own, replicas, lostLeaders)
           : own;
+    }
+    if (RaftHealthCalls.carries(call.getMethodDescriptor())) {
+      return next.startCall(call, headers);
     }
     call.close(Status.PERMISSION_DENIED, new Metadata());
     return new ServerCall.Listener<>() {};

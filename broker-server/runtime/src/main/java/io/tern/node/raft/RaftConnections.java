@@ -1,10 +1,13 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.WallClock;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -23,7 +26,12 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
  * none, and would keep a connection to a vanished machine until the kernel gives up on it.
  */
 final class RaftConnections {
-  private RaftConnections() {}
+  private static final long HANDSHAKE_NANOS =
+      TimeUnit.SECONDS.toNanos(
+          ClusterLimits.PEER_SILENCE_SECONDS + ClusterLimits.PEER_ANSWER_SECONDS);
+
+  private final WallClock clock = WallClock.system();
+  private final Map<ManagedChannel, Long> connectingSinceNanos = new WeakHashMap<>();
 
   /** On Linux, gRPC also closes a connection whose data stays unacknowledged for the timeout. */
   static void keepAlive(ManagedChannelBuilder<?> channel) {
@@ -46,16 +54,30 @@ final class RaftConnections {
    * The channel for votes, reads and entries to a member. If it has failed, it resolves the name
    * and connects again now. Ratis does that only for a leader; gRPC would wait up to two minutes.
    */
-  static ManagedChannel channel(RaftServer server, String peer) throws IOException {
+  synchronized ManagedChannel channel(RaftServer server, String peer) throws IOException {
     Object client =
         ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc())
             .getProxies()
             .getProxy(RaftPeerId.valueOf(peer));
     ManagedChannel channel = (ManagedChannel) RatisInternals.field(client, "channel");
-    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+    reconnect(channel);
+    reconnect((ManagedChannel) RatisInternals.field(client, "hbChannel"));
+    return channel;
+  }
+
+  private void reconnect(ManagedChannel channel) {
+    ConnectivityState state = channel.getState(false);
+    long nowNanos = clock.monotonicNanos();
+    if (state == ConnectivityState.READY || state == ConnectivityState.IDLE) {
+      connectingSinceNanos.remove(channel);
+    } else if (nowNanos - connectingSinceNanos.computeIfAbsent(channel, _ -> nowNanos)
+        >= HANDSHAKE_NANOS) {
+      // gRPC has no deadline between the TCP handshake and the first frame.
+      connectingSinceNanos.remove(channel);
+      channel.enterIdle();
+    } else if (state == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }
-    return channel;
   }
 
   /** The event loops of the incoming and the outgoing connections. */

@@ -19,13 +19,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks after the replicas of this node once a second: has checkpoints taken when the log grew,
  * time went by or the node stops, purges logs, helps followers that Ratis leaves behind, and looks
- * whether disk and logs are sound. Started and closed by {@link RaftNode}.
+ * whether logs are sound. Started and closed by {@link RaftNode}.
  */
 final class RaftMaintenance implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMaintenance.class);
   private static final long ROUND_MILLIS = 1_000;
   private static final long CHECKPOINT_TIMEOUT_MILLIS = 60_000;
-  private static final long PROBE_MILLIS = 5_000;
 
   /** Between two readings of a log that nobody asked for: rot is found before it is needed. */
   private static final int LOG_CHECK_ROUNDS = 600;
@@ -73,20 +72,6 @@ final class RaftMaintenance implements AutoCloseable {
             ROUND_MILLIS,
             ROUND_MILLIS,
             TimeUnit.MILLISECONDS);
-    DiskProbe probe = new DiskProbe(settings.data());
-    var _ =
-        timer.scheduleWithFixedDelay(
-            () -> probe(probe), PROBE_MILLIS, PROBE_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private void probe(DiskProbe probe) {
-    try {
-      probe.probe();
-    } catch (IOException failure) {
-      if (!closing) {
-        ports.fatal().accept(failure);
-      }
-    }
   }
 
   private void checkLog(PartitionId partition) {

@@ -219,6 +219,10 @@ public final class RaftNode implements Replication, AutoCloseable {
     return partitions().stream().map(this::status).toList();
   }
 
+  public RaftProgress progress() {
+    return new RaftProgress(hosted, probe);
+  }
+
   public Handovers handovers() {
     return handovers;
   }

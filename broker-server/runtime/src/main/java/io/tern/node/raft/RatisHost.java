@@ -41,6 +41,7 @@ final class RatisHost {
   private final TlsConfig tls;
   private final ElectionTimeouts timeouts;
   private final ElectionTrigger lostLeaders;
+  final RaftHealthCalls health = new RaftHealthCalls();
 
   RatisHost(RaftSettings settings, Peer self, ClientId clientId, AtomicLong calls, TlsConfig tls) {
     this.settings = settings;
@@ -70,10 +71,12 @@ final class RatisHost {
       RaftTls.call(parameters, tls.calls());
     }
     AtomicReference<RaftServer> server = new AtomicReference<>();
+    PeersOnly port =
+        new PeersOnly(
+            self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        new PeersOnly(
-            self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders));
+        (builder, types) -> port.customize(builder.addService(health.service()), types));
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(self.id()))

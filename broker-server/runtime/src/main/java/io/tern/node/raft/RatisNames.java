@@ -4,10 +4,11 @@ import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -18,6 +19,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Our names for what Ratis has names for: partitions and groups, peers, roles. */
@@ -63,6 +65,15 @@ final class RatisNames {
   /** A member without a vote. */
   static RaftPeer listener(Peer peer) {
     return RaftPeer.newBuilder(peer(peer)).setStartupRole(RaftPeerRole.LISTENER).build();
+  }
+
+  /** The header of a request about that replica's partition. */
+  static RaftRpcRequestProto.Builder head(
+      RaftServer.Division replica, RaftPeerId from, RaftPeerId to) {
+    return RaftRpcRequestProto.newBuilder()
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(replica.getMemberId().getGroupId()))
+        .setRequestorId(from.toByteString())
+        .setReplyId(to.toByteString());
   }
 
   /** Who has a vote; nobody while that changes. */
@@ -148,7 +159,7 @@ final class RatisNames {
    *
    * @param excluded none of these
    */
-  static @Nullable String bestSuccessor(RaftServer.Division division, Set<String> excluded) {
+  static @Nullable String bestSuccessor(RaftServer.Division division, Predicate<String> excluded) {
     return bestSuccessor(division, excluded, -1);
   }
 
@@ -156,7 +167,8 @@ final class RatisNames {
    * The same, or null when it is far behind: a transfer would take no entries until it has them
    * all.
    */
-  static @Nullable String upToDateSuccessor(RaftServer.Division division, Set<String> excluded) {
+  static @Nullable String upToDateSuccessor(
+      RaftServer.Division division, Predicate<String> excluded) {
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
     return last == null
         ? null
@@ -164,7 +176,7 @@ final class RatisNames {
   }
 
   private static @Nullable String bestSuccessor(
-      RaftServer.Division division, Set<String> excluded, long leastMatch) {
+      RaftServer.Division division, Predicate<String> excluded, long leastMatch) {
     List<ServerRpcProto> followers =
         division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
     long[] matches = division.getInfo().getFollowerMatchIndices();
@@ -177,7 +189,7 @@ final class RatisNames {
       String follower = followers.get(i).getId().getId().toStringUtf8();
       boolean answers =
           followers.get(i).getLastRpcElapsedTimeMs() < division.properties().maxRpcTimeoutMs();
-      if (answers && matches[i] > bestMatch && !excluded.contains(follower)) {
+      if (answers && matches[i] > bestMatch && !excluded.test(follower)) {
         best = follower;
         bestMatch = matches[i];
       }

@@ -41,6 +41,7 @@ final class RatisProperties {
     GrpcConfigKeys.setMessageSizeMax(p, bytes(4L * RaftSettings.APPEND_BYTES));
     GrpcConfigKeys.setFlowControlWindow(p, bytes(4 * MEBIBYTE));
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, OUTSTANDING_APPENDS);
+    GrpcConfigKeys.Server.setHeartbeatChannel(p, true);
     // Its event loops are its own, as RaftAcceptor needs it.
     GrpcConfigKeys.Server.setBossGroupSize(p, 1);
     int loops = EventLoops.count();

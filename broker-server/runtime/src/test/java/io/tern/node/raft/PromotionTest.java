@@ -47,7 +47,7 @@ class PromotionTest {
         64 << 20,
         600_000,
         usual.host(),
-        ElectionLimits.MAX_TIMEOUT_MILLIS);
+        usual.data().endsWith("n0") ? 1_000 : ElectionLimits.MAX_TIMEOUT_MILLIS);
   }
 
   private static List<Thread> timers(Peer peer) {

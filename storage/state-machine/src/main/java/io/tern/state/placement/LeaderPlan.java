@@ -49,7 +49,7 @@ public final class LeaderPlan {
     view.nodes().forEach(node -> nodes.put(node.peer(), node));
     for (Placement placement : view.placements()) {
       PeerId leader = leaders.get(placement.partition());
-      // One that does not answer loses its leadership by itself.
+      // One that does not answer loses its term, or its watchdog hands over.
       if (leader != null && view.health().isHere(leader)) {
         look(placement, leader);
       }

@@ -1,0 +1,108 @@
+package io.tern.node.health;
+
+import io.tern.proto.peer.HealthReport;
+import io.tern.state.limits.HealthLimits;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a node does about its problems; pure. A node gives way only to peers that report
+ * being much healthier, so a problem that all nodes share moves no leader and ends no node.
+ *
+ * @param problems the most serious first
+ * @param own what this node reports
+ * @param peers the recent reports of other nodes
+ * @param groups the voters of each partition that has a replica here
+ */
+record Diagnosis(
+    List<Problem> problems, HealthReport own, List<HealthReport> peers, List<Set<String>> groups) {
+  /** Why a leader hands over, and who may take its place. */
+  record Handover(Problem problem, Set<String> successors) {}
+
+  /** Empty if this node may lead a partition with these voters. */
+  Optional<Handover> handover(Set<String> voters) {
+    return problems.stream()
+        .filter(problem -> problem.millis() >= problem.symptom().handOverMillis)
+        .filter(problem -> !problem.symptom().isOfDisk() || hasHealthierMajority(problem, voters))
+        .map(problem -> new Handover(problem, successors(problem, voters)))
+        .filter(handover -> !handover.successors().isEmpty())
+        .findFirst();
+  }
+
+  /** Why this node should lead nothing. */
+  Optional<Problem> unfit() {
+    return groups.stream()
+        .flatMap(voters -> handover(voters).stream())
+        .map(Handover::problem)
+        .findFirst();
+  }
+
+  /** Why this node is not ready. */
+  Optional<Problem> unready() {
+    return problems.stream()
+        .filter(problem -> problem.millis() >= problem.symptom().unreadyMillis)
+        .findFirst();
+  }
+
+  /** Why this node exits. Only a deadlock is worth a restart if the others cannot do without it. */
+  Optional<Problem> fatal() {
+    boolean diskWorks =
+        problems.stream()
+            .noneMatch(problem ->
+                problem.symptom().isOfDisk() && problem.millis() >= HealthLimits.STALL_MILLIS);
+    return problems.stream()
+        .filter(problem -> problem.millis() >= problem.symptom().exitMillis)
+        .filter(problem ->
+            isReplaceable(problem) || (problem.symptom() == Symptom.STUCK_LOOP && diskWorks))
+        .findFirst();
+  }
+
+  /** Whether clients would be better off at another node. */
+  boolean hasHealthierPeer(Problem problem) {
+    return healthier(problem).findAny().isPresent();
+  }
+
+  /** Whether its keys and policies are too old to serve requests with. */
+  boolean isOutdated() {
+    return problems.stream()
+        .anyMatch(problem ->
+            problem.symptom() == Symptom.OUTDATED
+                && problem.millis() >= problem.symptom().unreadyMillis);
+  }
+
+  private boolean isReplaceable(Problem problem) {
+    return !groups.isEmpty()
+        && groups.stream().allMatch(voters -> hasHealthierMajority(problem, voters));
+  }
+
+  private boolean hasHealthierMajority(Problem problem, Set<String> voters) {
+    return 2 * healthier(problem).map(HealthReport::getPeer).filter(voters::contains).count()
+        > voters.size();
+  }
+
+  /** Two nodes with different small problems must not pass a partition back and forth. */
+  private Set<String> successors(Problem problem, Set<String> voters) {
+    boolean isUrgent = problem.symptom().isStuck() || problem.symptom() == Symptom.UNREACHABLE;
+    return healthier(problem)
+        .filter(peer -> isUrgent || !peer.getUnfit())
+        .map(HealthReport::getPeer)
+        .filter(voters::contains)
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<HealthReport> healthier(Problem problem) {
+    return peers.stream()
+        .filter(peer ->
+            switch (problem.symptom()) {
+              case STUCK_DISK, STUCK_LOOP, STUCK_WORKER, SLOW_DISK ->
+                  peer.getDelayMillis() * HealthLimits.SLOWER_FACTOR < problem.millis();
+              case UNREACHABLE, BROKEN_LINK ->
+                  peer.getBrokenLinks() < own.getBrokenLinks()
+                      && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
+              case OUTDATED -> peer.getCatalogueIndex() > own.getCatalogueIndex();
+            });
+  }
+}

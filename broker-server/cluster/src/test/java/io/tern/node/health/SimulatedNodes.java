@@ -1,0 +1,133 @@
+package io.tern.node.health;
+
+import io.tern.node.raft.RaftProgress;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.HealthLimits;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The health monitors of a cluster with one partition, on simulated disks, links and time. */
+final class SimulatedNodes {
+  static final int PEER_PORT = 0;
+  static final int RAFT_PORT = 1;
+  static final long FOREVER = Long.MAX_VALUE;
+
+  private static final int STEP_MILLIS = 50;
+
+  private record Link(Node from, Node to, int port) {}
+
+  private final Map<String, Node> nodes = new TreeMap<>();
+  private final Set<Link> cut = new HashSet<>();
+  private long nowMillis;
+
+  /** The seed chooses when each node starts, so that their rounds and probes are out of step. */
+  SimulatedNodes(int count, long seed) {
+    Random random = new Random(seed);
+    IntStream.range(0, count).forEach(number -> nodes.put("n" + number, new Node("n" + number)));
+    for (Node node : all()) {
+      node.isRunning = true;
+      run(STEP_MILLIS * random.nextLong(100));
+    }
+    run(10_000);
+  }
+
+  List<Node> all() {
+    return List.copyOf(nodes.values());
+  }
+
+  void cut(Node from, Node to, int port) {
+    cut.add(new Link(from, to, port));
+  }
+
+  void reconnect() {
+    cut.clear();
+  }
+
+  void run(long millis) {
+    for (long end = nowMillis + millis; nowMillis < end; nowMillis += STEP_MILLIS) {
+      nodes.values().stream().filter(node -> node.isRunning).forEach(Node::step);
+    }
+  }
+
+  /** One node: its faults, and what its watchdog has decided so far. */
+  final class Node {
+    final HealthMonitor monitor;
+    boolean isRunning;
+    long probeMillis = 10;
+    boolean isLoopBlocked;
+    boolean isApplying;
+    @Nullable Long write;
+    long appliedIndex;
+
+    final Set<String> successors = new TreeSet<>();
+    final Set<Symptom> exits = new TreeSet<>();
+    Optional<Problem> unready = Optional.empty();
+    boolean isOutdated;
+
+    private CompletableFuture<Long> probe = new CompletableFuture<>();
+    private long probeBeganMillis;
+    private long upMillis;
+
+    Node(String name) {
+      LocalProgress local =
+          new LocalProgress(() -> {
+            probeBeganMillis = upMillis;
+            probe = new CompletableFuture<>();
+            return probe;
+          });
+      local.watch(
+          Symptom.STUCK_LOOP,
+          "a loop",
+          task -> {
+            if (!isLoopBlocked) {
+              task.run();
+            }
+          },
+          () -> {});
+      monitor =
+          new HealthMonitor(
+              name, local, new PeerReports(List.of(port(PEER_PORT), port(RAFT_PORT))));
+    }
+
+    private PeerReports.Port port(int number) {
+      return (peer, own) -> {
+        Node other = Objects.requireNonNull(nodes.get(peer));
+        return other.isRunning && !cut.contains(new Link(this, other, number))
+            ? CompletableFuture.completedFuture(other.monitor.compare(own))
+            : CompletableFuture.failedFuture(new IOException("no connection"));
+      };
+    }
+
+    private void step() {
+      upMillis += STEP_MILLIS;
+      if (upMillis - probeBeganMillis >= probeMillis) {
+        probe.complete(upMillis - probeBeganMillis);
+      }
+      if (upMillis % HealthLimits.ROUND_MILLIS == 0) {
+        var replica =
+            new RaftProgress.Sample(
+                PartitionId.CATALOGUE, nodes.keySet(), false, write, appliedIndex, isApplying);
+        Diagnosis diagnosis = monitor.round(List.of(replica), true, upMillis);
+        diagnosis.handover(nodes.keySet()).ifPresent(each -> successors.addAll(each.successors()));
+        diagnosis.fatal().ifPresent(problem -> exits.add(problem.symptom()));
+        unready = diagnosis.unready();
+        isOutdated = diagnosis.isOutdated();
+      }
+    }
+
+    boolean hasGivenWay() {
+      return !successors.isEmpty() || !exits.isEmpty();
+    }
+  }
+}
