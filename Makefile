@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -57,6 +57,9 @@ simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FI
 
 kills: ## Kills nodes under load: make kills KILLS=20
 	@$(TEST) 'KillTest,FanOutTest' $(SHOW) -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10) $(ARGS)
+
+saturation: ## Saturates three nodes, and expects stable leaders; SLOW_MILLIS=400 delays each flush of all disks: make saturation MINUTES=10
+	@$(TEST) 'SaturationTest' $(SHOW) $(FULL_SPEED) -Dtern.saturation.seconds=$$((60 * $(or $(MINUTES),10))) -Dtern.saturation.slowMillis=$(or $(SLOW_MILLIS),0) $(ARGS)
 
 chaos: ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10 MINUTES=30
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.seed=$(or $(SEED),1) -Dchaos.seeds=$(or $(SEEDS),10) -Dchaos.minutes=$(or $(MINUTES),600) $(ARGS)
