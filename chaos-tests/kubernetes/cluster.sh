@@ -24,7 +24,7 @@ first() { [ -f "$state/pid" ] && pgrep -P "$(cat "$state/pid")" -f inside.sh; }
 run() {
   local pid
   pid=$(first) || { echo "The cluster is down." >&2 && exit 1; }
-  nsenter -t "$pid" --net --mount --pid env -C "$PWD" no_proxy='*' NO_PROXY='*' "$@"
+  nsenter -t "$pid" --net --mount --pid env -C "$PWD" TERN_OWN_KUBERNETES=1 no_proxy='*' NO_PROXY='*' "$@"
 }
 
 load() {

@@ -26,4 +26,4 @@ trap '$here/cluster.sh down; wait' EXIT
 $here/cluster.sh load "${images[@]}"
 $here/cluster.sh tag docker.io/library/tern:0.2.0 docker.io/library/tern:0.2.1 registry.example.org/tern:0.2.0
 TERN_IMAGE=tern:0.2.0 TERN_FIRST_IMAGE=tern:90938bb5 $here/cluster.sh run \
-  chaos-tests/test.sh --no-setup "${classes:-WalksTest#ownKubernetes*,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"
+  chaos-tests/test.sh --no-setup "${classes:-WalksTest#ownKubernetes*,VanishedPodTest,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"

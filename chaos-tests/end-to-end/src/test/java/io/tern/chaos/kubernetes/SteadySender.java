@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.tern.chaos.SdkClient;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Sends numbered messages to a queue, one after another, and keeps in mind what was taken. */
@@ -26,21 +28,33 @@ final class SteadySender implements AutoCloseable {
   private final Future<?> sending;
   private volatile boolean stopped;
 
-  private SteadySender(URI endpoint, String queue) {
-    sending = thread.submit(() -> send(endpoint, queue));
+  private SteadySender(URI endpoint, String queue, boolean mayFail) {
+    sending = thread.submit(() -> send(endpoint, queue, mayFail));
   }
 
   static SteadySender start(URI endpoint, String queue) {
-    return new SteadySender(endpoint, queue);
+    return new SteadySender(endpoint, queue, /* mayFail= */ false);
   }
 
-  private void send(URI endpoint, String queue) {
+  /** A sender that continues with the next message when a send fails. */
+  static SteadySender ignoringFailures(URI endpoint, String queue) {
+    return new SteadySender(endpoint, queue, /* mayFail= */ true);
+  }
+
+  private void send(URI endpoint, String queue, boolean mayFail) {
     try (SqsClient sqs = SdkClient.usual(endpoint)) {
       String url = sqs.getQueueUrl(r -> r.queueName(queue)).queueUrl();
       for (int i = 0; !stopped; i++) {
         String body = "m" + i;
-        sqs.sendMessage(r -> r.queueUrl(url).messageBody(body));
-        taken.add(body);
+        try {
+          sqs.sendMessage(r -> r.queueUrl(url).messageBody(body));
+          taken.add(body);
+        } catch (SdkException failure) {
+          if (!mayFail) {
+            throw failure;
+          }
+          System.out.printf("%s a send to %s failed: %s%n", Instant.now(), queue, failure);
+        }
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
