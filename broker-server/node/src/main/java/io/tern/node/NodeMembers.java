@@ -6,6 +6,8 @@ import io.tern.node.cluster.CatalogueListeners;
 import io.tern.node.cluster.ClusterOperations;
 import io.tern.node.cluster.ClusterReport;
 import io.tern.node.cluster.ControllerTask;
+import io.tern.node.cluster.Divergence;
+import io.tern.node.cluster.IdentityRecord;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.cluster.NodeRefused;
@@ -20,6 +22,8 @@ import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.joining.GreetingService;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
@@ -36,6 +40,7 @@ import io.tern.node.raft.SpaceReclaimer;
 import io.tern.proto.peer.KnownPeer;
 import io.tern.state.Command;
 import io.tern.state.Logic;
+import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
@@ -74,6 +79,9 @@ final class NodeMembers {
   private final Registration registration;
   private final ClusterOperations operations;
   private final NodeLogs logs;
+  private final PeerGate gate;
+  private final IdentityRecord identity;
+  private final Divergence divergence;
   private final Supplier<ControllerTask> controllers;
 
   /**
@@ -91,8 +99,7 @@ final class NodeMembers {
       PartitionRouter router,
       WallClock clock,
       Consumer<? super NodeRefused> refused) {
-    Member self = config.self();
-    KnownPeer here = known(peer, self);
+    KnownPeer here = known(peer, config.self());
     this.raft = raft;
     this.notRebuilt = () -> mirror.cluster().notRebuilt(new PeerId(peer), config.nodeId());
     this.quota = new SegmentQuota(config.streams().quota(), config.dataDirectory(), raft);
@@ -123,16 +130,30 @@ final class NodeMembers {
     this.listeners =
         new CatalogueListeners(
             peer, mirror::cluster, raft::status, this::catalogue, everywhere, replicas);
-    this.registration =
-        new Registration(
-            Registration.of(new PeerId(peer), self, Logic.newest()),
-            router,
-            mirror::cluster,
-            refused);
+    this.registration = new Registration(request(peer, config), router, mirror::cluster, refused);
     this.operations = operations(raft, mirror, router, clock);
+    this.gate = peers.gate();
+    this.identity = identity(folder, mirror);
+    this.divergence = new Divergence(config, mirror::cluster, reach, refused);
     this.logs = NodeLogs.of(raft, mirror, router, clock);
     this.controllers =
         () -> new ControllerTask(mirror, config, work, router, raft.handovers()::unfit, clock);
+  }
+
+  private static RegisterNode request(String peer, TernConfig config) {
+    return Registration.of(new PeerId(peer), config.self(), Logic.newest());
+  }
+
+  /** A single node needs no ID before its first backup. */
+  private IdentityRecord identity(NodeFolder folder, CatalogueMirror mirror) {
+    return new IdentityRecord(
+        gate,
+        folder,
+        operations.backups(),
+        () ->
+            raft.isLeaderReady(PartitionId.CATALOGUE)
+                && mirror.cluster().membership().nodes().size() > 1,
+        diskWork);
   }
 
   private static ClusterOperations operations(
@@ -158,6 +179,8 @@ final class NodeMembers {
     round.put("discovering other nodes", introductions::look);
     round.put("looking after listeners", listeners::look);
     round.put("registering", registration::look);
+    round.put("recording the cluster's identity", identity::look);
+    round.put("comparing replicas", () -> divergence.look(raft.statuses()));
     PeriodicTask.start(timer, ClusterLimits.LOOK_MILLIS, round);
     reach.show(metrics);
     operations.backups().show(metrics);
@@ -189,6 +212,20 @@ final class NodeMembers {
     } else {
       term.add(logs.newStamp());
     }
+  }
+
+  PeerGate gate() {
+    return gate;
+  }
+
+  /**
+   * Adds a likely cause to the reason for not being ready. A refusal alone makes no node unready.
+   */
+  Health explain(Health health) {
+    return gate.recentRefusal()
+        .filter(_ -> !health.ready())
+        .map(why -> new Health(false, health.reason() + "; " + why, health.degraded()))
+        .orElse(health);
   }
 
   NodeLogs logs() {

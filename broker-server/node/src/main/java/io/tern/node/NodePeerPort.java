@@ -32,6 +32,7 @@ final class NodePeerPort {
     this.server =
         PeerServers.of(
             config,
+            members.gate(),
             new PeerService(
                 router,
                 tenants.calls(),

@@ -27,6 +27,7 @@ import io.tern.node.encryption.KeyringUpdater;
 import io.tern.node.encryption.NodeKeys;
 import io.tern.node.grpc.BackupCalls;
 import io.tern.node.grpc.GrpcEndpoint;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.joining.Discovery;
 import io.tern.node.joining.Joining;
 import io.tern.node.metrics.NodeMetrics;
@@ -131,7 +132,8 @@ public final class TernNode {
     }
     this.rocks = NodeDatabases.settings(config, connections, metrics);
     String self = enrolment.peer();
-    this.peers = PeerClient.of(config, clock, AwsEndpoint::afterTurn);
+    this.peers =
+        PeerClient.of(config, PeerGate.of(config, folder, clock), clock, AwsEndpoint::afterTurn);
     this.leaders = new LeaderCache(self, this::leader, mirror::placement, peers);
     this.router = new PartitionRouter(self, leaders, peers, timer, clock);
     this.testMode = new NodeTestMode(config, clock, router, mirror);
@@ -224,7 +226,8 @@ public final class TernNode {
         clock,
         this::fail,
         memory,
-        config.security().tls());
+        config.security().tls(),
+        peers.gate());
   }
 
   private Departure departure(StopTimes times) {
@@ -347,7 +350,7 @@ public final class TernNode {
   }
 
   private HealthPages.Health health() {
-    return nodeHealth.now(members.reach());
+    return members.explain(nodeHealth.now(members.reach()));
   }
 
   private CompletableFuture<Void> catalogueBarrier() {

@@ -73,7 +73,8 @@ final class LayerRules {
           "catalogue",
           "partition",
           "peers",
-          "raft");
+          "raft",
+          "identity");
 
   /** Packages of a node that all others may use and that use none of them. */
   static final List<String> FOR_ALL =

@@ -97,6 +97,11 @@ public final class NodeProcess {
     return passes("/health/ready");
   }
 
+  /** What the readiness probe says. */
+  public String readiness() {
+    return get("/health/ready").body();
+  }
+
   /** Whether that health check of the admin port succeeds. */
   public boolean passes(String path) {
     try {

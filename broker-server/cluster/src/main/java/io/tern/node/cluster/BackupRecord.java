@@ -30,7 +30,8 @@ import java.util.function.Supplier;
 /**
  * When the newest backup was taken, and how old it may get. The backup command reports both, and
  * the catalogue keeps them, so that every node can tell the age, also after a restart. It also
- * keeps the ID under which the cluster owns its backup sets.
+ * keeps the ID under which the cluster owns its backup sets, and by which its nodes know each
+ * other.
  */
 public final class BackupRecord {
   /** A restore leaves this out, so the new cluster agrees on an ID of its own through its log. */
@@ -92,7 +93,7 @@ public final class BackupRecord {
   }
 
   /** Of several nodes that propose an ID at once, the first one wins. */
-  private CompletableFuture<?> identify() {
+  CompletableFuture<?> identify() {
     if (!Logic.CLUSTER_IDENTITY.in(logic.getAsInt()) || resources.apply(IDENTITY).isPresent()) {
       return CompletableFuture.completedFuture(null);
     }

@@ -137,7 +137,7 @@ final class ReplicaGuard {
 
   /** Only replicas that have applied the same entries can be compared; busy ones seldom have. */
   private void compare(ReplicaStatus here, PeerId peer, ReplicaStatus there) {
-    if (!isOpen(here) || !isOpen(there) || here.appliedIndex() != there.appliedIndex()) {
+    if (!areComparable(here, there)) {
       return;
     }
     Difference difference = new Difference(here.partition(), peer);
@@ -150,6 +150,13 @@ final class ReplicaGuard {
           peer.text(),
           here.appliedIndex());
     }
+  }
+
+  static boolean areComparable(ReplicaStatus here, ReplicaStatus there) {
+    return here.partition().equals(there.partition())
+        && isOpen(here)
+        && isOpen(there)
+        && here.appliedIndex() == there.appliedIndex();
   }
 
   private static boolean isOpen(ReplicaStatus replica) {

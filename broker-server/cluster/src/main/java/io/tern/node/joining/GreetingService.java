@@ -6,6 +6,7 @@ import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.NodeFolder.Enrolment;
 import io.tern.node.config.TernConfig;
+import io.tern.node.identity.PeerGate;
 import io.tern.proto.peer.AdmissionGrpc;
 import io.tern.proto.peer.GreetAnswer;
 import io.tern.proto.peer.GreetRequest;
@@ -56,6 +57,7 @@ public final class GreetingService extends AdmissionGrpc.AdmissionImplBase {
     GreetAnswer.Builder told = introduction.get().toBuilder().setDisk(folder.disk());
     if (enrolment != null) {
       told.setBelongs(true)
+          .setCluster(PeerGate.clusterOf(folder))
           .setKeyring(ByteString.copyFrom(folder.keyring().array()))
           .setFoundedWithAsker(
               request.getDisk().equals(enrolment.founders().get(request.getNode())));

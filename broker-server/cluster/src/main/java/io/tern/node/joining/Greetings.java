@@ -7,15 +7,18 @@ import io.tern.node.config.WallClock;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.peers.PeerServers;
 import io.tern.proto.peer.GreetAnswer;
+import io.tern.proto.peer.ReplicasDescribed;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,10 @@ final class Greetings implements AutoCloseable {
   private final String node;
   private final NodeFolder folder;
   private final PeerClient peers;
+
+  /** Calls peers at the addresses that the cluster has, which the member list may lack. */
+  private final PeerClient members;
+
   private final WallClock clock;
   private final Consumer<String> waiting;
   private final Server server;
@@ -53,20 +60,33 @@ final class Greetings implements AutoCloseable {
     this.node = config.nodeId();
     this.folder = folder;
     this.peers = peers;
+    this.members = new PeerClient(config.security().tls(), clock);
     this.clock = clock;
     this.waiting = waiting;
     this.toldNanos = clock.monotonicNanos();
-    this.server = PeerServers.of(config, answers).start();
+    this.server = PeerServers.of(config, peers.gate(), answers).start();
   }
 
   /** The answers of those that answer soon, by the names under which they are known. */
   Map<String, GreetAnswer> exchange(Set<String> others) throws InterruptedIOException {
-    Map<String, GreetAnswer> answers = new ConcurrentHashMap<>();
+    return collect(others, other -> peers.greet(other, node, folder.disk()));
+  }
+
+  /** The replicas of the peers that answer soon at these addresses. */
+  Map<String, ReplicasDescribed> replicas(Map<String, String> addresses)
+      throws InterruptedIOException {
+    addresses.forEach(members::know);
+    return collect(addresses.keySet(), members::replicas);
+  }
+
+  private static <T> Map<String, T> collect(
+      Set<String> others, Function<String, CompletableFuture<T>> call)
+      throws InterruptedIOException {
+    Map<String, T> answers = new ConcurrentHashMap<>();
     CountDownLatch asked = new CountDownLatch(others.size());
     for (String other : others) {
       var _ =
-          peers
-              .greet(other, node, folder.disk())
+          call.apply(other)
               .whenComplete((answer, failure) -> {
                 if (failure == null) {
                   answers.put(other, answer);
@@ -85,6 +105,7 @@ final class Greetings implements AutoCloseable {
   /** Before it asks again; now and then it says why. */
   void pause(String reason) throws InterruptedIOException {
     peers.endOverdue();
+    members.endOverdue();
     if (clock.monotonicNanos() - toldNanos > TELL_NANOS) {
       toldNanos = clock.monotonicNanos();
       LOG.warn("waiting: {}", reason);
@@ -101,6 +122,7 @@ final class Greetings implements AutoCloseable {
   @Override
   public void close() {
     peers.close();
+    members.close();
     server.shutdownNow();
     try {
       var _ = server.awaitTermination(5, TimeUnit.SECONDS);

@@ -5,7 +5,9 @@ import io.tern.node.config.NodeFolder;
 import io.tern.node.config.NodeFolder.Enrolment;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerVerdict;
 import io.tern.node.peers.PeerClient;
+import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.GreetAnswer;
 import io.tern.state.Bytes;
 import io.tern.state.limits.ClusterLimits;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -98,14 +101,46 @@ public final class Joining {
             throw new IOException(
                 "a cluster started without this node while it was restoring; start it again to join");
         case JoiningVerdict.Newcomer _ -> {
-          data.discard();
-          String peer = config.nodeId() + "-" + folder.disk();
-          LOG.info("the cluster exists: this node joins it as peer={}", peer);
-          return new Enrolment(peer, Map.of(), 0);
+          Optional<ClusterIdentity> cluster = clusterToJoin(greetings, answers.values());
+          if (cluster.isPresent()) {
+            return newcomer(cluster.get());
+          }
         }
         case JoiningVerdict.Unknown unknown -> greetings.pause(unknown.reason());
       }
     }
+  }
+
+  /** Empty, after a pause, if the node has to ask again. */
+  private Optional<ClusterIdentity> clusterToJoin(
+      Greetings greetings, Collection<GreetAnswer> answers) throws IOException {
+    List<GreetAnswer> members = answers.stream().filter(GreetAnswer::getBelongs).toList();
+    Optional<ClusterIdentity> cluster = NewcomerVerdict.cluster(members);
+    if (cluster.isEmpty()) {
+      greetings.pause("the other nodes belong to different clusters; stop those of the wrong one");
+      return cluster;
+    }
+    Map<String, String> addresses =
+        NewcomerVerdict.addresses(
+            members.stream()
+                .filter(each -> !PeerVerdict.differ(cluster.get(), each.getCluster()))
+                .toList());
+    return switch (NewcomerVerdict.of(config.self(), addresses, greetings.replicas(addresses))) {
+      case NewcomerVerdict.Free _ -> cluster;
+      case NewcomerVerdict.Taken taken -> throw new IOException(taken.reason());
+      case NewcomerVerdict.Waiting waiting -> {
+        greetings.pause(waiting.reason());
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private Enrolment newcomer(ClusterIdentity cluster) throws IOException {
+    data.discard();
+    folder.adoptCluster(cluster.getOrigin(), cluster.getId());
+    String peer = config.nodeId() + "-" + folder.disk();
+    LOG.info("the cluster exists: this node joins it as peer={}", peer);
+    return new Enrolment(peer, Map.of(), 0);
   }
 
   /** A founder without a master key could lead first, and would store the cluster's key plain. */

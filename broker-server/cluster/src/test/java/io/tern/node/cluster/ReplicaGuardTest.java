@@ -122,6 +122,27 @@ class ReplicaGuardTest {
     assertThat(guard.differing()).as("the replica that differed is gone").isZero();
   }
 
+  /** Each digit is the hash of another voter; this replica's is 7. */
+  @ParameterizedTest
+  @CsvSource({
+    "3, 88, true",
+    "3, 78, false",
+    "3, 89, false",
+    "3, 8, false",
+    "1, 8, false",
+    "5, 88, false",
+    "5, 8788, true"
+  })
+  void onlyAMajorityThatAgreesOutvotesAReplica(int voters, String hashes, boolean outvoted) {
+    List<String> names = List.of("n0", "n1", "n2", "n3", "n4").subList(0, voters);
+    List<ReplicaStatus> others =
+        hashes.chars().mapToObj(hash -> replica(Role.FOLLOWER, hash - '0', names, false)).toList();
+
+    assertThat(Divergence.isOutvoted(replica(Role.LEADER, 7, names, false), others))
+        .isEqualTo(outvoted);
+    assertThat(Divergence.isOutvoted(replica(Role.HEALING, 7, names, false), others)).isFalse();
+  }
+
   private static PeerId peer(int number) {
     return new PeerId("n" + number);
   }

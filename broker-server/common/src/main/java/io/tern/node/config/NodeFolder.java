@@ -45,6 +45,10 @@ public final class NodeFolder implements AutoCloseable {
   private static final String ACCESS = "access";
   private static final String BACKUP_ACCESS = "backup-access";
   private static final String KEYRING = "keyring";
+  private static final String ORIGIN = "origin";
+  private static final String BACKUP_ORIGIN = "backup-origin";
+  private static final String CLUSTER = "cluster-id";
+  private static final String KNOWN_DISKS = "known-disks";
 
   /** While a starting node restores: nothing in the folder has been served or has voted yet. */
   private static final String UNCONFIRMED = "unconfirmed-restore";
@@ -103,6 +107,10 @@ public final class NodeFolder implements AutoCloseable {
     }
     if (marks.remove(BACKUP_ACCESS) instanceof String ofBackup) {
       marks.setProperty(ACCESS, config.security().access().startAfterRestore(ofBackup));
+      // If an older version makes the first start, the cluster has no origin, and can be upgraded.
+      if (marks.remove(BACKUP_ORIGIN) instanceof String origin) {
+        marks.setProperty(ORIGIN, origin);
+      }
       write(folder, marks);
     }
     protect(folder);
@@ -129,6 +137,7 @@ public final class NodeFolder implements AutoCloseable {
         protect(folder);
         Restored restored = filling.fill();
         marks.setProperty(BACKUP_ACCESS, restored.access());
+        marks.setProperty(BACKUP_ORIGIN, restored.origin());
         marks.setProperty(PARTITIONS, Integer.toString(restored.dataPartitions()));
         Bytes keyring = restored.keyring();
         if (keyring.size() > 0) {
@@ -152,6 +161,7 @@ public final class NodeFolder implements AutoCloseable {
     write(folder, marks);
     Restored restored = filling.fill();
     marks.setProperty(ACCESS, config.security().access().startAfterRestore(restored.access()));
+    marks.setProperty(ORIGIN, restored.origin());
     marks.setProperty(UNCONFIRMED, Integer.toString(restored.dataPartitions()));
     write(folder, marks);
     return restored;
@@ -167,6 +177,7 @@ public final class NodeFolder implements AutoCloseable {
     marks.putAll(fresh(FORMAT, config.nodeId()));
     write(folder, marks);
     NodeFiles.empty(folder);
+    marks.remove(ORIGIN);
     marks.setProperty(ACCESS, config.security().access().start());
     marks.remove(UNCONFIRMED);
     write(folder, marks);
@@ -244,9 +255,48 @@ public final class NodeFolder implements AutoCloseable {
     return Optional.of(new Enrolment(peer, founders(marks), Integer.parseInt(partitions)));
   }
 
+  /** The backup that the cluster was restored from; empty if it began without data. */
+  public String origin() {
+    return marks.getProperty(ORIGIN, "");
+  }
+
+  /** Empty until the node has learned it. */
+  public String clusterId() {
+    return marks.getProperty(CLUSTER, "");
+  }
+
+  /** The disks with which this node first met the founders, by their names. */
+  public Map<String, String> knownDisks() {
+    return disks(marks, marks.containsKey(KNOWN_DISKS) ? KNOWN_DISKS : FOUNDERS);
+  }
+
+  /** Takes the identity of the cluster that the node joins; {@link #belong} stores it. */
+  public void adoptCluster(String origin, String clusterId) {
+    marks.setProperty(ORIGIN, origin);
+    marks.setProperty(CLUSTER, clusterId);
+  }
+
+  /** Remembers both for all further starts, durably. */
+  public synchronized void rememberCluster(String clusterId, Map<String, String> knownDisks)
+      throws IOException {
+    marks.setProperty(CLUSTER, clusterId);
+    marks.setProperty(KNOWN_DISKS, text(knownDisks));
+    write(folder, marks);
+  }
+
   static Map<String, String> founders(Properties marks) {
+    return disks(marks, FOUNDERS);
+  }
+
+  private static String text(Map<String, String> disks) {
+    return disks.entrySet().stream()
+        .map(each -> each.getKey() + ":" + each.getValue())
+        .collect(Collectors.joining(","));
+  }
+
+  private static Map<String, String> disks(Properties marks, String key) {
     Map<String, String> founders = new TreeMap<>();
-    for (String founder : marks.getProperty(FOUNDERS, "").split(",", -1)) {
+    for (String founder : marks.getProperty(key, "").split(",", -1)) {
       int colon = founder.lastIndexOf(':');
       if (colon > 0) {
         founders.put(founder.substring(0, colon), founder.substring(colon + 1));
@@ -281,11 +331,7 @@ public final class NodeFolder implements AutoCloseable {
     }
     marks.remove(UNCONFIRMED);
     marks.setProperty(PEER, enrolment.peer());
-    marks.setProperty(
-        FOUNDERS,
-        enrolment.founders().entrySet().stream()
-            .map(founder -> founder.getKey() + ":" + founder.getValue())
-            .collect(Collectors.joining(",")));
+    marks.setProperty(FOUNDERS, text(enrolment.founders()));
     marks.setProperty(PARTITIONS, Integer.toString(enrolment.dataPartitions()));
     write(folder, marks);
   }

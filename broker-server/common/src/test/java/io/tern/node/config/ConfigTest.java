@@ -156,6 +156,31 @@ class ConfigTest {
     }
   }
 
+  @Test
+  void theIdentityOfTheClusterOutlastsARestart(@TempDir Path folder) throws IOException {
+    NodeFolder.restore(
+        folder, "n1", () -> new NodeFolder.Restored(Bytes.EMPTY, "open", 1, "monday"));
+    try (NodeFolder first = NodeFolder.open(config(folder, "n1", 1))) {
+      first.rememberCluster("a", Map.of("n2", "d2"));
+    }
+    try (NodeFolder later = NodeFolder.open(config(folder, "n1", 1))) {
+      assertThat(later.origin()).isEqualTo("monday");
+      assertThat(later.clusterId()).isEqualTo("a");
+      assertThat(later.knownDisks()).isEqualTo(Map.of("n2", "d2"));
+    }
+  }
+
+  @Test
+  void aClusterThatAnOlderVersionStartedHasNoOrigin(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("node.properties"),
+        "format=1\nnode=n1\ndata-partitions=1\nbackup-origin=monday\nfounders=n2:d2\n");
+    try (NodeFolder upgraded = NodeFolder.open(config(folder, "n1", 1))) {
+      assertThat(upgraded.origin()).isEmpty();
+      assertThat(upgraded.knownDisks()).isEqualTo(Map.of("n2", "d2"));
+    }
+  }
+
   private static TernConfig config(Path folder, String node, int partitions) {
     return new TernConfig(
         node,

@@ -12,6 +12,7 @@ import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.tls.Certificates;
 import io.tern.proto.peer.AdmissionGrpc;
@@ -48,6 +49,7 @@ public final class PeerClient implements AutoCloseable {
   private final WallClock clock;
   private final @Nullable Certificates certificates;
   private final Executor afterTurn;
+  private final PeerGate gate;
 
   /** One that calls without TLS. */
   public PeerClient(WallClock clock) {
@@ -55,10 +57,11 @@ public final class PeerClient implements AutoCloseable {
   }
 
   public PeerClient(TlsConfig tls, WallClock clock) {
-    this(tls, clock, Runnable::run);
+    this(tls, PeerGate.open(), clock, Runnable::run);
   }
 
-  private PeerClient(TlsConfig tls, WallClock clock, Executor afterTurn) {
+  private PeerClient(TlsConfig tls, PeerGate gate, WallClock clock, Executor afterTurn) {
+    this.gate = gate;
     this.afterTurn = afterTurn;
     this.certificates = tls.calls();
     this.clock = clock;
@@ -66,7 +69,7 @@ public final class PeerClient implements AutoCloseable {
 
   /** With the other members as they are configured; at the first start peers are called so. */
   public static PeerClient of(TernConfig config, WallClock clock) {
-    return of(config, clock, Runnable::run);
+    return of(config, PeerGate.open(), clock, Runnable::run);
   }
 
   /**
@@ -74,8 +77,9 @@ public final class PeerClient implements AutoCloseable {
    *
    * @param afterTurn runs a task when the event loop that calls has read all that is there
    */
-  public static PeerClient of(TernConfig config, WallClock clock, Executor afterTurn) {
-    PeerClient client = new PeerClient(config.security().tls(), clock, afterTurn);
+  public static PeerClient of(
+      TernConfig config, PeerGate gate, WallClock clock, Executor afterTurn) {
+    PeerClient client = new PeerClient(config.security().tls(), gate, clock, afterTurn);
     for (Member member : config.members()) {
       if (!member.id().equals(config.nodeId())) {
         client.know(member.id(), member.host() + ":" + member.peerPort());
@@ -113,7 +117,7 @@ public final class PeerClient implements AutoCloseable {
             address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
         .disableRetry()
-        .intercept(new IndependentCalls())
+        .intercept(new IndependentCalls(), new GrpcIdentity(gate))
         .eventLoopGroup(loop)
         .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
         .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
@@ -122,6 +126,11 @@ public final class PeerClient implements AutoCloseable {
         .keepAliveTime(ClusterLimits.PEER_SILENCE_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(ClusterLimits.PEER_ANSWER_SECONDS, TimeUnit.SECONDS)
         .build();
+  }
+
+  /** What these calls pass through; the node's servers use it too. */
+  public PeerGate gate() {
+    return gate;
   }
 
   /** The nodes that can be called. */

@@ -1,5 +1,6 @@
 package io.tern.node.peers;
 
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -12,6 +13,7 @@ import io.tern.proto.peer.PeerAnswer;
 import io.tern.proto.peer.PeerCall;
 import io.tern.proto.peer.PeerGrpc;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerConnection {
   private static final long ANSWERING = Long.MIN_VALUE;
+  private static final long CONNECT_NANOS =
+      TimeUnit.SECONDS.toNanos(
+          ClusterLimits.PEER_SILENCE_SECONDS + ClusterLimits.PEER_ANSWER_SECONDS);
 
   private record Pending(
       PartitionId partition,
@@ -44,6 +49,7 @@ final class PeerConnection {
   private final AtomicLong lastId = new AtomicLong();
   private final ConcurrentHashMap<Long, Pending> pending = new ConcurrentHashMap<>();
   private @Nullable Exchange exchange;
+  private volatile long connectingSinceNanos;
 
   /** When the first call that should be answered at once was sent after the last answer. */
   private volatile long silentSinceNanos = ANSWERING;
@@ -53,6 +59,7 @@ final class PeerConnection {
     this.address = address;
     this.channel = channel;
     this.clock = clock;
+    this.connectingSinceNanos = clock.monotonicNanos();
   }
 
   /** Where the node is reached: host:port. */
@@ -121,6 +128,19 @@ final class PeerConnection {
     channel.resetConnectBackoff();
     long now = clock.monotonicNanos();
     end((id, call) -> call.deadlineNanos() - now <= 0);
+    limitHandshake(now);
+  }
+
+  /** gRPC has no deadline between the TCP handshake and the first frame, and sends no pings yet. */
+  private void limitHandshake(long nowNanos) {
+    ConnectivityState state = channel.getState(false);
+    if (state == ConnectivityState.READY || state == ConnectivityState.IDLE) {
+      connectingSinceNanos = nowNanos;
+    } else if (nowNanos - connectingSinceNanos >= CONNECT_NANOS) {
+      connectingSinceNanos = nowNanos;
+      // The next call resolves the name again, and opens another connection.
+      channel.enterIdle();
+    }
   }
 
   /** Ends the calls about a partition that were made before this was called. */
@@ -175,7 +195,7 @@ final class PeerConnection {
   private final class Exchange implements ClientResponseObserver<PeerCall, PeerAnswer> {
     private final Bundler<PeerCall> calls;
 
-    /** Whether there ever was a connection: without one, nothing was sent. */
+    /** Whether the other node may have read a call: it was connected, and did not refuse. */
     private volatile boolean connected;
 
     Exchange() {
@@ -218,6 +238,9 @@ final class PeerConnection {
 
     @Override
     public void onError(Throwable reason) {
+      if (GrpcIdentity.isRefusal(reason)) {
+        connected = false;
+      }
       // Not at once: a stream may fail while it is opened, before its first call is noted.
       loop.execute(this::broken);
     }

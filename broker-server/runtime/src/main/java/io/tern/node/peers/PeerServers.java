@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.tern.node.config.TernConfig;
 import io.tern.node.connections.ConnectionLimiter;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.tls.PortTls;
 import io.tern.proto.peer.PeerGrpc;
 import io.tern.state.limits.ClusterLimits;
@@ -23,7 +24,7 @@ public final class PeerServers {
   private PeerServers() {}
 
   /** A server of these services on the node's peer port; not started. */
-  public static Server of(TernConfig config, BindableService... services) {
+  public static Server of(TernConfig config, PeerGate gate, BindableService... services) {
     NettyServerBuilder server =
         NettyServerBuilder.forAddress(
             new InetSocketAddress(config.peerHost(), config.self().peerPort()));
@@ -35,6 +36,7 @@ public final class PeerServers {
         .channelFactory(GrpcAcceptor.of(new ConnectionLimiter(ConnectionLimits.PEER_CONNECTIONS)))
         .bossEventLoopGroup(PeerLoops.ALL)
         .workerEventLoopGroup(PeerLoops.ALL)
+        .intercept(new GrpcIdentity(gate))
         .callExecutor(PeerServers::executor)
         .flowControlWindow(ClusterLimits.PEER_WINDOW_BYTES)
         .maxInboundMessageSize(Limits.PEER_MESSAGE_BYTES)

@@ -44,6 +44,7 @@ final class PeersOnly
   private static final String REPLICATION = "RaftServerProtocolService";
 
   private final ByteString self;
+  private final RaftIdentity identity;
   private final @Nullable PortTls tls;
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
   private final ElectionTrigger lostLeaders;
@@ -53,10 +54,12 @@ final class PeersOnly
    */
   PeersOnly(
       String self,
+      RaftIdentity identity,
       @Nullable PortTls tls,
       Function<RaftGroupId, RaftServer.@Nullable Division> replicas,
       ElectionTrigger lostLeaders) {
     this.self = ByteString.copyFromUtf8(self);
+    this.identity = identity;
     this.tls = tls;
     this.replicas = replicas;
     this.lostLeaders = lostLeaders;
@@ -71,6 +74,7 @@ final class PeersOnly
     return RaftConnections.keepAlive(builder)
         .intercept(new ConfirmedReads(replicas))
         .intercept(this)
+        .intercept(identity)
         .callExecutor(this)
         .channelFactory(RaftAcceptor.of(new ConnectionLimiter(ConnectionLimits.PEER_CONNECTIONS)));
   }
@@ -89,7 +93,7 @@ final class PeersOnly
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String service = call.getMethodDescriptor().getServiceName();
     if (service != null && service.endsWith(REPLICATION)) {
-      InstallationReply<Q, A> replies = new InstallationReply<>(call);
+      InstallationReply<Q, A> replies = new InstallationReply<>(new FirstVote<>(call, replicas));
       ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(replies, headers), replies);
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
           ? new QuickAppends<>(own, replicas, lostLeaders)

@@ -34,6 +34,7 @@ final class QuickReplies implements ClientInterceptor, InternalConfigurator {
   public void configureChannelBuilder(ManagedChannelBuilder<?> channel) {
     channel.intercept(this);
     RaftConnections.keepAlive(channel);
+    RaftIdentity.configure(channel);
   }
 
   @Override

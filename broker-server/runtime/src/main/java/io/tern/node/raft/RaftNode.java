@@ -86,7 +86,7 @@ public final class RaftNode implements Replication, AutoCloseable {
             selfId,
             founders,
             exam,
-            new RatisHost(settings, self, clientId, calls, ports.tls()),
+            new RatisHost(settings, self, clientId, calls, ports.tls(), ports.gate()),
             healings,
             founding);
     this.handovers = new Handovers(hosted, clientId, this::nextCall);

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import io.tern.disk.RocksSettings;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerGate;
 import io.tern.state.EntryRunner.RuleFailures;
 import java.util.function.Consumer;
 
@@ -22,4 +23,5 @@ public record RaftPorts(
     WallClock clock,
     Consumer<Throwable> fatal,
     NodeMemory memory,
-    TlsConfig tls) {}
+    TlsConfig tls,
+    PeerGate gate) {}

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.node.config.TlsConfig;
+import io.tern.node.identity.PeerGate;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,16 +40,24 @@ final class RatisHost {
   private final ClientId clientId;
   private final AtomicLong calls;
   private final TlsConfig tls;
+  private final RaftIdentity identity;
   private final ElectionTimeouts timeouts;
   private final ElectionTrigger lostLeaders;
   final RaftHealthCalls health = new RaftHealthCalls();
 
-  RatisHost(RaftSettings settings, Peer self, ClientId clientId, AtomicLong calls, TlsConfig tls) {
+  RatisHost(
+      RaftSettings settings,
+      Peer self,
+      ClientId clientId,
+      AtomicLong calls,
+      TlsConfig tls,
+      PeerGate gate) {
     this.settings = settings;
     this.self = self;
     this.clientId = clientId;
     this.calls = calls;
     this.tls = tls;
+    this.identity = new RaftIdentity(gate);
     this.timeouts = new ElectionTimeouts(settings);
     this.lostLeaders = new ElectionTrigger(settings, timeouts);
   }
@@ -73,7 +82,11 @@ final class RatisHost {
     AtomicReference<RaftServer> server = new AtomicReference<>();
     PeersOnly port =
         new PeersOnly(
-            self.id(), tls.nodes(), group -> RatisNames.withLog(server.get(), group), lostLeaders);
+            self.id(),
+            identity,
+            tls.nodes(),
+            group -> RatisNames.withLog(server.get(), group),
+            lostLeaders);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) -> port.customize(builder.addService(health.service()), types));
@@ -86,6 +99,7 @@ final class RatisHost {
             .setStateMachineRegistry(replicas)
             .build();
     server.set(built);
+    identity.coverChannelsOf(built);
     LeaderElection.setLeaderStepDownWaitTime(properties, rest);
     RatisProperties.storageFolder(properties, settings.raftFolder());
     // Ratis would end the process for any exception in any thread, of ours too.

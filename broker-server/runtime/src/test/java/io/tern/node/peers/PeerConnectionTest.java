@@ -9,10 +9,13 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.raft.RaftFailure;
+import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.PeerAnswer;
 import io.tern.proto.peer.PeerCall;
 import io.tern.proto.peer.PeerGrpc;
+import io.tern.proto.peer.PeerIdentity;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +24,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,18 +107,7 @@ class PeerConnectionTest {
   @Test
   void theSilenceOfAFormerLeaderCountsTowardsTheWaitForIt() throws Exception {
     AtomicLong millis = new AtomicLong();
-    WallClock clock =
-        new WallClock() {
-          @Override
-          public long wallMillis() {
-            return millis.get();
-          }
-
-          @Override
-          public long monotonicNanos() {
-            return TimeUnit.MILLISECONDS.toNanos(millis.get());
-          }
-        };
+    WallClock clock = clockOf(millis);
     try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
         PeerClient peers = new PeerClient(clock)) {
       peers.know("n2", "127.0.0.1:" + silent.getLocalPort());
@@ -145,6 +138,73 @@ class PeerConnectionTest {
     } finally {
       other.shutdownNow();
     }
+  }
+
+  @Test
+  void aHandshakeThatNeverEndsIsGivenUp() throws Exception {
+    AtomicLong millis = new AtomicLong();
+    try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
+        PeerClient peers = new PeerClient(clockOf(millis))) {
+      silent.setSoTimeout(60_000);
+      peers.know("n2", "127.0.0.1:" + silent.getLocalPort());
+      var _ = peers.call("n2", new PartitionId(1), _ -> {});
+      try (Socket first = silent.accept()) {
+        millis.set(60_000);
+        peers.endOverdue();
+
+        try (Socket second = silent.accept()) {
+          assertThat(second.getPort()).isNotEqualTo(first.getPort());
+        }
+      }
+    }
+  }
+
+  @Test
+  void aRestoredNodeIgnoresTheAnswersOfAnOlderVersion() throws Exception {
+    PeerGate restored =
+        new PeerGate(
+            PeerIdentity.newBuilder()
+                .setPeer("n1")
+                .setCluster(ClusterIdentity.newBuilder().setOrigin("monday"))
+                .build(),
+            Map.of(),
+            WallClock.system());
+    Server older =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(new AnswersEveryCall())
+            .build()
+            .start();
+    PeerConnection connection =
+        new PeerConnection(
+            "",
+            NettyChannelBuilder.forAddress("127.0.0.1", older.getPort())
+                .usePlaintext()
+                .intercept(new GrpcIdentity(restored))
+                .build(),
+            PeerLoops.ALL.next(),
+            WallClock.system());
+    try {
+      assertThat(connection.call(new PartitionId(1), 60_000, _ -> {}))
+          .failsWithin(60, TimeUnit.SECONDS);
+      assertThat(restored.recentRefusal().orElseThrow()).contains("older version");
+    } finally {
+      connection.close();
+      older.shutdownNow();
+    }
+  }
+
+  private static WallClock clockOf(AtomicLong millis) {
+    return new WallClock() {
+      @Override
+      public long wallMillis() {
+        return millis.get();
+      }
+
+      @Override
+      public long monotonicNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(millis.get());
+      }
+    };
   }
 
   private static final class AnswersEveryCall extends PeerGrpc.PeerImplBase {

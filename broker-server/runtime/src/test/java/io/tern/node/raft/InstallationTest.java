@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.disk.Segment;
 import io.tern.node.config.TlsConfig;
+import io.tern.node.identity.PeerGate;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -62,7 +63,8 @@ class InstallationTest {
             self,
             ClientId.randomId(),
             new AtomicLong(),
-            TlsConfig.NONE);
+            TlsConfig.NONE,
+            PeerGate.open());
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", self.raftPort()).usePlaintext().build();
     try (RaftServer server = host.build(_ -> new SlowToOpen());

@@ -46,6 +46,22 @@ class PeersOnlyTest {
     }
   }
 
+  @Test
+  void a_founder_that_never_had_an_entry_helps_to_elect() throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 3)) {
+      cluster.start("n0");
+      cluster.start("n1");
+      cluster.write(TestNode::installQueue);
+      cluster.untilEqual();
+      cluster.stop(cluster.leader());
+
+      cluster.start("n2");
+
+      cluster.write(node -> node.send(new byte[100]));
+      cluster.untilEqual();
+    }
+  }
+
   private static RequestVoteRequestProto vote(String asked) {
     return RequestVoteRequestProto.newBuilder()
         .setServerRequest(

@@ -7,6 +7,7 @@ import io.tern.disk.Segment;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerGate;
 import io.tern.node.partition.CommandBatcher;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
@@ -111,7 +112,8 @@ final class RaftThroughput implements TermListener {
           Runtime.getRuntime().halt(3);
         },
         new NodeMemory(HeapBudget.ofThisNode()),
-        TlsConfig.NONE);
+        TlsConfig.NONE,
+        PeerGate.open());
   }
 
   private static final class NothingToFetch implements CheckpointFetcher {

@@ -7,6 +7,7 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.PeerGate;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
@@ -84,7 +85,8 @@ final class TestNode implements AutoCloseable, TermListener {
             WallClock.system(),
             fatal::add,
             new NodeMemory(HeapBudget.ofThisNode()),
-            TlsConfig.NONE);
+            TlsConfig.NONE,
+            PeerGate.open());
     this.raft = new RaftNode(this.settings, id, peers, founding, ports);
   }
 
@@ -103,7 +105,8 @@ final class TestNode implements AutoCloseable, TermListener {
         ports.clock(),
         ports.fatal(),
         ports.memory(),
-        ports.tls());
+        ports.tls(),
+        ports.gate());
   }
 
   TestNode start() {

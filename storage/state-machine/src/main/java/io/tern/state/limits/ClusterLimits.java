@@ -75,6 +75,15 @@ public final class ClusterLimits {
   /** How long a node may take to tell another one who it is. */
   public static final int GREET_MILLIS = 1_000;
 
+  /** The founders whose disks a node states to its peers; they must fit into a gRPC header. */
+  public static final int STATED_DISKS = 16;
+
+  /** A refusal between peers is logged once in this time, and explains unreadiness for as long. */
+  public static final int REFUSAL_SECONDS = 30;
+
+  /** The different refusals that are logged in that time. */
+  public static final int LOGGED_REFUSALS = 16;
+
   /** How long a connection between nodes may be silent before one asks, and wait for the answer. */
   public static final int PEER_SILENCE_SECONDS = 10;
 
