@@ -35,7 +35,10 @@ public final class Failures {
       case NOT_LEADER -> "The partition has no leader at the moment. Please try again.";
       case UNKNOWN ->
           "The partition's leader was lost; the request may have taken effect. Please try again.";
-      case UNAVAILABLE -> "The partition is overloaded at the moment. Please try again.";
+      case UNAVAILABLE ->
+          RaftFailure.OUTDATED.equals(lost.getMessage())
+              ? RaftFailure.OUTDATED + " Please try again, or use another node."
+              : "The partition is overloaded at the moment. Please try again.";
     };
   }
 }

@@ -259,8 +259,7 @@ public final class PartitionRouter implements CommandSender {
   /** A question that waited for long at a leader that fell has time to find the next. */
   private <T> CompletableFuture<T> route(PartitionId partition, long waitMillis, Call<T> call) {
     if (isOutdated) {
-      return CompletableFuture.failedFuture(
-          RaftFailure.unavailable("This node's copy of the catalogue is out of date"));
+      return CompletableFuture.failedFuture(RaftFailure.unavailable(RaftFailure.OUTDATED));
     }
     long patienceMillis = Limits.ROUTE_MILLIS + waitMillis;
     long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);

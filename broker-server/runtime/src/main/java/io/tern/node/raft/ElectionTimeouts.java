@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches a node's replicas for delays and failed elections, and gives Ratis the timeouts that
- * {@link ElectionBackoff} derives from them. Heartbeats, the leader's lease and the time for which
- * a follower refuses its vote never change, so nodes with different timeouts are safe together.
+ * {@link ElectionBackoff} derives from them. Heartbeats and the time for which a follower refuses
+ * its vote never change, so nodes with different timeouts are safe together.
  */
 final class ElectionTimeouts {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionTimeouts.class);

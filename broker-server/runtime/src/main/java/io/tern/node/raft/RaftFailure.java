@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * with no other.
  */
 public final class RaftFailure extends RuntimeException {
+  /** The message with which a node refuses to route requests. Clients are told it too. */
+  public static final String OUTDATED = "This node's copy of the catalogue is out of date.";
+
   private static final long serialVersionUID = 1;
 
   /** What is known of the entry. */

@@ -18,7 +18,7 @@ import java.nio.file.Path;
  * @param snapshotIntervalMillis and when it grew at all in this time
  * @param host the address to listen on; the others may know this node by another one
  * @param electionTimeoutMillis what {@link ElectionTimeouts} begins with; where it is longer than
- *     {@code electionMinMillis}, heartbeats and the lease of a leader still follow the latter
+ *     {@code electionMinMillis}, heartbeats still follow the latter
  */
 public record RaftSettings(
     Path data,
@@ -57,7 +57,7 @@ public record RaftSettings(
 
   public RaftSettings {
     check(electionMinMillis > 0 && electionMinMillis < electionMaxMillis, "election timeouts");
-    check(electionTimeoutMillis >= electionMinMillis, "an election timeout shorter than the lease");
+    check(electionTimeoutMillis >= electionMinMillis, "an election timeout below the minimum");
     check(
         firstElectionMinMillis > 0 && firstElectionMinMillis < firstElectionMaxMillis,
         "timeouts of the first election");
