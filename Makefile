@@ -70,7 +70,7 @@ soak: ## Every service on three secured nodes, with backups and faults; charts w
 membership: ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
 	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
 
-mutations: ## Proves on containers that checkers can fail: ten planted bugs, each found.
+mutations: ## Proves on containers that checkers can fail: each planted bug must be found.
 	@$(JDK) chaos-tests/chaos.sh MutationMain $(ARGS)
 
 fuzz: ## Runs every parser of the project under a fuzzer: make fuzz SECONDS=60 INPUTS=2000000 PARSERS="json imports"
@@ -85,8 +85,8 @@ signatures: ## Changes one byte of signed requests, twenty times each: make sign
 upgrade: ## Upgrades three nodes from commit 90938bb5, rolls back, then enables authentication and encryption, under load.
 	@$(TEST) 'FirstReleaseTest,ServiceRollbackTest,PackagesTest#jar+archive+debianPackage' $(SHOW) $(ARGS)
 
-recovery: ## Measures how long queues take no message after a fault: make recovery TIMES=100
-	@$(JDK) chaos-tests/chaos.sh RecoveryMain -Dchaos.times=$(or $(TIMES),10) $(ARGS)
+recovery: ## Measures how long queues take no message after a fault: make recovery TIMES=3 FAULTS=hung-disk,pause
+	@$(JDK) chaos-tests/chaos.sh RecoveryMain -Dchaos.times=$(or $(TIMES),10) -Dchaos.nemeses=$(FAULTS) $(ARGS)
 
 follower-return: ## A follower of a large backlog catches up while 10 MB a second are sent: make follower-return MEGABYTES=5000
 	@$(TEST) --no-setup 'ReturningFollowerTest' $(SHOW) $(FULL_SPEED) -Dtern.backlog.megabytes=$(or $(MEGABYTES),5000) $(ARGS)

@@ -22,7 +22,7 @@ install_packages() {
 
 install_fault_tools() {
   install_packages cc:gcc /usr/include/stdio.h:libc6-dev pkg-config mkfs.ext4:e2fsprogs losetup:mount fusermount3:fuse3 \
-    /usr/include/fuse3/fuse.h:libfuse3-dev /usr/include/libnetfilter_queue:libnetfilter-queue-dev
+    ip:iproute2 /usr/include/fuse3/fuse.h:libfuse3-dev /usr/include/libnetfilter_queue:libnetfilter-queue-dev
 }
 
 # Starts a Docker daemon if none answers, and stops it when the calling script ends.

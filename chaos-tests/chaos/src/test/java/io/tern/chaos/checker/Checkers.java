@@ -29,6 +29,8 @@ public final class Checkers {
         new MappingChecker(),
         new AccountingChecker(),
         new OccurrenceChecker(),
+        new CatalogueReadChecker(),
+        new AvailabilityChecker(),
         new GapsChecker());
   }
 }

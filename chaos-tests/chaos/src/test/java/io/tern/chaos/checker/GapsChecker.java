@@ -79,6 +79,8 @@ public final class GapsChecker implements Checker {
   private static boolean isDefinition(Operation operation) {
     return switch (operation.call()) {
       case CreateQueue _, DeleteQueue _, CreateTopic _, DeleteTopic _, SetAttribute _ -> true;
+      // The catalogue workload writes too seldom to be measured without its reads.
+      case Call.PutRule _, Call.DescribeRule _ -> true;
       case Send _,
           Publish _,
           Receive _,
@@ -96,6 +98,7 @@ public final class GapsChecker implements Checker {
           Call.Submit _,
           Call.Invoke _,
           Call.GivenUp _,
+          Call.Probe _,
           Call.Counted _ ->
           false;
     };

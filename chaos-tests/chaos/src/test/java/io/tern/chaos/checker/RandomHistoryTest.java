@@ -31,9 +31,10 @@ class RandomHistoryTest {
       assertThat(verdicts.verdicts()).as("seed " + seed).allSatisfy(RandomHistoryTest::isClean);
       assertThat(verdicts.verdicts())
           .as("seed " + seed)
-          // These histories have no streams, lease tables or connectors, which have other tests.
+          // These histories have no streams, lease tables, connectors, rules or probes.
           .filteredOn(v ->
               !v.checker().matches("stream-.*|conditional-writes|mappings|accounting|occurrences"))
+          .filteredOn(v -> !v.checker().matches("catalogue-reads|availability"))
           .allSatisfy(v -> assertThat(v.checked()).as(v.checker()).isPositive());
     }
   }

@@ -6,6 +6,8 @@ public enum Capability {
   DOCKER,
   /** Rights and rules to drop packets between containers. */
   LINKS,
+  /** The programs ip and nsenter, to give a node another address. Nodes then have host names. */
+  ADDRESSES,
   /** Packets handed to a program of ours, for delay, loss and reordering. */
   PACKET_QUEUE,
   /** FUSE and loop devices, for disks that fail. */

@@ -36,8 +36,12 @@ public record ClusterOptions(
 
   /** With so many data partitions instead of the default. */
   public ClusterOptions withPartitions(int partitions) {
+    return withNodeFlags(List.of("--partitions", Integer.toString(partitions)));
+  }
+
+  public ClusterOptions withNodeFlags(List<String> more) {
     List<String> flags = new ArrayList<>(nodeFlags);
-    flags.addAll(List.of("--partitions", Integer.toString(partitions)));
+    flags.addAll(more);
     return new ClusterOptions(name, zones, List.copyOf(flags), jvmFlags, diskBytes, security);
   }
 

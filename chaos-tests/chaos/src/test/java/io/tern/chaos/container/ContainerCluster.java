@@ -126,6 +126,11 @@ public final class ContainerCluster implements AutoCloseable {
     left.add(node);
   }
 
+  /** Gives a stopped node a new address for its peers. Only with {@link Capability#ADDRESSES}. */
+  public void move(ContainerNode node) {
+    maker.move(node);
+  }
+
   public Security security() {
     return options.security();
   }
@@ -155,8 +160,8 @@ public final class ContainerCluster implements AutoCloseable {
 
   /** The node that leads the most partitions, as the nodes themselves say; of those that answer. */
   public ContainerNode leader() {
-    Map<ContainerNode, Long> led = new HashMap<>();
-    nodes.forEach(node -> led.put(node, node.led()));
+    Map<ContainerNode, Integer> led = new HashMap<>();
+    nodes.forEach(node -> led.put(node, node.led().size()));
     return Collections.max(nodes, Comparator.comparing(led::get));
   }
 

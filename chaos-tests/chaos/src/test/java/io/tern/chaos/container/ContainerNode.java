@@ -46,6 +46,7 @@ public final class ContainerNode {
   private final HttpClient http;
   private final @Nullable FaultyDisk disk;
   private final @Nullable ShiftedClock clock;
+  private volatile String peerAddress;
 
   ContainerNode(
       Place place,
@@ -60,6 +61,7 @@ public final class ContainerNode {
     this.http = http;
     this.disk = disk;
     this.clock = clock;
+    this.peerAddress = place.address();
   }
 
   public String nodeId() {
@@ -70,9 +72,19 @@ public final class ContainerNode {
     return place.zone();
   }
 
-  /** Its address among the containers, the same after a restart. */
+  /** Where clients reach it; this never changes. */
   public String address() {
     return place.address();
+  }
+
+  /** Where other nodes reach it: the same address, until it has moved. */
+  public String peerAddress() {
+    return peerAddress;
+  }
+
+  /** Takes effect at the next start. */
+  void moveTo(String newAddress) {
+    peerAddress = newAddress;
   }
 
   public URI endpoint() {
@@ -114,6 +126,24 @@ public final class ContainerNode {
       return;
     }
     docker.startContainerCmd(container.getContainerId()).exec();
+    if (!peerAddress.equals(address())) {
+      // Each start has a new network namespace.
+      String target = "--target=" + pid();
+      String subnet = peerAddress.replaceFirst("\\d+$", "0/24");
+      Shell.run("nsenter", target, "--net", "ip", "address", "add", peerAddress, "dev", "eth0");
+      Shell.run(
+          "nsenter",
+          target,
+          "--net",
+          "ip",
+          "route",
+          "replace",
+          subnet,
+          "dev",
+          "eth0",
+          "src",
+          peerAddress);
+    }
   }
 
   /** kill -9. */
@@ -190,12 +220,12 @@ public final class ContainerNode {
     return ReplicaState.of(get("/replicas").body());
   }
 
-  /** How many partitions it leads; 0 when it does not answer. */
-  long led() {
+  /** The partitions that it leads; none when it does not answer. */
+  public List<Integer> led() {
     try {
-      return replicas().stream().filter(ReplicaState::leads).count();
+      return replicas().stream().filter(ReplicaState::leads).map(ReplicaState::partition).toList();
     } catch (UncheckedIOException away) {
-      return 0;
+      return List.of();
     }
   }
 
@@ -269,6 +299,9 @@ public final class ContainerNode {
 
   /** Ends and removes the container, whatever its state. */
   void remove() {
+    if (disk != null) {
+      disk.release();
+    }
     String id = container.getContainerId();
     if (id != null) {
       saveLog();

@@ -89,6 +89,11 @@ public final class FaultyDisk implements AutoCloseable {
     command("slow " + flushMillis);
   }
 
+  /** No flush returns until {@link #heal}. A process that waits for one cannot be killed. */
+  public void hang() {
+    command("hang 1");
+  }
+
   /** So many writes and flushes in 1,000 fail. */
   public void fail(int writesPermille, int flushesPermille) {
     command("eio " + writesPermille + " " + flushesPermille);
@@ -122,6 +127,15 @@ public final class FaultyDisk implements AutoCloseable {
   /** No faults any more; what they did to the file system stays. */
   public void heal() {
     command("heal");
+  }
+
+  /** Ends a hang, so that the container can be removed. */
+  void release() {
+    try {
+      command("hang 0");
+    } catch (UncheckedIOException ended) {
+      // An interrupt of the run has reached the disk's process too.
+    }
   }
 
   private String command(String line) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,17 @@ import org.jspecify.annotations.Nullable;
  * own in front of Docker's, so they outlive a restart of a container.
  */
 public final class Links implements AutoCloseable {
+  public static final int PEER_PORT = 9326;
+  public static final int RAFT_PORT = 9327;
+
   private static final String DOCKER = "DOCKER-USER";
 
   private final Machine machine;
   private final String chain;
+
+  /** The chain for abandoned addresses, which is never healed. */
+  private final String abandoned;
+
   private final String subnet;
   private final int queue;
   private final Path log;
@@ -28,19 +36,44 @@ public final class Links implements AutoCloseable {
   Links(Machine machine, String runId, String subnet, int queue, Path log) {
     this.machine = machine;
     this.chain = "TERN-" + runId;
+    this.abandoned = chain + "-GONE";
     this.subnet = subnet;
     this.queue = queue;
     this.log = log;
     if (machine.has(Capability.LINKS)) {
-      Shell.run("iptables", "-w", "-N", chain);
-      Shell.run("iptables", "-w", "-I", DOCKER, "-s", subnet, "-d", subnet, "-j", chain);
+      for (String each : List.of(chain, abandoned)) {
+        Shell.run("iptables", "-w", "-N", each);
+        Shell.run("iptables", "-w", "-I", DOCKER, "-s", subnet, "-d", subnet, "-j", each);
+      }
     }
   }
 
   /** Packets from one node to the other vanish; not the other way. */
   public void cut(ContainerNode from, ContainerNode to) {
-    Shell.run(
-        "iptables", "-w", "-A", chain, "-s", from.address(), "-d", to.address(), "-j", "DROP");
+    drop(chain, "-s %s -d %s".formatted(from.peerAddress(), to.peerAddress()));
+  }
+
+  /** One node cannot reach this port of the other. Connections that the other opens still work. */
+  public void cutPort(ContainerNode from, ContainerNode to, int port) {
+    drop(
+        chain,
+        "-s %s -d %s -p tcp --dport %d".formatted(from.peerAddress(), to.peerAddress(), port));
+  }
+
+  /** All traffic of peers to and from the node's current address vanishes for good. */
+  public void abandonAddress(ContainerNode node) {
+    for (String end : List.of("-s", "-d")) {
+      for (String ports : List.of("--sport", "--dport")) {
+        drop(
+            abandoned,
+            "%s %s -p tcp %s %d:%d"
+                .formatted(end, node.peerAddress(), ports, PEER_PORT, RAFT_PORT));
+      }
+    }
+  }
+
+  private static void drop(String chain, String match) {
+    Shell.run("iptables -w -A %s %s -j DROP".formatted(chain, match).split(" ", -1));
   }
 
   public void cutBoth(ContainerNode one, ContainerNode other) {
@@ -104,8 +137,11 @@ public final class Links implements AutoCloseable {
   public void close() {
     if (machine.has(Capability.LINKS)) {
       heal();
-      Shell.attempt("iptables", "-w", "-D", DOCKER, "-s", subnet, "-d", subnet, "-j", chain);
-      Shell.attempt("iptables", "-w", "-X", chain);
+      for (String each : List.of(chain, abandoned)) {
+        Shell.attempt("iptables", "-w", "-D", DOCKER, "-s", subnet, "-d", subnet, "-j", each);
+        Shell.attempt("iptables", "-w", "-F", each);
+        Shell.attempt("iptables", "-w", "-X", each);
+      }
     }
   }
 }

@@ -92,6 +92,9 @@ public final class Machine {
     } else if (!bridgesAreFiltered()) {
       lacks("packets on a bridge pass iptables by", Capability.LINKS, Capability.PACKET_QUEUE);
     }
+    if (!Shell.attempt("ip", "-V").isOk() || !Shell.attempt("nsenter", "-V").isOk()) {
+      lacks("ip or nsenter is missing", Capability.ADDRESSES);
+    }
     if (!Files.exists(Path.of("/dev/fuse")) || !Files.exists(Path.of("/dev/loop-control"))) {
       lacks("no /dev/fuse or no loop devices", Capability.DISKS);
     }

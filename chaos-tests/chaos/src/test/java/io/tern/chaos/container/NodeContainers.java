@@ -9,16 +9,19 @@ import io.tern.chaos.Security;
 import io.tern.chaos.workload.FirehoseWorkload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
@@ -29,6 +32,7 @@ import org.testcontainers.utility.DockerImageName;
  */
 final class NodeContainers {
   private static final int FIRST_HOST = 11;
+  private static final int LAST_HOST = 254;
 
   /** Each has a disk of its own, and an address of one byte. */
   static final int MAX_NODES = 60;
@@ -55,6 +59,8 @@ final class NodeContainers {
   private final String runId;
   private final Path folder;
   private final ClusterSecrets secrets;
+  private final HostsFile hosts;
+  private int nextFreeHost = FIRST_HOST + MAX_NODES;
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -75,7 +81,13 @@ final class NodeContainers {
     this.subnet = subnet;
     this.runId = runId;
     this.folder = folder;
-    List<String> addresses = IntStream.rangeClosed(1, MAX_NODES).mapToObj(this::address).toList();
+    this.hosts = new HostsFile(folder.resolve("hosts"));
+    List<String> addresses =
+        IntStream.rangeClosed(1, MAX_NODES)
+            .mapToObj(this::address)
+            .flatMap(address -> Stream.of(address, host(address)))
+            .distinct()
+            .toList();
     this.secrets = new ClusterSecrets(security, folder.resolve("certificates"), addresses);
   }
 
@@ -85,6 +97,20 @@ final class NodeContainers {
 
   private String address(int number) {
     return subnet + "." + (FIRST_HOST + number - 1);
+  }
+
+  /** What the member list calls the node with this first address. */
+  private String host(String address) {
+    return machine.has(Capability.ADDRESSES) ? HostNames.of(address) : address;
+  }
+
+  /** Points the node's name at an address that has never been used. */
+  void move(ContainerNode node) {
+    if (nextFreeHost > LAST_HOST) {
+      throw new IllegalStateException("no unused address is left in " + subnet + ".0/24");
+    }
+    node.moveTo(subnet + "." + nextFreeHost++);
+    hosts.put(HostNames.of(node.address()), node.peerAddress());
   }
 
   /** The first nodes of a cluster, one in each zone. */
@@ -116,9 +142,12 @@ final class NodeContainers {
         folder.resolve(nodeId));
   }
 
-  private static String members(List<ContainerNode.Place> places) {
+  private String members(List<ContainerNode.Place> places) {
     return places.stream()
-        .map(p -> "%s/%s=%s:9326:9327".formatted(p.nodeId(), p.zone(), p.address()))
+        .map(p ->
+            "%s/%s=%s:%d:%d"
+                .formatted(
+                    p.nodeId(), p.zone(), host(p.address()), Links.PEER_PORT, Links.RAFT_PORT))
         .collect(Collectors.joining(","));
   }
 
@@ -131,14 +160,7 @@ final class NodeContainers {
     ShiftedClock clock = clock(place.folder().resolve("clock"));
     List<String> flags = new ArrayList<>(SMALL);
     flags.addAll(options.jvmFlags());
-    List<Bind> binds = new ArrayList<>();
-    Path files = disk == null ? place.folder().resolve("files") : disk.files();
-    binds.add(Bind.parse(files + ":/data:rw"));
-    binds.add(Bind.parse(place.folder().resolve("clock") + ":/clock:ro"));
-    binds.add(Bind.parse(machine.tool("") + ":/chaos:ro"));
-    if (options.security().tls()) {
-      binds.add(Bind.parse(folder.resolve("certificates") + ":" + CERTIFICATES + ":ro"));
-    }
+    hosts.put(HostNames.of(place.address()), place.address());
     List<String> command =
         new ArrayList<>(List.of("serve", "--node-id", place.nodeId(), "--host", "0.0.0.0"));
     command.addAll(List.of("--data", "/data/node", "--cluster", members));
@@ -161,14 +183,36 @@ final class NodeContainers {
               // The tests ask themselves, without a JVM for every question.
               create.withHealthcheck(new HealthCheck().withTest(List.of("NONE")));
               create.withIpv4Address(place.address());
+              create.withHostName(HostNames.of(place.address()));
+              create.withMacAddress(macAddress(place));
               HostConfig host = Objects.requireNonNull(create.getHostConfig());
-              host.withBinds(binds).withCpuShares(CPU_SHARES);
+              host.withBinds(binds(options, place, disk)).withCpuShares(CPU_SHARES);
             });
     if (clock != null) {
       container.withEnv("LD_PRELOAD", "/chaos/libshifted_clock.so");
       container.withEnv("TERN_CLOCK", "/clock/shift");
     }
     return new ContainerNode(place, container, docker, http, disk, clock);
+  }
+
+  /** Fixed, or the neighbours' ARP entries for a moved node would be wrong after its restart. */
+  private static String macAddress(ContainerNode.Place place) {
+    return "02:42:"
+        + HexFormat.ofDelimiter(":").formatHex(InetAddress.ofLiteral(place.address()).getAddress());
+  }
+
+  private List<Bind> binds(
+      ClusterOptions options, ContainerNode.Place place, @Nullable FaultyDisk disk) {
+    List<Bind> binds = new ArrayList<>();
+    Path files = disk == null ? place.folder().resolve("files") : disk.files();
+    binds.add(Bind.parse(files + ":/data:rw"));
+    binds.add(Bind.parse(place.folder().resolve("clock") + ":/clock:ro"));
+    binds.add(Bind.parse(machine.tool("") + ":/chaos:ro"));
+    if (options.security().tls()) {
+      binds.add(Bind.parse(folder.resolve("certificates") + ":" + CERTIFICATES + ":ro"));
+    }
+    binds.add(Bind.parse(hosts.path() + ":/etc/hosts:ro"));
+    return binds;
   }
 
   private @Nullable ShiftedClock clock(Path clockFolder) {

@@ -120,4 +120,17 @@ public sealed interface Call {
    * @param found how many the workload has seen in that state; -1 if it cannot tell
    */
   record Counted(String target, String state, long counted, long found) implements Call {}
+
+  /**
+   * A write to a queue or to the catalogue, through a node of a healthy, connected majority.
+   *
+   * @param period names a time during which the faults did not change
+   */
+  record Probe(String target, String period) implements Call {}
+
+  /** Gives a rule a description that no other call has. It is never retried. */
+  record PutRule(String target, String description) implements Call {}
+
+  /** Answered by the description as an {@link Answer.Value}, of null if there is no such rule. */
+  record DescribeRule(String target) implements Call {}
 }

@@ -43,7 +43,10 @@ final class CallFields {
       case Call.Invoke invoke -> write(json, invoke);
       case Call.Counted count -> write(json, count);
       case Call.GivenUp found -> words(json, "bodies", found.bodies());
+      case Call.Probe probe -> json.writeStringField("period", probe.period());
+      case Call.PutRule put -> json.writeStringField("description", put.description());
       case Call.Purge _,
+          Call.DescribeRule _,
           Call.DeleteQueue _,
           Call.CreateTopic _,
           Call.DeleteTopic _,
@@ -126,13 +129,7 @@ final class CallFields {
               call.integer("visibilitySeconds"));
       case "Purge" -> new Call.Purge(target);
       case "StartMove" -> new Call.StartMove(target, call.textOrNull("destination"));
-      case "Publish" ->
-          new Call.Publish(
-              target,
-              call.text("body"),
-              call.texts("attributes"),
-              call.textOrNull("group"),
-              call.textOrNull("deduplicationId"));
+      case "Publish" -> publish(target, call);
       case "CreateQueue" -> new Call.CreateQueue(target, call.texts("attributes"));
       case "DeleteQueue" -> new Call.DeleteQueue(target);
       case "SetAttribute" -> new Call.SetAttribute(target, call.text("name"), call.text("value"));
@@ -153,8 +150,20 @@ final class CallFields {
           new Call.Counted(
               target, call.text("state"), call.number("counted"), call.number("found"));
       case "GivenUp" -> new Call.GivenUp(target, words(call, "bodies"));
+      case "Probe" -> new Call.Probe(target, call.text("period"));
+      case "PutRule" -> new Call.PutRule(target, call.text("description"));
+      case "DescribeRule" -> new Call.DescribeRule(target);
       default -> throw new IOException("no such call: " + call.text("is"));
     };
+  }
+
+  private static Call publish(String target, JsonFields call) throws IOException {
+    return new Call.Publish(
+        target,
+        call.text("body"),
+        call.texts("attributes"),
+        call.textOrNull("group"),
+        call.textOrNull("deduplicationId"));
   }
 
   private static Call send(String target, JsonFields call) throws IOException {

@@ -81,6 +81,26 @@ public enum Mutation {
               "Math.max(0, dueMillis)",
               "Math.max(0, name.isEmpty() ? dueMillis : dueMillis - 2_000)"))),
 
+  /** A node that is stuck neither hands over nor exits. */
+  STUCK_LEADER_STAYS(
+      List.of(
+          new Edit(
+              "broker-server/cluster/src/main/java/io/tern/node/health/Watchdog.java",
+              "if (replica.leads() &&",
+              "if (false &&"),
+          new Edit(
+              "broker-server/cluster/src/main/java/io/tern/node/health/Watchdog.java",
+              "ports.fatal().accept(new NodeStuck(problem));",
+              ""))),
+
+  /** A leader passes a barrier without asking whether it still leads. */
+  BARRIER_WITHOUT_MAJORITY(
+      List.of(
+          new Edit(
+              "broker-server/runtime/src/main/java/io/tern/node/raft/LeadershipCheck.java",
+              "check.rounds.pass().copy()",
+              "CompletableFuture.<Void>completedFuture(null)"))),
+
   /** No bug but the version after this one: it knows one more gate. */
   NEXT_VERSION(
       List.of(

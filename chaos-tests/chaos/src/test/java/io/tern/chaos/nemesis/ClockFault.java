@@ -56,8 +56,9 @@ final class ClockFault implements Nemesis {
     }
     detail.setLength(detail.length() - 2);
     return Fault.at(
-        cluster.nodes(),
-        detail.toString(),
-        () -> cluster.nodes().forEach(node -> node.clock().heal()));
+            cluster.nodes(),
+            detail.toString(),
+            () -> cluster.nodes().forEach(node -> node.clock().heal()))
+        .with(Impact.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.chaos.nemesis;
 
 import io.tern.chaos.container.Capability;
+import io.tern.chaos.container.Links;
 import io.tern.chaos.container.Machine;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +14,28 @@ public final class Nemeses {
   private Nemeses() {}
 
   public static List<Nemesis> all() {
+    return Stream.concat(basic().stream(), gray().stream()).toList();
+  }
+
+  /** Gray failures: a node or its connections still look alive, or it has only just recovered. */
+  public static List<Nemesis> gray() {
+    return List.of(
+        new StalledDisk(true),
+        new StalledDisk(false),
+        new VanishedMachine(),
+        new PortCut("peer-port-cut", List.of(Links.PEER_PORT)),
+        new PortCut("raft-port-cut", List.of(Links.RAFT_PORT)),
+        new PortCut("connections-one-way", List.of(Links.PEER_PORT, Links.RAFT_PORT)),
+        new SecondFault(false),
+        new ForeignNode(),
+        new SecondFault(true));
+  }
+
+  public static boolean isGray(Nemesis nemesis) {
+    return gray().stream().anyMatch(each -> each.name().equals(nemesis.name()));
+  }
+
+  private static List<Nemesis> basic() {
     return List.of(
         new Kill(),
         new KillLeader(),

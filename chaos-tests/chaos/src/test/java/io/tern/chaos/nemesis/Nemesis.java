@@ -23,6 +23,9 @@ public interface Nemesis {
     return false;
   }
 
+  /** Called once on a new cluster, before anything is stored in it. */
+  default void prepare(ContainerCluster cluster) {}
+
   /** Does it, while all nodes are up. */
   Fault inject(ContainerCluster cluster, Random chance);
 }

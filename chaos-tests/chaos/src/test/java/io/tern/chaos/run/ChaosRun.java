@@ -78,6 +78,7 @@ final class ChaosRun {
     ChaosRun run = new ChaosRun(plan);
     long began;
     try (ContainerCluster cluster = ContainerCluster.start(machine.lean(plan.needs()), options)) {
+      plan.nemeses().forEach(nemesis -> nemesis.prepare(cluster));
       began = System.nanoTime();
       run.pass(cluster, procedure);
     }
@@ -90,9 +91,10 @@ final class ChaosRun {
 
   private void pass(ContainerCluster cluster, @Nullable Procedure procedure) {
     List<Workload> workloads = workloads(cluster);
-    Faults faults = new Faults(cluster, recorder, plan.seed());
     String doing = "prepare";
-    try {
+    try (AvailabilityProbes availability = new AvailabilityProbes(cluster, recorder)) {
+      Faults faults = new Faults(cluster, recorder, availability, plan.seed());
+      availability.prepare();
       Concurrently.forEach(workloads, Workload::prepare);
       doing = "start";
       workloads.forEach(Workload::start);

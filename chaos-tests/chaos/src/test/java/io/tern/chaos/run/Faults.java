@@ -1,13 +1,11 @@
 package io.tern.chaos.run;
 
-import static org.awaitility.Awaitility.await;
-
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.history.FaultEvent;
 import io.tern.chaos.history.Recorder;
 import io.tern.chaos.nemesis.Fault;
+import io.tern.chaos.nemesis.Impact;
 import io.tern.chaos.nemesis.Nemesis;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,16 +20,23 @@ final class Faults {
   private final Recorder recorder;
   private final long seed;
   private final Random chance;
+  private final AvailabilityProbes availability;
+  private int steps;
 
-  Faults(ContainerCluster cluster, Recorder recorder, long seed) {
+  Faults(ContainerCluster cluster, Recorder recorder, AvailabilityProbes availability, long seed) {
+    this.availability = availability;
     this.cluster = cluster;
     this.recorder = recorder;
     this.seed = seed;
     this.chance = new Random(seed);
   }
 
-  /** Does one step; afterwards all nodes are ready. */
+  /**
+   * Does one step. Its faults last until the healthy nodes serve, or have failed to for too long.
+   * Afterwards all nodes are ready.
+   */
   void pass(Step step) {
+    String title = "step %d (%s)".formatted(++steps, step);
     Deque<Injected> injected = new ArrayDeque<>();
     List<Long> healed = new ArrayList<>();
     try {
@@ -42,7 +47,10 @@ final class Faults {
         System.out.printf(
             "  seed %d: %s at %s: %s%n", seed, nemesis.name(), fault.target(), fault.detail());
       }
-      hold(step.holdMillis());
+      Fault.hold(step.holdMillis());
+      List<Impact> impacts = injected.stream().map(each -> each.fault().impact()).toList();
+      availability.probe(
+          "during " + title, Impact.mustServe(cluster.endpoints().keySet(), impacts));
     } finally {
       // Healed whatever happens: the drain afterwards needs a whole cluster.
       for (Injected each : injected) {
@@ -64,16 +72,7 @@ final class Faults {
               healed.get(i++),
               recovered));
     }
-    hold(step.calmMillis());
-  }
-
-  /** Time is what a fault needs; there is no condition to wait for. */
-  static void hold(int millis) {
-    if (millis > 0) {
-      await("a fault lasts")
-          .atMost(Duration.ofMillis(millis + 10_000L))
-          .pollDelay(Duration.ofMillis(millis))
-          .until(() -> true);
-    }
+    availability.probe("after " + title, cluster.endpoints().keySet());
+    Fault.hold(step.calmMillis());
   }
 }

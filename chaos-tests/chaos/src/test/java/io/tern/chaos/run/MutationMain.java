@@ -28,7 +28,8 @@ public final class MutationMain {
   }
 
   private static boolean isFound(Machine machine, PlantedBug bug) {
-    ClusterOptions options = ClusterOptions.of("mutation-" + bug.name());
+    ClusterOptions options =
+        ClusterOptions.of("mutation-" + bug.name()).withNodeFlags(bug.nodeFlags());
     if (bug.mutation().isPresent()) {
       String jar = MutantJar.write(bug.mutation().get(), machine.toolFolder());
       options = options.withJvmFlag("-javaagent:/chaos/" + jar);

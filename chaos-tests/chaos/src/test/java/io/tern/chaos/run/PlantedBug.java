@@ -4,6 +4,7 @@ import io.tern.chaos.mutation.Mutation;
 import io.tern.chaos.nemesis.LyingDisks;
 import io.tern.chaos.nemesis.Nemeses;
 import io.tern.chaos.nemesis.Nemesis;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,15 +20,26 @@ record PlantedBug(
     Optional<Mutation> mutation,
     List<String> workloads,
     List<Step> steps,
-    Set<String> checkers) {
+    Set<String> checkers,
+    List<String> nodeFlags) {
   private static final int OPERATIONS_PER_SECOND = 120;
+
+  PlantedBug(
+      String name,
+      Optional<Mutation> mutation,
+      List<String> workloads,
+      List<Step> steps,
+      Set<String> checkers) {
+    this(name, mutation, workloads, steps, checkers, List.of());
+  }
 
   RunPlan plan() {
     return new RunPlan("mutation-" + name, 1, steps, workloads, OPERATIONS_PER_SECOND);
   }
 
   static List<PlantedBug> all() {
-    return Stream.of(ofQueuesAndTopics(), ofStreams(), ofLeaseTables(), ofConnectors())
+    return Stream.of(
+            ofQueuesAndTopics(), ofStreams(), ofLeaseTables(), ofConnectors(), ofReplication())
         .flatMap(List::stream)
         .toList();
   }
@@ -114,6 +126,24 @@ record PlantedBug(
             List.of("firehose"),
             List.of(new Step(List.of(nemesis("long-clock-jump")), 5_000, 2_000)),
             Set.of("accounting")));
+  }
+
+  private static List<PlantedBug> ofReplication() {
+    return List.of(
+        new PlantedBug(
+            "stuck-leader-stays",
+            Optional.of(Mutation.STUCK_LEADER_STAYS),
+            List.of("catalogue"),
+            List.of(new Step(List.of(nemesis("hung-disk")), 0, 0)),
+            Set.of("availability")),
+        new PlantedBug(
+            "barrier-without-majority",
+            Optional.of(Mutation.BARRIER_WITHOUT_MAJORITY),
+            List.of("catalogue"),
+            Collections.nCopies(4, new Step(List.of(nemesis("partition-twice")), 0, 1_000)),
+            Set.of("catalogue-reads"),
+            // As on busy nodes. A deposed leader then takes seconds to step down.
+            List.of("--election-timeout-millis=4000", "--partitions=1")));
   }
 
   private static Nemesis nemesis(String name) {

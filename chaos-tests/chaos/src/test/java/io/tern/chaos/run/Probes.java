@@ -32,13 +32,16 @@ final class Probes implements AutoCloseable {
   private static final Duration GOES_ON_WITHIN = Duration.ofSeconds(60);
   private static final long STOP_WITHIN_MILLIS = 20_000;
 
-  /** For each queue: when acknowledgements came, and when these messages had been sent. */
-  private final List<ConcurrentSkipListMap<Long, Long>> acknowledged = new ArrayList<>();
+  private record Sent(String node, long nanos) {}
+
+  /** For each queue: when acknowledgements came, and where and when these messages were sent. */
+  private final List<ConcurrentSkipListMap<Long, Sent>> acknowledged = new ArrayList<>();
 
   private final List<Thread> threads = new ArrayList<>();
   private final ClusterClients clients;
   private final long pauseNanos;
   private volatile boolean stopped;
+  private volatile List<String> ignored = List.of();
 
   private Probes(ClusterClients clients, long pauseNanos) {
     this.clients = clients;
@@ -57,16 +60,27 @@ final class Probes implements AutoCloseable {
       for (int i = 0; i < QUEUES; i++) {
         String queue = name(i);
         sqs.createQueue(r -> r.queueName(queue));
-        ConcurrentSkipListMap<Long, Long> mine = new ConcurrentSkipListMap<>();
+        ConcurrentSkipListMap<Long, Sent> mine = new ConcurrentSkipListMap<>();
         probes.acknowledged.add(mine);
         endpoints.forEach((node, endpoint) ->
             probes.threads.add(
                 Thread.ofPlatform()
                     .name(queue + " at " + node)
-                    .start(() -> probes.send(queue, endpoint, mine))));
+                    .start(() -> probes.send(queue, node, endpoint, mine))));
       }
     }
     return probes;
+  }
+
+  /**
+   * What these nodes acknowledge does not count: a faulty leader may serve only its own clients.
+   */
+  void ignore(List<String> nodes) {
+    ignored = nodes;
+  }
+
+  private boolean counts(Sent sent) {
+    return !ignored.contains(sent.node());
   }
 
   /** Waits until of every queue a message was acknowledged that was sent after that moment. */
@@ -79,7 +93,9 @@ final class Probes implements AutoCloseable {
 
   private boolean allAcknowledgedSince(long nanos) {
     return acknowledged.stream()
-        .allMatch(mine -> mine.tailMap(nanos).values().stream().anyMatch(sent -> sent >= nanos));
+        .allMatch(mine ->
+            mine.tailMap(nanos).values().stream()
+                .anyMatch(sent -> counts(sent) && sent.nanos() >= nanos));
   }
 
   /** How long a queue took no message, and from when on, by the clock that nodes log with. */
@@ -105,17 +121,20 @@ final class Probes implements AutoCloseable {
   }
 
   private Gap longestGap(int queue, long before, long after) {
-    ConcurrentSkipListMap<Long, Long> mine = acknowledged.get(queue);
+    ConcurrentSkipListMap<Long, Sent> mine = acknowledged.get(queue);
     long longest = 0;
     long begun = before;
     long last = mine.floorKey(before);
-    for (Map.Entry<Long, Long> next : mine.tailMap(before, false).entrySet()) {
+    for (Map.Entry<Long, Sent> next : mine.tailMap(before, false).entrySet()) {
+      if (!counts(next.getValue())) {
+        continue;
+      }
       if (next.getKey() - last > longest) {
         longest = next.getKey() - last;
         begun = last;
       }
       last = next.getKey();
-      if (next.getValue() >= after) {
+      if (next.getValue().nanos() >= after) {
         break;
       }
     }
@@ -127,13 +146,14 @@ final class Probes implements AutoCloseable {
     return "probe-" + queue;
   }
 
-  private void send(String queue, URI endpoint, ConcurrentSkipListMap<Long, Long> mine) {
+  private void send(
+      String queue, String node, URI endpoint, ConcurrentSkipListMap<Long, Sent> mine) {
     try (SqsClient sqs = clients.sqs(endpoint, READ_TIMEOUT)) {
       while (!stopped) {
         long sent = System.nanoTime();
         try {
           sqs.sendMessage(r -> r.queueUrl(queue).messageBody("probe"));
-          mine.put(System.nanoTime(), sent);
+          mine.put(System.nanoTime(), new Sent(node, sent));
         } catch (SdkException notNow) {
           // The next one will tell.
         }

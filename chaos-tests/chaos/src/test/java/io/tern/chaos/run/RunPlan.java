@@ -32,13 +32,20 @@ record RunPlan(
 
   private static final int TWO_PERCENT = 85;
 
+  /** Gray failures are drawn three times as often as others, which makes them half of all. */
+  private static final int GRAY_WEIGHT = 3;
+
+  List<Nemesis> nemeses() {
+    return steps.stream().flatMap(step -> step.nemeses().stream()).distinct().toList();
+  }
+
   boolean movesReplicas() {
-    return steps.stream().flatMap(step -> step.nemeses().stream()).anyMatch(Nemesis::movesReplicas);
+    return nemeses().stream().anyMatch(Nemesis::movesReplicas);
   }
 
   /** What the machine must be able to do for these faults. */
   Set<Capability> needs() {
-    return Nemeses.needs(steps.stream().flatMap(step -> step.nemeses().stream()).toList());
+    return Nemeses.needs(nemeses());
   }
 
   /** Each of these faults once, alone, in this order. */
@@ -67,7 +74,10 @@ record RunPlan(
   }
 
   private static List<Nemesis> mixture(List<Nemesis> nemeses, Random chance) {
-    List<Nemesis> shuffled = new ArrayList<>(nemeses);
+    List<Nemesis> shuffled = new ArrayList<>();
+    for (Nemesis nemesis : nemeses) {
+      shuffled.addAll(Collections.nCopies(Nemeses.isGray(nemesis) ? GRAY_WEIGHT : 1, nemesis));
+    }
     Collections.shuffle(shuffled, chance);
     int dice = chance.nextInt(100);
     int wanted = dice < ALONE_PERCENT ? 1 : dice < TWO_PERCENT ? 2 : 3;

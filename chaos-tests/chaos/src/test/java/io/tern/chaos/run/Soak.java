@@ -6,6 +6,7 @@ import io.tern.chaos.container.ContainerNode;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.History;
 import io.tern.chaos.history.Operation;
+import io.tern.chaos.nemesis.Fault;
 import io.tern.chaos.report.Trend;
 import io.tern.client.TernClient;
 import io.tern.commandline.Outcome;
@@ -121,7 +122,7 @@ final class Soak implements ChaosRun.Procedure {
   private void measure(ContainerNode node, int times) {
     for (int i = 0; i < times; i++) {
       nextSampleNanos += ROUND.toNanos() / SAMPLES_IN_A_ROUND;
-      Faults.hold((int) TimeUnit.NANOSECONDS.toMillis(nextSampleNanos - System.nanoTime()));
+      Fault.hold((int) TimeUnit.NANOSECONDS.toMillis(nextSampleNanos - System.nanoTime()));
       usage.add(NodeUsage.of(node));
     }
   }

@@ -116,6 +116,15 @@ final class Load {
     workers.add(workload + "-" + suffix, () -> step.run(client));
   }
 
+  /** The same for each node. These clients stay at their node whatever it answers. */
+  void clientPerNode(String suffix, Step step) {
+    for (NodeClients node : nodes) {
+      String name = suffix + "-" + node.name();
+      Client client = newClient(name, pace, List.of(node));
+      workers.add(workload + "-" + name, () -> step.run(client));
+    }
+  }
+
   /**
    * For a workload whose senders are faster than its receivers. Call it after the last queue is
    * made.

@@ -53,6 +53,7 @@ public final class Workloads {
     all.put("firehose", FirehoseWorkload::new);
     all.put("links", LinksWorkload::new);
     all.put("events", EventsWorkload::new);
+    all.put("catalogue", CatalogueWorkload::new);
     return all;
   }
 }

@@ -70,6 +70,7 @@ class WorkloadsTest {
           Map.entry("firehose", Set.of("Submit", "Reshard")),
           Map.entry("links", Set.of("Submit")),
           Map.entry("events", Set.of("Submit")),
+          Map.entry("catalogue", Set.of("PutRule", "DescribeRule")),
           Map.entry("java-client", with(MESSAGES, Set.of("ChangeVisibility"))),
           Map.entry("consume-streams", with(MESSAGES, Set.of("ChangeVisibility"))));
 
