@@ -10,7 +10,7 @@ import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.raft.Standing;
+import io.tern.node.raft.recovery.Standing;
 import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ErrorCode;

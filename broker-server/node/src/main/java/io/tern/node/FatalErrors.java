@@ -4,7 +4,7 @@ import io.tern.disk.DiskFault;
 import io.tern.node.cluster.NodeRefused;
 import io.tern.node.connections.FileDescriptorBudget;
 import io.tern.node.health.NodeStuck;
-import io.tern.node.raft.ReplicaFailure;
+import io.tern.node.raft.replica.ReplicaFailure;
 import io.tern.state.LogicUnknown;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

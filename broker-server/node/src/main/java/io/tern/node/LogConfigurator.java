@@ -10,8 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
-import io.tern.node.raft.ClosedPartitionFilter;
-import io.tern.node.raft.TermEndLog;
+import io.tern.node.raft.workarounds.ClosedPartitionFilter;
+import io.tern.node.raft.workarounds.TermEndLog;
 
 /**
  * What is logged, and where. Logback finds it by its services file, and then reads no file of

@@ -13,7 +13,7 @@ import io.tern.node.config.Security;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.raft.PartitionDamaged;
+import io.tern.node.raft.recovery.PartitionDamaged;
 import io.tern.node.service.Service;
 import io.tern.state.LogicUnknown;
 import io.tern.state.catalogue.SigningKey;

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import io.tern.node.raft.TermEndLog;
+import io.tern.node.raft.workarounds.TermEndLog;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 

@@ -10,7 +10,7 @@ import io.tern.chaos.GrpcStream;
 import io.tern.chaos.GrpcStream.Stored;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
-import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.recovery.RestoredReplica;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.net.URI;

@@ -61,7 +61,10 @@ class LayersTest {
   Stream<DynamicTest> theHomesOfLibraries() {
     return Stream.of(
             livesIn(
-                List.of("org.apache.ratis.."),
+                List.of(
+                    "org.apache.ratis..",
+                    "io.tern.node.raft.ratis..",
+                    "io.tern.node.raft.transport.."),
                 List.of("io.tern.node.raft..", "org.apache.ratis..")),
             livesIn(List.of("org.rocksdb.."), List.of("io.tern.disk..")),
             livesIn(
@@ -109,7 +112,8 @@ class LayersTest {
   void theRuntimeAndItsTenantsSeeRaftThroughItsPort() {
     assertThat(shipped.get("io.tern.node.raft.RaftNode").getDirectDependenciesToSelf())
         .extracting(use -> use.getOriginClass().getPackageName())
-        .isSubsetOf(NODE, NODE + ".cluster", NODE + ".raft");
+        .filteredOn(name -> !name.startsWith(NODE + ".raft"))
+        .isSubsetOf(NODE, NODE + ".cluster");
   }
 
   @Test
@@ -148,7 +152,8 @@ class LayersTest {
     TreeSet<String> packages = new TreeSet<>();
     for (JavaClass type : shipped) {
       if (type.getPackageName().startsWith(NODE)) {
-        packages.add(type.getPackageName());
+        // The parts of raft are one layer.
+        packages.add(type.getPackageName().replaceFirst("\\.raft\\.\\w+$", ".raft"));
       }
     }
 

@@ -8,7 +8,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.tern.chaos.TernCluster;
 import io.tern.disk.CommandCodec;
-import io.tern.node.raft.StoppedReplica;
+import io.tern.node.raft.recovery.StoppedReplica;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;

@@ -4,7 +4,7 @@ import io.tern.command.output.ProgressBar;
 import io.tern.disk.Folders;
 import io.tern.disk.RocksSettings;
 import io.tern.node.raft.MachineFactory;
-import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.recovery.RestoredReplica;
 import io.tern.proto.cluster.LogBatch;
 import io.tern.proto.cluster.LogObject;
 import io.tern.state.PartitionId;

@@ -3,7 +3,7 @@ package io.tern.node.backup;
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentDamaged;
 import io.tern.disk.SegmentReader;
-import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.recovery.RestoredReplica;
 import io.tern.proto.cluster.BackupSegment;
 import io.tern.state.PartitionId;
 import io.tern.support.CommandFailure;

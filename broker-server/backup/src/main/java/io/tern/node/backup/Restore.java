@@ -11,7 +11,7 @@ import io.tern.node.cluster.BackupRecord;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
 import io.tern.node.raft.MachineFactory;
-import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.recovery.RestoredReplica;
 import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;

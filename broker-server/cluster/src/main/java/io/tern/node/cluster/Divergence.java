@@ -2,8 +2,8 @@ package io.tern.node.cluster;
 
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.TernConfig;
-import io.tern.node.raft.DivergedReplica;
 import io.tern.node.raft.ReplicaStatus;
+import io.tern.node.raft.recovery.DivergedReplica;
 import io.tern.state.Logic;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;

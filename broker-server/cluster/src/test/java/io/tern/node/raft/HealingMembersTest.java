@@ -4,6 +4,9 @@ import static io.tern.node.raft.TestNode.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.tern.node.raft.log.GroupFile;
+import io.tern.node.raft.log.VoteFile;
+import io.tern.node.raft.recovery.PartitionHealing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

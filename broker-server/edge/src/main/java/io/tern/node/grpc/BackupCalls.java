@@ -11,7 +11,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.raft.PinnedCheckpoint;
+import io.tern.node.raft.checkpoints.PinnedCheckpoint;
 import io.tern.proto.cluster.BackupAnswer;
 import io.tern.proto.cluster.BackupStep;
 import io.tern.proto.cluster.ClusterGrpc;

@@ -6,7 +6,7 @@ import io.tern.disk.SegmentDamaged;
 import io.tern.disk.SegmentReader;
 import io.tern.disk.SegmentRows;
 import io.tern.disk.SegmentStore;
-import io.tern.node.raft.PinnedCheckpoint;
+import io.tern.node.raft.checkpoints.PinnedCheckpoint;
 import io.tern.proto.cluster.BackupSegment;
 import io.tern.proto.cluster.BackupSegments;
 import io.tern.state.Bytes;

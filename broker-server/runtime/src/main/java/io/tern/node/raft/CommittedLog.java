@@ -69,7 +69,7 @@ public final class CommittedLog {
   }
 
   /** Raft's own entries have no data. */
-  static LogSlot slot(LogEntryProto entry) {
+  public static LogSlot slot(LogEntryProto entry) {
     byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
     return LogSlot.newBuilder()
         .setTerm(entry.getTerm())

@@ -1,5 +1,7 @@
 package io.tern.node.raft;
 
+import io.tern.node.raft.ratis.RaftErrors;
+import io.tern.node.raft.ratis.RatisNames;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.util.Collection;

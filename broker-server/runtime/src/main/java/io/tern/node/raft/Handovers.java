@@ -1,5 +1,8 @@
 package io.tern.node.raft;
 
+import io.tern.node.raft.ratis.RaftErrors;
+import io.tern.node.raft.ratis.RatisNames;
+import io.tern.node.raft.workarounds.StuckFollowers;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.util.Optional;

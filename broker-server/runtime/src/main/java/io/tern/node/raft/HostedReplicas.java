@@ -1,6 +1,16 @@
 package io.tern.node.raft;
 
-import io.tern.node.raft.PartitionMarks.Mark;
+import io.tern.node.raft.disk.FileTrees;
+import io.tern.node.raft.log.VoteFile;
+import io.tern.node.raft.ratis.RatisHost;
+import io.tern.node.raft.ratis.RatisNames;
+import io.tern.node.raft.recovery.Healings;
+import io.tern.node.raft.recovery.PartitionDamaged;
+import io.tern.node.raft.recovery.PartitionMarks;
+import io.tern.node.raft.recovery.PartitionMarks.Mark;
+import io.tern.node.raft.recovery.PartitionVerifier;
+import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.transport.RaftHealthCalls;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;

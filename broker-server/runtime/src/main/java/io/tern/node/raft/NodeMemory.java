@@ -37,7 +37,7 @@ public final class NodeMemory {
   }
 
   /** One open replica's part. */
-  final class Part {
+  public final class Part {
     private long bytes;
     private boolean open = true;
 
@@ -46,7 +46,7 @@ public final class NodeMemory {
     }
 
     /** From now on the replica holds so much. */
-    synchronized void holds(long nowBytes) {
+    public synchronized void holds(long nowBytes) {
       if (open) {
         held.addAndGet(nowBytes - bytes);
         bytes = nowBytes;
@@ -54,12 +54,12 @@ public final class NodeMemory {
     }
 
     /** Whether the node takes nothing new. */
-    boolean isLow() {
+    public boolean isLow() {
       return pressure() != MemoryPressure.NORMAL;
     }
 
     /** The replica is closed, once or more. */
-    synchronized void end() {
+    public synchronized void end() {
       if (open) {
         holds(0);
         open = false;
@@ -68,7 +68,7 @@ public final class NodeMemory {
     }
   }
 
-  Part open() {
+  public Part open() {
     return new Part();
   }
 

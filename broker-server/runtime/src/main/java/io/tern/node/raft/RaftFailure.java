@@ -27,7 +27,8 @@ public final class RaftFailure extends RuntimeException {
   private final Kind kind;
   private final @Nullable String leader;
 
-  RaftFailure(Kind kind, @Nullable String leader, String message, @Nullable Throwable cause) {
+  public RaftFailure(
+      Kind kind, @Nullable String leader, String message, @Nullable Throwable cause) {
     // No stack trace: it is an outcome, made in great numbers when a leader falls.
     super(message, cause, false, false);
     this.kind = kind;

@@ -2,6 +2,13 @@ package io.tern.node.raft;
 
 import io.tern.disk.StoreClosed;
 import io.tern.node.config.WallClock;
+import io.tern.node.raft.checkpoints.CheckpointThreshold;
+import io.tern.node.raft.disk.DiskReserve;
+import io.tern.node.raft.log.LogRetention;
+import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.segments.SegmentRepairs;
+import io.tern.node.raft.workarounds.StalledFollowers;
+import io.tern.node.raft.workarounds.StuckFollowers;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;

@@ -1,6 +1,19 @@
 package io.tern.node.raft;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.raft.checkpoints.PinnedCheckpoint;
+import io.tern.node.raft.disk.DiskProbe;
+import io.tern.node.raft.log.GroupFile;
+import io.tern.node.raft.log.LogStats;
+import io.tern.node.raft.ratis.RaftErrors;
+import io.tern.node.raft.ratis.RatisHost;
+import io.tern.node.raft.ratis.RatisNames;
+import io.tern.node.raft.recovery.Healings;
+import io.tern.node.raft.recovery.PartitionVerifier;
+import io.tern.node.raft.replica.Proposal;
+import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.workarounds.DurableVotes;
+import io.tern.node.raft.workarounds.LeadershipCheck;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
@@ -95,7 +108,7 @@ public final class RaftNode implements Replication, AutoCloseable {
 
   /**
    * Examines the logs, opens the checkpoints and joins the other nodes; returns before there is a
-   * leader, and before damaged replicas are healed. Throws {@link PartitionDamaged} when there are
+   * leader, and before damaged replicas are healed. Throws {@code PartitionDamaged} when there are
    * no others to heal one from.
    */
   public void start() {
@@ -273,7 +286,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   }
 
   /** For the caretaker. */
-  Optional<RaftServer.Division> division(PartitionId partition) {
+  public Optional<RaftServer.Division> division(PartitionId partition) {
     return Optional.ofNullable(hosted.division(partition));
   }
 
@@ -283,7 +296,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   }
 
   /** For the caretaker: whether Ratis has the replica, its log too. */
-  boolean isOpen(PartitionId partition) {
+  public boolean isOpen(PartitionId partition) {
     RaftServer.Division division = hosted.division(partition);
     return division != null && RatisNames.isOpen(division.getInfo());
   }
@@ -298,7 +311,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   }
 
   /** For the caretaker. */
-  Replica replica(PartitionId partition) {
+  public Replica replica(PartitionId partition) {
     return hosted.require(partition);
   }
 

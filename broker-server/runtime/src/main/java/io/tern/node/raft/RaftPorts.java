@@ -4,6 +4,7 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.state.EntryRunner.RuleFailures;
 import java.util.function.Consumer;
 

@@ -1,5 +1,10 @@
 package io.tern.node.raft;
 
+import io.tern.node.raft.disk.DiskProbe;
+import io.tern.node.raft.ratis.RatisMeters;
+import io.tern.node.raft.ratis.RatisNames;
+import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.workarounds.RaftConnections;
 import io.tern.proto.peer.HealthReport;
 import io.tern.state.PartitionId;
 import java.io.IOException;

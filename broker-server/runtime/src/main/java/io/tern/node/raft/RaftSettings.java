@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.node.config.TernConfig;
+import io.tern.node.raft.ratis.RatisNames;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
  * @param snapshotLogBytes a checkpoint is taken when the log grew by this much
  * @param snapshotIntervalMillis and when it grew at all in this time
  * @param host the address to listen on; the others may know this node by another one
- * @param electionTimeoutMillis what {@link ElectionTimeouts} begins with; where it is longer than
+ * @param electionTimeoutMillis what {@code ElectionTimeouts} begins with; where it is longer than
  *     {@code electionMinMillis}, heartbeats still follow the latter
  */
 public record RaftSettings(
@@ -35,25 +36,25 @@ public record RaftSettings(
   private static final long MEBIBYTE = 1024 * 1024;
 
   /** Closed segments whose entries stay in memory; the open one always does. */
-  static final int CACHED_SEGMENTS = 1;
+  public static final int CACHED_SEGMENTS = 1;
 
   /** Of all partitions, however small the heap is: so many replicas a node may have. */
   private static final long MOST_LOG_BYTES = 256 * MEBIBYTE;
 
   /** Small, because Ratis keeps whole segments in the heap, where each collection copies them. */
-  static final long SEGMENT_BYTES = 4 * MEBIBYTE;
+  public static final long SEGMENT_BYTES = 4 * MEBIBYTE;
 
   /**
    * Ratis refuses a larger entry and deposes the leader. An entry of ours is at most {@link
    * Limits#ENTRY_BYTES}, and Ratis adds less than the difference.
    */
-  static final int APPEND_BYTES = (int) (3 * MEBIBYTE);
+  public static final int APPEND_BYTES = (int) (3 * MEBIBYTE);
 
   /** What Ratis adds to an entry: term, index, client and call. */
   static final int ENTRY_OVERHEAD_BYTES = 1_024;
 
   /** Around a write buffer: what Ratis itself asks for. */
-  static final int WRITE_BUFFER_EXTRA_BYTES = 8;
+  public static final int WRITE_BUFFER_EXTRA_BYTES = 8;
 
   public RaftSettings {
     check(electionMinMillis > 0 && electionMinMillis < electionMaxMillis, "election timeouts");
@@ -146,12 +147,12 @@ public record RaftSettings(
         "memory for the log: " + partitions + " partitions need " + least + " bytes");
   }
 
-  Path raftFolder() {
+  public Path raftFolder() {
     return data.resolve("raft");
   }
 
   /** The folder of a partition's segments and of its vote. */
-  Path logFolder(PartitionId partition) {
+  public Path logFolder(PartitionId partition) {
     return raftFolder()
         .resolve(RatisNames.group(partition).getUuid().toString())
         .resolve("current");
@@ -161,7 +162,7 @@ public record RaftSettings(
     return data.resolve("partitions");
   }
 
-  Path partitionFolder(int number) {
+  public Path partitionFolder(int number) {
     return partitionsFolder().resolve(Integer.toString(number));
   }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters the peers that have a vote as far as this replica knows
  * @param diskIsLow whether its disk has room left for little more than deletions
  * @param memoryIsLow whether its memory has room left for little more than deletions
- * @param segmentsAreFull whether its node has no room for segments; set by {@link SegmentQuota}
+ * @param segmentsAreFull whether its node has no room for segments; set by {@code SegmentQuota}
  */
 public record ReplicaStatus(
     PartitionId partition,

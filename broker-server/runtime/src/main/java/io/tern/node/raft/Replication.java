@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.raft.checkpoints.PinnedCheckpoint;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;

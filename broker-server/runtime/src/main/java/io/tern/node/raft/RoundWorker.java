@@ -6,10 +6,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the thread for periodic work that may take long. It skips a round while one runs. */
-final class RoundWorker {
+public final class RoundWorker {
 
   /** The thread ends by itself when it has had no work for a minute. */
-  static Executor named(String name) {
+  public static Executor named(String name) {
     return new ThreadPoolExecutor(
         0,
         1,

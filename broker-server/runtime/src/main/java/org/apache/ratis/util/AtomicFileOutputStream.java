@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Written by Tern to stand before the class of the same name in Ratis, which leaves out the last
  * step, so that a power cut can take back a vote. Ratis calls it for its term and vote; {@code
- * io.tern.node.raft.DurableVotes} proves at start that it is this one that was loaded.
+ * io.tern.node.raft.workarounds.DurableVotes} proves at start that it is this one that was loaded.
  */
 public final class AtomicFileOutputStream extends FilterOutputStream {
   public static final String TMP_EXTENSION = ".tmp";

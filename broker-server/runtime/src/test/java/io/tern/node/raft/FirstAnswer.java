@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /** The first answer in a stream of Ratis, for tests that play a leader. */
-record FirstAnswer<A>(CompletableFuture<A> future) implements StreamObserver<A> {
+public record FirstAnswer<A>(CompletableFuture<A> future) implements StreamObserver<A> {
   @Override
   public void onNext(A answer) {
     future.complete(answer);

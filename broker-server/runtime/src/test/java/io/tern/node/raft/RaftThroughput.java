@@ -9,6 +9,8 @@ import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
 import io.tern.node.partition.CommandBatcher;
+import io.tern.node.raft.checkpoints.CheckpointFetcher;
+import io.tern.node.raft.recovery.Standing;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;

@@ -3,6 +3,8 @@ package io.tern.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.raft.disk.FileTrees;
+import io.tern.node.raft.log.SegmentFile;
 import io.tern.state.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,11 @@
 package io.tern.node.raft;
 
-import static io.tern.node.raft.LogPreallocation.LEAST_BYTES;
-import static io.tern.node.raft.LogPreallocation.USUAL_BYTES;
+import static io.tern.node.raft.workarounds.LogPreallocation.LEAST_BYTES;
+import static io.tern.node.raft.workarounds.LogPreallocation.USUAL_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.raft.checkpoints.CheckpointThreshold;
+import io.tern.node.raft.workarounds.LogPreallocation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,6 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentCopies;
+import io.tern.node.raft.checkpoints.CheckpointFetcher;
+import io.tern.node.raft.checkpoints.PinnedCheckpoint;
+import io.tern.node.raft.disk.FileTrees;
+import io.tern.node.raft.recovery.Standing;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
@@ -34,7 +38,7 @@ import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Several nodes in one process; checkpoints travel from folder to folder. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final int ATTEMPTS = 100;
@@ -54,42 +58,44 @@ final class TestCluster implements AutoCloseable {
   volatile Runnable beforeFetch = () -> {};
 
   /** Called when a checkpoint has been chosen; it arrives when the result completes. */
-  volatile Supplier<CompletableFuture<?>> transfer = () -> CompletableFuture.completedFuture(null);
+  public volatile Supplier<CompletableFuture<?>> transfer =
+      () -> CompletableFuture.completedFuture(null);
 
   /** Gets each piece of a segment before it arrives; it may alter it, wait or throw. */
-  volatile UnaryOperator<Bytes> onTheWay = frames -> frames;
+  public volatile UnaryOperator<Bytes> onTheWay = frames -> frames;
 
   /** The bytes of segments that have arrived. */
-  final AtomicLong segmentBytes = new AtomicLong();
+  public final AtomicLong segmentBytes = new AtomicLong();
 
-  TestCluster(Path root, int nodes, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
+  public TestCluster(
+      Path root, int nodes, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
     this.root = root;
     this.settings = settings;
     this.machines = machines;
     this.peers = peers(nodes);
   }
 
-  static TestCluster of(Path root, int nodes) {
+  public static TestCluster of(Path root, int nodes) {
     return new TestCluster(root, nodes, UnaryOperator.identity(), MachineFactory::real);
   }
 
   /** Only whole log files of 4 MiB are purged, however often snapshots are taken. */
-  static TestCluster withSnapshotsEvery(Path root, int nodes, long snapshotLogBytes) {
+  public static TestCluster withSnapshotsEvery(Path root, int nodes, long snapshotLogBytes) {
     return withSnapshotsEvery(root, nodes, snapshotLogBytes, MachineFactory::real);
   }
 
-  static TestCluster withSnapshotsEvery(
+  public static TestCluster withSnapshotsEvery(
       Path root, int nodes, long snapshotLogBytes, MachineFactory machines) {
     return new TestCluster(
         root, nodes, settings -> settings.withSnapshotLogBytes(snapshotLogBytes), machines);
   }
 
-  static List<Peer> peers(int nodes) {
+  public static List<Peer> peers(int nodes) {
     return peers("n", nodes);
   }
 
   /** Gives each a port that no other cluster of this process had, also while its node is down. */
-  static List<Peer> peers(String prefix, int nodes) {
+  public static List<Peer> peers(String prefix, int nodes) {
     List<Peer> peers = new ArrayList<>();
     while (peers.size() < nodes) {
       int port = NEXT_PORT.getAndIncrement();
@@ -108,33 +114,33 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  List<Peer> peers() {
+  public List<Peer> peers() {
     return peers;
   }
 
-  TestCluster startAll() {
+  public TestCluster startAll() {
     peers.forEach(peer -> start(peer.id()));
     return this;
   }
 
-  TestNode start(String id) {
+  public TestNode start(String id) {
     TestNode node = node(id);
     running.put(id, node);
     return node.start();
   }
 
   /** Starts a node with that partition in place of the usual one. */
-  void startFounding(String id, PartitionId partition) {
+  public void startFounding(String id, PartitionId partition) {
     running.put(id, node(id, peers, List.of(partition)).start());
   }
 
   /** A node that is not started yet. */
-  TestNode node(String id) {
+  public TestNode node(String id) {
     return node(id, peers, List.of(TestNode.PARTITION));
   }
 
   /** Starts a node that is no member of anything yet, or was made one while it ran. */
-  TestNode startNewcomer(Peer newcomer) {
+  public TestNode startNewcomer(Peer newcomer) {
     return newcomer(newcomer).start();
   }
 
@@ -196,33 +202,34 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  void stop(TestNode node) {
+  public void stop(TestNode node) {
     node.close();
     running.remove(node.id);
   }
 
-  TestNode running(String id) {
+  public TestNode running(String id) {
     return Objects.requireNonNull(running.get(id));
   }
 
-  Collection<TestNode> nodes() {
+  public Collection<TestNode> nodes() {
     return running.values();
   }
 
   /** Waits for a node that leads and serves. */
-  TestNode leader() {
+  public TestNode leader() {
     return patiently()
         .until(() -> nodes().stream().filter(TestNode::leads).findFirst(), Optional::isPresent)
         .orElseThrow();
   }
 
   /** Writes through whoever leads; repeats, perhaps twice over, when the leader falls. */
-  AppliedEntry write(Function<TestNode, CompletableFuture<AppliedEntry>> command) throws Exception {
+  public AppliedEntry write(Function<TestNode, CompletableFuture<AppliedEntry>> command)
+      throws Exception {
     return byLeader(command);
   }
 
   /** Sends so many messages of a megabyte that does not compress. */
-  void writeMegabytes(int megabytes) throws Exception {
+  public void writeMegabytes(int megabytes) throws Exception {
     for (int i = 0; i < megabytes; i++) {
       byte[] body = new byte[1_000_000];
       ThreadLocalRandom.current().nextBytes(body);
@@ -230,14 +237,14 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  void checkpointAll() throws Exception {
+  public void checkpointAll() throws Exception {
     for (TestNode node : nodes()) {
       node.checkpoint();
     }
   }
 
   /** Writes until the log of whoever leads begins after that entry. */
-  void purgeBeyond(long index) throws Exception {
+  public void purgeBeyond(long index) throws Exception {
     while (leader().firstLogged() <= index + 1) {
       writeMegabytes(4);
       checkpointAll();
@@ -245,7 +252,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Has the partition get these members, through whoever leads. */
-  void setMembers(List<Peer> voters, List<Peer> listeners) throws Exception {
+  public void setMembers(List<Peer> voters, List<Peer> listeners) throws Exception {
     var _ =
         byLeader(
             leader -> leader.raft().changes().setMembers(TestNode.PARTITION, voters, listeners));
@@ -264,19 +271,19 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  List<TestNode> followers(TestNode leader) {
+  public List<TestNode> followers(TestNode leader) {
     return nodes().stream().filter(node -> node != leader).toList();
   }
 
   /** Waits until all running nodes applied the same entries. */
-  void untilEqual() {
+  public void untilEqual() {
     TestNode first = nodes().iterator().next();
     until(() ->
         nodes().stream()
             .allMatch(node -> node.applied() == first.applied() && node.hash() == first.hash()));
   }
 
-  static void until(Callable<Boolean> condition) {
+  public static void until(Callable<Boolean> condition) {
     patiently().until(condition);
   }
 

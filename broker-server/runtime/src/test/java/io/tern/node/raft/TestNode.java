@@ -8,6 +8,11 @@ import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.raft.checkpoints.CheckpointFetcher;
+import io.tern.node.raft.log.LogRecovery;
+import io.tern.node.raft.log.SegmentFile;
+import io.tern.node.raft.ratis.RatisNames;
+import io.tern.node.raft.recovery.Standing;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
@@ -35,20 +40,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** One node of a cluster inside the test's own process, with one data partition. */
-final class TestNode implements AutoCloseable, TermListener {
-  static final PartitionId PARTITION = new PartitionId(1);
+public final class TestNode implements AutoCloseable, TermListener {
+  public static final PartitionId PARTITION = new PartitionId(1);
   static final QueueId QUEUE = new QueueId(1);
   private static final QueueName NAME = new QueueName("000000000000", "orders");
 
-  final String id;
-  final RaftSettings settings;
+  public final String id;
+  public final RaftSettings settings;
   final RaftPorts ports;
-  final Path data;
-  final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  public final Path data;
+  public final List<Throwable> fatal = new CopyOnWriteArrayList<>();
   final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
   final Map<PartitionId, String> followed = new ConcurrentHashMap<>();
-  final AtomicInteger opened = new AtomicInteger();
-  final AtomicLong appliedCommands = new AtomicLong();
+  public final AtomicInteger opened = new AtomicInteger();
+  public final AtomicLong appliedCommands = new AtomicLong();
   final AtomicLong queueMillis = new AtomicLong(1_000);
   private final RocksSettings rocks = new RocksSettings(RocksBudget.SMALL);
   private final RaftNode raft;
@@ -57,7 +62,7 @@ final class TestNode implements AutoCloseable, TermListener {
   /**
    * @param founding partitions that it is a member of since its first start
    */
-  TestNode(
+  public TestNode(
       String id,
       Path data,
       List<Peer> peers,
@@ -90,12 +95,12 @@ final class TestNode implements AutoCloseable, TermListener {
     this.raft = new RaftNode(this.settings, id, peers, founding, ports);
   }
 
-  RaftNode raft() {
+  public RaftNode raft() {
     return raft;
   }
 
   /** Its ports with another way to fetch. */
-  RaftPorts portsWith(CheckpointFetcher fetcher) {
+  public RaftPorts portsWith(CheckpointFetcher fetcher) {
     return new RaftPorts(
         ports.rocks(),
         ports.machines(),
@@ -109,29 +114,29 @@ final class TestNode implements AutoCloseable, TermListener {
         ports.gate());
   }
 
-  TestNode start() {
+  public TestNode start() {
     raft.start();
     return this;
   }
 
-  boolean leads() {
+  public boolean leads() {
     return raft.isLeaderReady(PARTITION);
   }
 
-  long applied() {
+  public long applied() {
     return raft.status(PARTITION).appliedIndex();
   }
 
-  long checkpointIndex() {
+  public long checkpointIndex() {
     return raft.status(PARTITION).checkpointIndex();
   }
 
-  void checkpoint() throws Exception {
+  public void checkpoint() throws Exception {
     raft.takeCheckpoint(PARTITION).get(20, TimeUnit.SECONDS);
   }
 
   /** The first entry in the files of its log, or -1. */
-  long firstLogged() throws IOException {
+  public long firstLogged() throws IOException {
     return LogRecovery.segments(current()).stream()
         .mapToLong(SegmentFile::firstIndex)
         .min()
@@ -139,23 +144,23 @@ final class TestNode implements AutoCloseable, TermListener {
   }
 
   /** The folder of Ratis' segments and votes. */
-  Path current() {
+  public Path current() {
     return current(data);
   }
 
-  static Path current(Path data) {
+  public static Path current(Path data) {
     return data.resolve("raft")
         .resolve(RatisNames.group(PARTITION).getUuid().toString())
         .resolve("current");
   }
 
-  CompletableFuture<AppliedEntry> submit(Command... commands) {
+  public CompletableFuture<AppliedEntry> submit(Command... commands) {
     EntryTime time = new EntryTime(queueMillis.incrementAndGet(), 1_700_000_000_000L);
     Entry entry = new Entry(time, List.of(commands));
     return raft.submit(PARTITION, new EncodedEntry(entry, Bytes.of(CommandCodec.encode(entry))));
   }
 
-  CompletableFuture<AppliedEntry> installQueue() {
+  public CompletableFuture<AppliedEntry> installQueue() {
     return submit(
         new Command.AcceptDeliveries(
             PartitionId.CATALOGUE,
@@ -167,7 +172,7 @@ final class TestNode implements AutoCloseable, TermListener {
                         QUEUE, 1, new QueueSettings(NAME, 30_000, 0, 345_600_000, false, null))))));
   }
 
-  CompletableFuture<AppliedEntry> send(byte[] body) {
+  public CompletableFuture<AppliedEntry> send(byte[] body) {
     return submit(new Command.SendMessage(QUEUE, Command.QUEUE_DEFAULT, "", null, Bytes.of(body)));
   }
 
@@ -188,7 +193,7 @@ final class TestNode implements AutoCloseable, TermListener {
   }
 
   /** The hash of all changes, the same on replicas that applied the same. */
-  long hash() {
+  public long hash() {
     return ((PartitionMachine) machine).hash();
   }
 

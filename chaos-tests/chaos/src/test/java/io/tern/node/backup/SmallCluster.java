@@ -9,7 +9,7 @@ import io.tern.disk.PartitionStore;
 import io.tern.disk.RocksSettings;
 import io.tern.node.cluster.BackupRecord;
 import io.tern.node.raft.MachineFactory;
-import io.tern.node.raft.RestoredReplica;
+import io.tern.node.raft.recovery.RestoredReplica;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.proto.cluster.CompletedBackup;
 import io.tern.proto.cluster.DescribeClusterResult;

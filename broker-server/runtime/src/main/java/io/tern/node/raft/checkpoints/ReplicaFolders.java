@@ -1,0 +1,344 @@
+package io.tern.node.raft.checkpoints;
+
+import io.tern.disk.AppliedIndex;
+import io.tern.disk.CheckpointManifest;
+import io.tern.disk.Checkpoints;
+import io.tern.disk.DamagedCheckpoint;
+import io.tern.disk.SegmentStore;
+import io.tern.node.config.WallClock;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.raft.RaftPorts;
+import io.tern.node.raft.disk.FileTrees;
+import io.tern.node.raft.replica.LivePartition;
+import io.tern.node.raft.segments.SegmentCatchUp;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.CatchUpLimits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folders of one replica: {@code live/}, {@code checkpoints/}, what is being fetched in {@code
+ * incoming/} and what is being sent in {@code outgoing/}. Used by {@code Replica}.
+ */
+public final class ReplicaFolders {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaFolders.class);
+
+  /** A checkpoint may be replaced while it is being linked; the next newest is then taken. */
+  private static final int PIN_ATTEMPTS = 3;
+
+  private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final PartitionId partition;
+  private final Path live;
+  private final Path incoming;
+  private final Path outgoing;
+  private final Checkpoints checkpoints;
+  private final CheckpointFetcher fetcher;
+  private final WallClock clock;
+  private final AtomicInteger pins = new AtomicInteger();
+  private final OutgoingTransfers transfers;
+  private final SegmentCatchUp catchUp;
+  private volatile AppliedIndex newest = AppliedIndex.NONE;
+  private volatile AppliedIndex previous = AppliedIndex.NONE;
+
+  /** Held while {@code incoming/} is filled or deleted. */
+  private final Semaphore usingIncoming = new Semaphore(1);
+
+  /**
+   * False once a fetched checkpoint failed its check: a file of our own may have been the cause.
+   */
+  private volatile boolean reusesOwnTables = true;
+
+  /** While the replica is healed: its last checkpoint, which says what its segments hold. */
+  private volatile @Nullable Path putAside;
+
+  /** A checkpoint that came and that Ratis has not yet had opened; a monotonic time, or null. */
+  private volatile @Nullable Long adoptedNanos;
+
+  public ReplicaFolders(PartitionId partition, Path folder, RaftPorts ports) {
+    this.partition = partition;
+    this.live = folder.resolve("live");
+    this.incoming = folder.resolve("incoming");
+    this.outgoing = folder.resolve("outgoing");
+    this.checkpoints = new Checkpoints(folder.resolve("checkpoints"));
+    this.fetcher = ports.fetcher();
+    this.clock = ports.clock();
+    this.transfers = new OutgoingTransfers(clock);
+    this.catchUp =
+        new SegmentCatchUp(
+            partition, folder.resolve(SegmentStore.FOLDER), ports, folder.toFile()::getUsableSpace);
+  }
+
+  /** Opens the newest sound checkpoint. What a broken transfer brought stays, for the next one. */
+  public LivePartition open(RaftPorts ports) {
+    return open(ports, ports.rocks().verifyAtOpenBytes());
+  }
+
+  /** The same, comparing checkpoints up to that size with their digests first. */
+  public LivePartition open(RaftPorts ports, long verifyBytes) {
+    try {
+      Files.createDirectories(live);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot prepare " + live, e);
+    }
+    return LivePartition.open(partition, live, checkpoints, ports, verifyBytes);
+  }
+
+  /** The replica now stands at this checkpoint. */
+  public void restored(AppliedIndex index) {
+    previous = checkpoints.before(index).map(Checkpoints.Kept::applied).orElse(AppliedIndex.NONE);
+    newest = index;
+    adoptedNanos = null;
+  }
+
+  /** The same after a fetch. No log leads from older checkpoints to this one, so they go. */
+  public void installed(AppliedIndex index) {
+    checkpoints.deleteBefore(index);
+    restored(index);
+  }
+
+  /** Ratis forgets a checkpoint that came when the leader changes at the wrong moment. */
+  public boolean isForgotten(long nowNanos) {
+    Long since = adoptedNanos;
+    return since != null && nowNanos - since > FORGOTTEN_NANOS;
+  }
+
+  /** Whether there is any checkpoint, sound or not. */
+  public boolean hasCheckpoints() {
+    return checkpoints.hasAny();
+  }
+
+  /** What the replica was restored from, or wrote since. */
+  public AppliedIndex newest() {
+    return newest;
+  }
+
+  /** The one before: the log reaches back to it, in case the newest proves damaged. */
+  public AppliedIndex previous() {
+    return previous;
+  }
+
+  /** The size of the newest checkpoint; 0 if it cannot be read. */
+  public long newestBytes() {
+    try {
+      return CheckpointManifest.read(place(newest)).files().stream()
+          .mapToLong(CheckpointManifest.FileMark::bytes)
+          .sum();
+    } catch (DamagedCheckpoint unreadable) {
+      return 0;
+    }
+  }
+
+  public OutgoingTransfers transfers() {
+    return transfers;
+  }
+
+  public Path place(AppliedIndex index) {
+    return checkpoints.place(index);
+  }
+
+  /** The apply thread wrote a checkpoint at its place. */
+  public void took(AppliedIndex index) throws IOException {
+    AppliedIndex before = newest;
+    newest = index;
+    previous = before;
+    checkpoints.deleteOld();
+    // A replica that advances by the log has no more use for the rest of a broken transfer.
+    if (usingIncoming.tryAcquire()) {
+      try {
+        catchUp.forget();
+        FileTrees.delete(incoming);
+      } finally {
+        usingIncoming.release();
+      }
+    }
+  }
+
+  /**
+   * Deletes the segment files that no kept or pinned checkpoint needs.
+   *
+   * @return whether kept checkpoints hold further files of deleted segments
+   */
+  public boolean deleteUnusedSegments(SegmentStore segments) {
+    // A transfer, also an interrupted one, brings files that the open store does not know.
+    if (segments.oldestUnused().isEmpty() || isFetching() || Files.exists(incoming)) {
+      return false;
+    }
+    // In this order: a checkpoint can be pinned only while it is kept.
+    long kept = checkpoints.oldest().map(Checkpoints.Kept::applied).orElse(newest).index();
+    segments.deleteUnused(Math.min(kept, transfers.oldestPinned()));
+    return segments.oldestUnused().stream().anyMatch(since -> since > kept);
+  }
+
+  /** Whether a checkpoint is arriving, or waits to be opened. */
+  public boolean isFetching() {
+    return usingIncoming.availablePermits() == 0 || adoptedNanos != null;
+  }
+
+  /** Ends a transfer for good, because the replica closes. It writes no segment after this. */
+  public void stopFetching() {
+    catchUp.stop();
+  }
+
+  /** Has a fetch trust the segments that the newest of these checkpoints lists. */
+  public void trustSegmentsOf(Checkpoints former) {
+    putAside = former.newest().map(Checkpoints.Kept::directory).orElse(null);
+  }
+
+  /**
+   * Brings the leader's checkpoint and its segments onto the shelf, durably: Ratis purges the log
+   * right after.
+   *
+   * @param atLeast a checkpoint of an earlier entry would leave a gap
+   */
+  public CompletableFuture<AppliedIndex> fetch(String leader, long atLeast) {
+    LOG.info(
+        "Partition {} asks {} for a checkpoint of entry {} or later",
+        partition.number(),
+        leader,
+        atLeast);
+    if (!usingIncoming.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          RaftFailure.unavailable("The last transfer is still ending"));
+    }
+    // Ratis calls with its lock held, and the folder may hold gigabytes.
+    return CompletableFuture.supplyAsync(
+            () -> transfer(leader, atLeast), Thread.ofPlatform().daemon().name("catch-up")::start)
+        .whenComplete((index, failure) -> {
+          usingIncoming.release();
+          if (failure != null) {
+            LOG.warn(
+                "Partition {} got no checkpoint from {}, and asks again: {}",
+                partition.number(),
+                leader,
+                failure.toString());
+          } else {
+            LOG.info(
+                "Partition {} got the checkpoint of entry {} from {}",
+                partition.number(),
+                index.index(),
+                leader);
+          }
+        });
+  }
+
+  /**
+   * The leader cannot retain its log for the time that many segments take. So each long round is
+   * followed by a newer checkpoint, and only the log after the last one is needed.
+   */
+  private AppliedIndex transfer(String leader, long atLeast) {
+    try {
+      for (int round = 0; ; round++) {
+        Checkpoints.Kept fetched = fetchVerified(leader, atLeast);
+        Path own = newest.isNone() ? putAside : place(newest);
+        SegmentCatchUp.Round done = catchUp.complete(fetched.directory(), own, leader, round);
+        // A segment that the leader lacks is mostly one that its next checkpoint no longer lists.
+        boolean again =
+            done.bytes() > CatchUpLimits.LAST_ROUND_BYTES || (done.incomplete() > 0 && round == 0);
+        if (!again || round + 1 == CatchUpLimits.ROUNDS) {
+          return adopt(fetched);
+        }
+      }
+    } catch (IOException e) {
+      // The leader asks again at once, and a full disk stays full for a while.
+      catchUp.pause();
+      throw new UncheckedIOException("Cannot keep a fetched checkpoint: " + e.getMessage(), e);
+    }
+  }
+
+  private void gatherReusableTables() {
+    ReusableTables tables = new ReusableTables(incoming);
+    try {
+      tables.salvage();
+      if (reusesOwnTables && !newest.isNone()) {
+        tables.addFrom(place(newest));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot prepare " + incoming, e);
+    }
+  }
+
+  private Checkpoints.Kept fetchVerified(String leader, long atLeast) throws IOException {
+    catchUp.requireRunning();
+    gatherReusableTables();
+    var _ = fetcher.fetch(partition, leader, incoming).join();
+    Checkpoints.Kept fetched =
+        new Checkpoints(incoming)
+            .newest()
+            .orElseThrow(
+                () -> new IllegalStateException("the received files are not a checkpoint"));
+    if (fetched.applied().index() < atLeast) {
+      throw new IllegalStateException(
+          "the received checkpoint is too old: it ends at entry " + fetched.applied().index());
+    }
+    verify(fetched.directory());
+    return fetched;
+  }
+
+  private AppliedIndex adopt(Checkpoints.Kept fetched) throws IOException {
+    catchUp.requireRunning();
+    Path place = checkpoints.place(fetched.applied());
+    FileTrees.delete(place);
+    FileTrees.publish(fetched.directory(), place);
+    FileTrees.delete(incoming);
+    catchUp.forget();
+    adoptedNanos = clock.monotonicNanos();
+    return fetched.applied();
+  }
+
+  /** Whatever happened on the way or on either disk: nothing altered is put in place or reused. */
+  private void verify(Path fetched) throws IOException {
+    try {
+      CheckpointManifest.read(fetched).verify(fetched, Long.MAX_VALUE);
+    } catch (DamagedCheckpoint damaged) {
+      reusesOwnTables = false;
+      FileTrees.delete(incoming);
+      throw damaged;
+    }
+  }
+
+  /** The newest checkpoint in files of its own, which stay when the checkpoint is replaced. */
+  public PinnedCheckpoint pin(SegmentStore segments) {
+    for (int attempt = 1; ; attempt++) {
+      Checkpoints.Kept kept =
+          checkpoints
+              .newest()
+              .orElseThrow(() -> RaftFailure.unavailable("There is no checkpoint yet"));
+      Path folder =
+          outgoing
+              .resolve(Integer.toString(pins.incrementAndGet()))
+              .resolve(kept.directory().getFileName().toString());
+      long index = kept.applied().index();
+      transfers.began(index);
+      PinnedCheckpoint pinned =
+          new PinnedCheckpoint(folder, segments, () -> transfers.ended(index));
+      try {
+        FileTrees.link(kept.directory(), folder);
+        return pinned;
+      } catch (IOException e) {
+        pinned.close();
+        if (attempt == PIN_ATTEMPTS) {
+          throw new UncheckedIOException("Cannot pin " + kept.directory(), e);
+        }
+      }
+    }
+  }
+
+  /** At start: nobody fetches from us any more. */
+  public void forgetPins() {
+    try {
+      FileTrees.delete(outgoing);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot delete " + outgoing, e);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.tern.node.raft.recovery;
+
+import io.tern.disk.Checkpoints;
+import io.tern.disk.RestoredCheckpoint;
+import io.tern.disk.RocksSettings;
+import io.tern.disk.SegmentStore;
+import io.tern.node.raft.RaftSettings;
+import io.tern.node.raft.disk.FileTrees;
+import io.tern.node.raft.log.VoteFile;
+import io.tern.state.Bytes;
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.ResourceDefinition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+
+/**
+ * Puts a partition of a backup where a node finds it at its first start: a checkpoint without a
+ * log, as after healing. All nodes of the new cluster are made so, and begin alike. Used by the
+ * restore.
+ */
+public final class RestoredReplica {
+  private RestoredReplica() {}
+
+  /** The folder of the replica's database and segments. */
+  public static Path folder(Path data, PartitionId partition) {
+    return RaftSettings.clustered(data).partitionFolder(partition.number());
+  }
+
+  /** Where the replica's segment files belong. They must be durable before {@link #make}. */
+  public static Path segmentFolder(Path data, PartitionId partition) {
+    return folder(data, partition).resolve(SegmentStore.FOLDER);
+  }
+
+  /**
+   * Makes the replica, durably.
+   *
+   * @param data the new node's data folder
+   * @param backup the checkpoint as the backup has it, on the same disk
+   * @param keeps which resources of a catalogue the new cluster has too
+   * @return the keyring of a catalogue under a master key; no bytes otherwise
+   */
+  public static Bytes make(
+      Path data,
+      String nodeId,
+      PartitionId partition,
+      Path backup,
+      RocksSettings rocks,
+      Predicate<ResourceDefinition> keeps)
+      throws IOException {
+    RaftSettings settings = RaftSettings.clustered(data);
+    Path folder = settings.partitionFolder(partition.number());
+    RestoredCheckpoint.Made restored =
+        RestoredCheckpoint.make(
+            backup,
+            folder.resolve("live"),
+            new Checkpoints(folder.resolve("checkpoints")),
+            rocks,
+            keeps);
+    Path current = settings.logFolder(partition);
+    Files.createDirectories(current);
+    // As if it had led in the checkpoint's term: the first election is about the next one.
+    new VoteFile(current).write(restored.applied().term(), nodeId);
+    for (Path made = current; !made.equals(data.getParent()); made = parent(made)) {
+      FileTrees.force(made);
+    }
+    return restored.keyring();
+  }
+
+  private static Path parent(Path folder) throws IOException {
+    Path parent = folder.getParent();
+    if (parent == null) {
+      throw new IOException(folder + " has no folder above it");
+    }
+    return parent;
+  }
+}

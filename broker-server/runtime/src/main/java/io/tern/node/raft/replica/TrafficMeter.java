@@ -1,0 +1,129 @@
+package io.tern.node.raft.replica;
+
+import io.tern.node.config.WallClock;
+import io.tern.proto.cluster.PartitionTraffic;
+import io.tern.state.AppliedEntry;
+import io.tern.state.Attributed;
+import io.tern.state.Attributed.Source;
+import io.tern.state.Bytes;
+import io.tern.state.Change;
+import io.tern.state.Command;
+import io.tern.state.Entry;
+import io.tern.state.TopicCommand;
+import io.tern.state.limits.LoadLimits;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures what one {@link Replica} applies. It goes by the times in the log, so a replica that
+ * catches up does not look busier than its partition was.
+ */
+public final class TrafficMeter {
+  private static final Source DELIVERIES = new Source("deliveries", 0);
+  private static final Source OTHER = new Source("other", 0);
+
+  /** As a fraction of 2^32. Its multiples fall evenly, whatever pattern the traffic has. */
+  private static final int GOLDEN_RATIO = 0x9E37_79B9;
+
+  private record Window(PartitionTraffic traffic, long endedNanos) {}
+
+  private final WallClock clock;
+  private volatile Window last = new Window(PartitionTraffic.getDefaultInstance(), 0);
+
+  // Used by the apply thread alone.
+  private final Map<Source, Long> sources = new HashMap<>();
+  private int sampler;
+  private long beganMillis = -1;
+  private long commands;
+  private long bytes;
+  private long sampledWork;
+
+  TrafficMeter(WallClock clock) {
+    this.clock = clock;
+  }
+
+  /** From any thread. Without entries no window ends, so an old one means that it is idle. */
+  public PartitionTraffic traffic() {
+    Window window = last;
+    long ageMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - window.endedNanos());
+    return ageMillis < 2 * LoadLimits.WINDOW_MILLIS
+        ? window.traffic()
+        : PartitionTraffic.getDefaultInstance();
+  }
+
+  /** On the apply thread. One command of each entry is sampled for its source. */
+  void applied(Entry entry, int entryBytes, AppliedEntry applied) {
+    long nowMillis = entry.time().queueMillis();
+    if (beganMillis < 0) {
+      beganMillis = nowMillis;
+    } else if (nowMillis - beganMillis >= LoadLimits.WINDOW_MILLIS) {
+      endWindow(nowMillis);
+    }
+    int count = entry.commands().size();
+    commands += count;
+    bytes += entryBytes;
+    if (count > 0) {
+      sampler += GOLDEN_RATIO;
+      int place = (int) ((Integer.toUnsignedLong(sampler) * count) >>> Integer.SIZE);
+      sample(entry.commands().get(place), count, applied);
+    }
+  }
+
+  private void sample(Command command, long standsFor, AppliedEntry applied) {
+    switch (command) {
+      case Command.SendMessage send -> add(Source.of(send.queue()), standsFor, send.content());
+      case Command.QueueCommand other -> add(Source.of(other.queue()), standsFor, Bytes.EMPTY);
+      case TopicCommand.Publish publish ->
+          add(Source.of(publish.topic()), standsFor, publish.content());
+      case Command.ServiceCommand own -> add(source(own, applied), standsFor, own.command());
+      case Command.AcceptDeliveries _ -> add(DELIVERIES, standsFor, Bytes.EMPTY);
+      case TopicCommand _, Command.CatalogueCommand _, Command.CommonCommand _ ->
+          add(OTHER, standsFor, Bytes.EMPTY);
+    }
+  }
+
+  private static Source source(Command.ServiceCommand command, AppliedEntry applied) {
+    for (Change change : applied.changes()) {
+      if (change instanceof Change.ServiceChange own
+          && own.service() == command.service()
+          && own.change() instanceof Attributed attributed) {
+        return attributed.trafficSource();
+      }
+    }
+    return OTHER;
+  }
+
+  private void add(Source source, long standsFor, Bytes content) {
+    long work = standsFor * (LoadLimits.BYTES_PER_COMMAND + content.size());
+    sampledWork += work;
+    if (sources.size() < LoadLimits.COUNTED_SOURCES || sources.containsKey(source)) {
+      sources.merge(source, work, Long::sum);
+    }
+  }
+
+  private void endWindow(long nowMillis) {
+    long millis = nowMillis - beganMillis;
+    PartitionTraffic.Builder traffic =
+        PartitionTraffic.newBuilder()
+            .setCommandsPerSecond(commands * 1_000 / millis)
+            .setBytesPerSecond(bytes * 1_000 / millis)
+            .setLoad((commands + bytes / LoadLimits.BYTES_PER_COMMAND) * 1_000 / millis);
+    sources.entrySet().stream()
+        .filter(each -> 100 * each.getValue() >= sampledWork)
+        .sorted(Map.Entry.<Source, Long>comparingByValue().reversed())
+        .limit(LoadLimits.SHOWN_SOURCES)
+        .forEach(each ->
+            traffic
+                .addSourcesBuilder()
+                .setKind(each.getKey().kind())
+                .setId(Long.toString(each.getKey().id()))
+                .setPercent((int) (100 * each.getValue() / sampledWork)));
+    last = new Window(traffic.build(), clock.monotonicNanos());
+    sources.clear();
+    beganMillis = nowMillis;
+    commands = 0;
+    bytes = 0;
+    sampledWork = 0;
+  }
+}

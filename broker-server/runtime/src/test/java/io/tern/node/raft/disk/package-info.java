@@ -1,0 +1,4 @@
+@NullMarked
+package io.tern.node.raft.disk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tern.node.raft.segments;
+
+import org.jspecify.annotations.NullMarked;

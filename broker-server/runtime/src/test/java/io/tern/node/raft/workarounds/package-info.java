@@ -1,0 +1,4 @@
+@NullMarked
+package io.tern.node.raft.workarounds;
+
+import org.jspecify.annotations.NullMarked;
