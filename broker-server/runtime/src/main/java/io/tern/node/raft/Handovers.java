@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** Ends this node's terms, and chooses who leads next. {@link RaftNode} has one. */
 public final class Handovers {
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger(Handovers.class);
   private static final long TRANSFER_MILLIS = 3_000;
 
   private final HostedReplicas hosted;

@@ -58,7 +58,7 @@ public final class Replica extends BaseStateMachine {
   private final ReplicaFolders shelf;
   private final Installation installation = new Installation();
   private final PartitionMarks marks;
-  private final GroupFile group;
+  private final AppliedMembers members;
   private final TermEvents events;
 
   private volatile LivePartition live;
@@ -76,8 +76,6 @@ public final class Replica extends BaseStateMachine {
   /** The term of the newest configuration entry; every leader begins with one. */
   private long configurationTerm;
 
-  private volatile @Nullable RaftConfigurationProto members;
-
   public Replica(
       PartitionId partition,
       Path folder,
@@ -92,7 +90,7 @@ public final class Replica extends BaseStateMachine {
     shelf.forgetPins();
     this.events = new TermEvents(partition, ports.listener(), endings);
     this.marks = new PartitionMarks(folder);
-    this.group = group;
+    this.members = new AppliedMembers(group, marks);
     this.leaving = marks.find(PartitionMarks.Mark.LEAVING).isPresent();
     this.end = new ReplicaEnd(partition, ports.clock());
     this.memory = ports.memory().open();
@@ -164,7 +162,7 @@ public final class Replica extends BaseStateMachine {
 
   /** Ratis closes a partition when it cannot read its log, and does not say so. */
   private void endedBy(String what) {
-    boolean unexpected = !nodeIsClosing.getAsBoolean() && !leaving && hasVote();
+    boolean unexpected = !nodeIsClosing.getAsBoolean() && !leaving && members.hasVote(getId());
     if (unexpected) {
       checkLog();
       if (events.isLeading()) {
@@ -172,14 +170,6 @@ public final class Replica extends BaseStateMachine {
       }
     }
     end.ended(unexpected ? what : null);
-  }
-
-  /** Ratis closes one without a vote when it misses the leader; {@code HostedReplicas} opens it. */
-  private boolean hasVote() {
-    RaftConfigurationProto known = members;
-    return known == null
-        || known.getPeersList().stream()
-            .anyMatch(voter -> RaftPeerId.valueOf(voter.getId()).equals(getId()));
   }
 
   /** From now on its end is no surprise, or is one again. */
@@ -366,15 +356,10 @@ public final class Replica extends BaseStateMachine {
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
     configurationTerm = term;
-    if (!configuration.equals(members)) {
-      orEndNode(() -> {
-        group.write(term, index, configuration);
-        marks.clear(PartitionMarks.Mark.JOINING);
-        marks.clear(PartitionMarks.Mark.FOUNDED);
-        members = configuration;
-        return null;
-      });
-    }
+    orEndNode(() -> {
+      members.apply(term, index, configuration);
+      return null;
+    });
   }
 
   @Override
