@@ -47,14 +47,18 @@ record Diagnosis(
         .findFirst();
   }
 
-  /** Why this node exits. Only a deadlock is worth a restart if the others cannot do without it. */
+  /**
+   * Why this node exits unless things change. Only a deadlock is worth a restart if the others
+   * cannot do without it.
+   */
   Optional<Problem> fatal() {
     boolean diskWorks =
         problems.stream()
             .noneMatch(problem ->
                 problem.symptom().isOfDisk() && problem.millis() >= HealthLimits.STALL_MILLIS);
     return problems.stream()
-        .filter(problem -> problem.millis() >= problem.symptom().exitMillis)
+        .filter(problem ->
+            problem.millis() >= problem.symptom().exitMillis - HealthLimits.EXIT_NOTICE_MILLIS)
         .filter(problem ->
             isReplaceable(problem) || (problem.symptom() == Symptom.STUCK_LOOP && diskWorks))
         .findFirst();

@@ -9,9 +9,11 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Combines what a node measures and hears into a {@link Diagnosis} and its own report. It has no
@@ -29,6 +31,8 @@ final class HealthMonitor {
 
   private volatile HealthReport report = HealthReport.getDefaultInstance();
   private long unfitUntilMillis;
+  private long exitMillis;
+  private @Nullable Problem fatal;
   private long awaitedIndex = -1;
   private long awaitedSinceMillis;
 
@@ -66,12 +70,7 @@ final class HealthMonitor {
                 .reduce(local.lastDiskProbeMillis(), Math::max),
             broken.size()));
     problems.addAll(ofLinks(broken));
-    long catalogueIndex =
-        replicas.stream()
-            .filter(replica -> replica.partition().isCatalogue())
-            .mapToLong(RaftProgress.Sample::appliedIndex)
-            .findAny()
-            .orElse(report.getCatalogueIndex());
+    long catalogueIndex = catalogueIndex(replicas);
     if (hasCaughtUp) {
       problems.add(
           new Problem(Symptom.OUTDATED, "the catalogue", lagMillis(catalogueIndex, nowMillis)));
@@ -83,14 +82,29 @@ final class HealthMonitor {
             .setDelayMillis(rounds.stream().mapToLong(Round::delayMillis).max().orElseThrow())
             .setBrokenLinks(rounds.stream().mapToInt(Round::brokenLinks).max().orElseThrow())
             .putAllUnreachableMillis(peers.unreachableMillis())
+            .addAllHeard(peers.recent().stream().map(HealthReport::getPeer).toList())
             .setCatalogueIndex(catalogueIndex);
     Diagnosis diagnosis = new Diagnosis(problems, own.build(), peers.recent(), groups);
     if (diagnosis.unfit().isPresent()) {
       unfitUntilMillis = nowMillis + HealthLimits.UNFIT_MILLIS;
     }
+    confirm(diagnosis.fatal().orElse(null), nowMillis);
     report = own.setUnfit(nowMillis < unfitUntilMillis).build();
     peers.send(report, isTroubled(report), nowMillis);
     return diagnosis;
+  }
+
+  /** After a stall that all shared, disks and threads do not resume in the same moment. */
+  private void confirm(@Nullable Problem problem, long nowMillis) {
+    if (problem == null) {
+      exitMillis = nowMillis + HealthLimits.EXIT_NOTICE_MILLIS;
+    }
+    fatal = nowMillis >= exitMillis ? problem : null;
+  }
+
+  /** Why the node must exit now. */
+  Optional<Problem> fatal() {
+    return Optional.ofNullable(fatal);
   }
 
   /** The nodes that should be given no leadership; this one may be among them. */
@@ -121,6 +135,14 @@ final class HealthMonitor {
       case 1 -> List.of(new Problem(Symptom.BROKEN_LINK, subject, longest.getFirst()));
       default -> List.of(new Problem(Symptom.UNREACHABLE, subject, longest.get(1)));
     };
+  }
+
+  private long catalogueIndex(List<RaftProgress.Sample> replicas) {
+    return replicas.stream()
+        .filter(replica -> replica.partition().isCatalogue())
+        .mapToLong(RaftProgress.Sample::appliedIndex)
+        .findAny()
+        .orElse(report.getCatalogueIndex());
   }
 
   /** For how long this node has lacked an entry that a running peer has applied. */

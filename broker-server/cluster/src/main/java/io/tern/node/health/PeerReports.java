@@ -4,6 +4,7 @@ import io.tern.proto.peer.HealthReport;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.HealthLimits;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,12 +25,19 @@ final class PeerReports {
     CompletableFuture<HealthReport> compare(String peer, HealthReport own);
   }
 
-  /** The last report of a peer, and since when its reports have been arriving. */
-  private record Heard(HealthReport report, long firstMillis, long lastMillis) {}
+  private record Heard(HealthReport report, long atMillis) {}
+
+  /** A time in which a peer is known to have run, from its own reports or those of third nodes. */
+  private record Uptime(long firstMillis, long lastMillis) {
+    Uptime until(Uptime later) {
+      return new Uptime(firstMillis, Math.max(lastMillis, later.lastMillis));
+    }
+  }
 
   private final List<Port> ports;
   private final Map<String, HealthReport> arrived = new ConcurrentHashMap<>();
   private final Map<String, Heard> heard = new HashMap<>();
+  private final Map<String, Uptime> uptimes = new HashMap<>();
   private final Map<String, List<Calls>> watched = new TreeMap<>();
 
   PeerReports(List<Port> ports) {
@@ -50,11 +58,17 @@ final class PeerReports {
           .computeIfAbsent(peer, _ -> ports.stream().map(port -> new Calls(peer, port)).toList())
           .forEach(Calls::collect);
     }
-    heard.values().removeIf(last -> nowMillis - last.lastMillis() > HealthLimits.REPORT_MILLIS);
+    heard.values().removeIf(last -> nowMillis - last.atMillis() > HealthLimits.REPORT_MILLIS);
+    Set<String> running = new HashSet<>(heard.keySet());
+    recent().forEach(report -> running.addAll(report.getHeardList()));
+    uptimes.keySet().retainAll(running);
     arrived.forEach((peer, report) -> {
       arrived.remove(peer, report);
-      Heard last = heard.get(peer);
-      heard.put(peer, new Heard(report, last == null ? nowMillis : last.firstMillis(), nowMillis));
+      heard.put(peer, new Heard(report, nowMillis));
+      uptimes.merge(peer, new Uptime(nowMillis, nowMillis), Uptime::until);
+      // What a third node has heard may be as old as a report can be.
+      Uptime indirect = new Uptime(nowMillis, Math.max(0, nowMillis - HealthLimits.REPORT_MILLIS));
+      report.getHeardList().forEach(third -> uptimes.merge(third, indirect, Uptime::until));
     });
   }
 
@@ -72,7 +86,7 @@ final class PeerReports {
   /** For how long calls have failed while the peer is known to have been running. */
   Map<String, Long> unreachableMillis() {
     Map<String, Long> failing = new TreeMap<>();
-    heard.forEach((peer, last) -> {
+    uptimes.forEach((peer, last) -> {
       for (Calls calls : watched.getOrDefault(peer, List.of())) {
         long millis = last.lastMillis() - Math.max(last.firstMillis(), calls.unansweredSinceMillis);
         if (millis >= HealthLimits.SLOW_MILLIS) {

@@ -149,7 +149,7 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
     }
     updateReadiness(diagnosis);
     announce(diagnosis);
-    diagnosis.fatal().ifPresent(problem -> runAside(NodeStuck.class, () -> exit(problem)));
+    monitor.fatal().ifPresent(problem -> runAside(NodeStuck.class, () -> exit(problem)));
   }
 
   private void handOver(PartitionId partition, Diagnosis.Handover handover) {

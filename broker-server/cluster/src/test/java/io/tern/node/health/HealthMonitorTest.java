@@ -154,12 +154,33 @@ class HealthMonitorTest {
   }
 
   @Test
-  void bothEndsOfABrokenLinkHandOverToTheThirdNode() {
+  void noNodeExitsBecauseItIsTheLastToRecover() {
+    on(
+        3,
+        (cluster, last, others) -> {
+          cluster.all().forEach(node -> node.probeMillis = FOREVER);
+          cluster.all().forEach(node -> node.isLoopBlocked = true);
+          cluster.run(90_000);
+          others.forEach(node -> node.probeMillis = 10);
+          cluster.run(20_000);
+          assertThat(last.exits).isEmpty();
+          assertThat(others).allMatch(node -> node.exits.isEmpty());
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bothEndsOfABrokenLinkHandOverToTheThirdNode(boolean entirely) {
     on(
         3,
         (cluster, third, ends) -> {
           cluster.cut(ends.getFirst(), ends.getLast(), PEER_PORT);
-          cluster.run(15_000);
+          if (entirely) {
+            cluster.cut(ends.getLast(), ends.getFirst(), PEER_PORT);
+            cluster.cut(ends.getFirst(), ends.getLast(), RAFT_PORT);
+            cluster.cut(ends.getLast(), ends.getFirst(), RAFT_PORT);
+          }
+          cluster.run(16_000);
           assertThat(ends)
               .allMatch(end -> end.successors.equals(Set.of("n0")) && end.unready.isEmpty());
           assertThat(third.hasGivenWay()).isFalse();

@@ -120,7 +120,7 @@ final class SimulatedNodes {
                 PartitionId.CATALOGUE, nodes.keySet(), false, write, appliedIndex, isApplying);
         Diagnosis diagnosis = monitor.round(List.of(replica), true, upMillis);
         diagnosis.handover(nodes.keySet()).ifPresent(each -> successors.addAll(each.successors()));
-        diagnosis.fatal().ifPresent(problem -> exits.add(problem.symptom()));
+        monitor.fatal().ifPresent(problem -> exits.add(problem.symptom()));
         unready = diagnosis.unready();
         isOutdated = diagnosis.isOutdated();
       }

@@ -38,6 +38,9 @@ public final class HealthLimits {
   /** The same for a thread that may write a checkpoint or run users' programs. */
   public static final long WORKER_EXIT_MILLIS = 300_000;
 
+  /** The reason for an exit must hold throughout this last part of those times. */
+  public static final long EXIT_NOTICE_MILLIS = 30_000;
+
   /** A node that was stuck is ready again after so long without a stall. */
   public static final long UNREADY_MILLIS = 5_000;
 
