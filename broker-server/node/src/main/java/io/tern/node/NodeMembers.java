@@ -107,7 +107,7 @@ final class NodeMembers {
     this.introductions =
         new PeerAddresses(
             here, config.nodeId(), folder.disk(), mirror::cluster, this::leaders, peers);
-    this.admission = new GreetingService(config, folder, introductions::known);
+    this.admission = new GreetingService(config, folder, this::knownPeers);
     this.orders =
         new ReplicaOrders(
             peer, raft, quota::statuses, diskWork, new LeaderTransfer(router, raft)::to);
@@ -240,6 +240,10 @@ final class NodeMembers {
   /** What operators change. */
   ClusterOperations operations() {
     return operations;
+  }
+
+  private List<KnownPeer> knownPeers() {
+    return introductions.known(peer -> reach.replicas(peer).isPresent());
   }
 
   private Set<String> leaders() {

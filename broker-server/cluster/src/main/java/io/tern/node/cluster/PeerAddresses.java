@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -92,7 +93,7 @@ public final class PeerAddresses {
   }
 
   /** What this node tells others: itself, and all that it knows. */
-  public List<KnownPeer> known() {
+  public List<KnownPeer> known(Predicate<PeerId> answers) {
     List<KnownPeer> all = new ArrayList<>();
     all.add(self);
     for (NodeDefinition known : cluster.get().membership().nodes()) {
@@ -102,6 +103,7 @@ public final class PeerAddresses {
                 .setPeer(known.peer().text())
                 .setPeerAddress(known.addresses().peer())
                 .setRaftAddress(known.addresses().raft())
+                .setAnswers(answers.test(known.peer()))
                 .build());
       }
     }

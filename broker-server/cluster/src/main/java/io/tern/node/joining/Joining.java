@@ -120,12 +120,16 @@ public final class Joining {
       greetings.pause("the other nodes belong to different clusters; stop those of the wrong one");
       return cluster;
     }
-    Map<String, String> addresses =
-        NewcomerVerdict.addresses(
-            members.stream()
-                .filter(each -> !PeerVerdict.differ(cluster.get(), each.getCluster()))
-                .toList());
-    return switch (NewcomerVerdict.of(config.self(), addresses, greetings.replicas(addresses))) {
+    List<GreetAnswer> fitting =
+        members.stream()
+            .filter(each -> !PeerVerdict.differ(cluster.get(), each.getCluster()))
+            .toList();
+    Map<String, String> addresses = NewcomerVerdict.addresses(fitting);
+    return switch (NewcomerVerdict.of(
+        config.self(),
+        addresses,
+        greetings.replicas(addresses),
+        NewcomerVerdict.answering(fitting))) {
       case NewcomerVerdict.Free _ -> cluster;
       case NewcomerVerdict.Taken taken -> throw new IOException(taken.reason());
       case NewcomerVerdict.Waiting waiting -> {

@@ -4,6 +4,7 @@ import io.tern.node.config.Member;
 import io.tern.node.identity.PeerVerdict;
 import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.GreetAnswer;
+import io.tern.proto.peer.KnownPeer;
 import io.tern.proto.peer.PeerReplica;
 import io.tern.proto.peer.ReplicasDescribed;
 import java.util.Collection;
@@ -11,8 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Whether a node with an empty disk may join under its name. The cluster gives up the node that had
@@ -55,13 +58,27 @@ sealed interface NewcomerVerdict {
     return addresses;
   }
 
+  /** The peers that answer any of these members. */
+  static Set<String> answering(Collection<GreetAnswer> members) {
+    return members.stream()
+        .flatMap(each -> each.getPeersList().stream())
+        .filter(KnownPeer::getAnswers)
+        .map(KnownPeer::getPeer)
+        .collect(Collectors.toSet());
+  }
+
   /**
    * Decides.
    *
    * @param running the replicas of the peers that answer at those addresses
+   * @param answeringOthers the peers that answer the members, which this node may be unable to
+   *     reach
    */
   static NewcomerVerdict of(
-      Member self, Map<String, String> addresses, Map<String, ReplicasDescribed> running) {
+      Member self,
+      Map<String, String> addresses,
+      Map<String, ReplicasDescribed> running,
+      Set<String> answeringOthers) {
     List<String> namesakes =
         addresses.keySet().stream().filter(peer -> isNamed(peer, self)).toList();
     for (String peer : namesakes) {
@@ -72,8 +89,13 @@ sealed interface NewcomerVerdict {
       }
     }
     // A node that has taken over the address as well has not mistyped the name.
-    return namesakes.stream().map(addresses::get).anyMatch(address(self)::equals)
-        ? new Free()
+    if (namesakes.stream().map(addresses::get).anyMatch(address(self)::equals)) {
+      return new Free();
+    }
+    return namesakes.stream().anyMatch(answeringOthers::contains)
+        ? new Waiting(
+            "another node is called %s, and answers the other members: ".formatted(self.id())
+                + "stop it, or give this node its own --node-id and an empty data directory")
         : ofMajorities(self, running);
   }
 

@@ -8,11 +8,13 @@ import io.tern.node.joining.NewcomerVerdict.Taken;
 import io.tern.node.joining.NewcomerVerdict.Waiting;
 import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.GreetAnswer;
+import io.tern.proto.peer.KnownPeer;
 import io.tern.proto.peer.PeerReplica;
 import io.tern.proto.peer.ReplicasDescribed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** When a node with an empty disk may take a name, and which cluster it joins. */
@@ -24,6 +26,23 @@ class NewcomerVerdictTest {
   void theNameOfARunningNodeIsTaken() {
     assertThat(ask("n2", "c", "n1", "n2")).isInstanceOf(Taken.class);
     assertThat(ask("n3", "d", "n1", "n2", N3)).isInstanceOf(Taken.class);
+  }
+
+  @Test
+  void aNodeThatOnlyTheMembersCanReachKeepsItsName() {
+    GreetAnswer member =
+        GreetAnswer.newBuilder()
+            .addPeers(KnownPeer.newBuilder().setPeer("n2").setAnswers(true))
+            .build();
+    assertThat(
+            NewcomerVerdict.of(
+                new Member("n2", "zone", "d", 1, 2),
+                ADDRESSES,
+                Map.of(),
+                NewcomerVerdict.answering(List.of(member))))
+        .isInstanceOfSatisfying(
+            Waiting.class,
+            waiting -> assertThat(waiting.reason()).startsWith("another node is called n2"));
   }
 
   @Test
@@ -61,6 +80,7 @@ class NewcomerVerdictTest {
               .addReplicas(PeerReplica.newBuilder().addAllVoters(ADDRESSES.keySet()))
               .build());
     }
-    return NewcomerVerdict.of(new Member(name, "zone", host, 1, 2), ADDRESSES, replicas);
+    return NewcomerVerdict.of(
+        new Member(name, "zone", host, 1, 2), ADDRESSES, replicas, Set.of(running));
   }
 }
