@@ -97,7 +97,7 @@ public enum Mutation {
   BARRIER_WITHOUT_MAJORITY(
       List.of(
           new Edit(
-              "broker-server/runtime/src/main/java/io/tern/node/raft/LeadershipCheck.java",
+              "broker-server/runtime/src/main/java/io/tern/node/raft/workarounds/LeadershipCheck.java",
               "check.rounds.pass().copy()",
               "CompletableFuture.<Void>completedFuture(null)"))),
 
