@@ -26,7 +26,7 @@ record Diagnosis(
   Optional<Handover> handover(Set<String> voters) {
     return problems.stream()
         .filter(problem -> problem.millis() >= problem.symptom().handOverMillis)
-        .filter(problem -> !problem.symptom().isOfDisk() || hasHealthierMajority(problem, voters))
+        .filter(problem -> isWorthAnElection(problem, voters))
         .map(problem -> new Handover(problem, successors(problem, voters)))
         .filter(handover -> !handover.successors().isEmpty())
         .findFirst();
@@ -75,6 +75,16 @@ record Diagnosis(
         .anyMatch(problem ->
             problem.symptom() == Symptom.OUTDATED
                 && problem.millis() >= problem.symptom().unreadyMillis);
+  }
+
+  /**
+   * An election that needs this node's slow disk only makes things worse. After a long stall there
+   * is nothing to lose, and a voter without a report may still be healthy.
+   */
+  private boolean isWorthAnElection(Problem problem, Set<String> voters) {
+    return !problem.symptom().isOfDisk()
+        || problem.millis() >= HealthLimits.LONG_STALL_MILLIS
+        || hasHealthierMajority(problem, voters);
   }
 
   private boolean isReplaceable(Problem problem) {

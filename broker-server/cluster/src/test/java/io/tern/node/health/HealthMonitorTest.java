@@ -103,6 +103,21 @@ class HealthMonitorTest {
   }
 
   @Test
+  void aHungLeaderThatHearsOnlyOnePeerHandsOverLater() {
+    on(
+        3,
+        (cluster, sick, others) -> {
+          others.getFirst().isRunning = false;
+          cluster.run(5_000);
+          sick.write = 1L;
+          cluster.run(9_000);
+          assertThat(sick.successors).isEmpty();
+          cluster.run(2_000);
+          assertThat(sick.successors).containsExactly("n2");
+        });
+  }
+
+  @Test
   void aBlockedEventLoopEndsEvenANodeThatIsNeeded() {
     on(
         2,
