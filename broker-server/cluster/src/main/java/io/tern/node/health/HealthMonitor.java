@@ -3,14 +3,13 @@ package io.tern.node.health;
 import io.tern.node.raft.RaftProgress;
 import io.tern.proto.peer.HealthReport;
 import io.tern.state.limits.HealthLimits;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,17 @@ import org.jspecify.annotations.Nullable;
  * thread and no clock: the {@link Watchdog} calls it in each round.
  */
 final class HealthMonitor {
-  private record Round(long atMillis, long delayMillis, int brokenLinks) {}
 
   private final String self;
   private final LocalProgress local;
   private final PeerReports peers;
 
-  /** Reports have the worst of these, because nodes notice a shared problem at different times. */
-  private final Deque<Round> rounds = new ArrayDeque<>();
+  // Reports have the worst of some seconds, because nodes notice a shared problem at different
+  // times.
+  private final RecentMaximum delay = new RecentMaximum(HealthLimits.REPORT_MILLIS);
+  private final RecentMaximum brokenLinks = new RecentMaximum(HealthLimits.REPORT_MILLIS);
+  private final RecentMaximum loopDelay = new RecentMaximum(HealthLimits.OVERLOAD_MILLIS);
+  private final RecentMaximum sharedLoopDelay = new RecentMaximum(HealthLimits.OVERLOAD_MILLIS);
 
   private volatile HealthReport report = HealthReport.getDefaultInstance();
   private long unfitUntilMillis;
@@ -59,39 +61,74 @@ final class HealthMonitor {
             .filter(peer -> !peer.equals(self))
             .collect(Collectors.toSet()),
         nowMillis);
-    List<Problem> problems = new ArrayList<>(local.look(replicas, isAnyTroubled(), nowMillis));
+    List<Problem> problems = new ArrayList<>(local.look(replicas, isAnyDelayed(), nowMillis));
     Map<String, Long> broken = peers.brokenMillis(self);
-    rounds.removeIf(round -> nowMillis - round.atMillis() > HealthLimits.REPORT_MILLIS);
-    rounds.add(
-        new Round(
-            nowMillis,
-            problems.stream()
-                .mapToLong(Problem::millis)
-                .reduce(local.lastDiskProbeMillis(), Math::max),
-            broken.size()));
+    HealthReport.Builder own =
+        describe(problems, broken.size(), nowMillis).setCatalogueIndex(catalogueIndex(replicas));
     problems.addAll(ofLinks(broken));
-    long catalogueIndex = catalogueIndex(replicas);
+    long toleranceMillis = toleranceMillis(nowMillis);
+    problems.removeIf(
+        problem -> !problem.symptom().isOfDisk() && problem.millis() < toleranceMillis);
+    boolean isUrgent = problems.stream().anyMatch(HealthMonitor::isNew);
     if (hasCaughtUp) {
       problems.add(
-          new Problem(Symptom.OUTDATED, "the catalogue", lagMillis(catalogueIndex, nowMillis)));
+          new Problem(
+              Symptom.OUTDATED, "the catalogue", lagMillis(own.getCatalogueIndex(), nowMillis)));
     }
     problems.sort(Comparator.comparing(Problem::symptom));
-    HealthReport.Builder own =
-        HealthReport.newBuilder()
-            .setPeer(self)
-            .setDelayMillis(rounds.stream().mapToLong(Round::delayMillis).max().orElseThrow())
-            .setBrokenLinks(rounds.stream().mapToInt(Round::brokenLinks).max().orElseThrow())
-            .putAllUnreachableMillis(peers.unreachableMillis())
-            .addAllHeard(peers.recent().stream().map(HealthReport::getPeer).toList())
-            .setCatalogueIndex(catalogueIndex);
     Diagnosis diagnosis = new Diagnosis(problems, own.build(), peers.recent(), groups);
     if (diagnosis.unfit().isPresent()) {
       unfitUntilMillis = nowMillis + HealthLimits.UNFIT_MILLIS;
     }
     confirm(diagnosis.fatal().orElse(null), nowMillis);
     report = own.setUnfit(nowMillis < unfitUntilMillis).build();
-    peers.send(report, isTroubled(report), nowMillis);
+    peers.send(report, isUrgent, nowMillis);
     return diagnosis;
+  }
+
+  private HealthReport.Builder describe(List<Problem> measured, int links, long nowMillis) {
+    long worstMillis = Math.max(local.lastDiskProbeMillis(), longest(measured, _ -> true));
+    // A loop that waits for the disk is not short of CPU.
+    long loopMillis =
+        longest(measured, Symptom.STUCK_LOOP::equals)
+            - longest(measured, Symptom.STUCK_DISK::equals);
+    return HealthReport.newBuilder()
+        .setPeer(self)
+        .setDelayMillis(delay.with(worstMillis, nowMillis))
+        .setLoopDelayMillis(loopDelay.with(Math.max(0, loopMillis), nowMillis))
+        .setBrokenLinks((int) brokenLinks.with(links, nowMillis))
+        .putAllUnreachableMillis(peers.unreachableMillis())
+        .addAllHeard(peers.recent().stream().map(HealthReport::getPeer).toList());
+  }
+
+  private static long longest(List<Problem> problems, Predicate<Symptom> which) {
+    return problems.stream()
+        .filter(problem -> which.test(problem.symptom()))
+        .mapToLong(Problem::millis)
+        .max()
+        .orElse(0);
+  }
+
+  /** While several nodes are short of CPU, each in turn looks much slower than the others. */
+  private long toleranceMillis(long nowMillis) {
+    long secondWorstMillis =
+        all()
+            .map(HealthReport::getLoopDelayMillis)
+            .sorted(Comparator.reverseOrder())
+            .skip(1)
+            .findFirst()
+            .orElse(0L);
+    long sharedMillis = sharedLoopDelay.with(secondWorstMillis, nowMillis);
+    return sharedMillis < HealthLimits.SLOW_MILLIS
+        ? 0
+        : Math.min(HealthLimits.OVERLOAD_MILLIS, HealthLimits.OVERLOAD_FACTOR * sharedMillis);
+  }
+
+  /** Whether a handover may be about to begin, which needs the newest reports. */
+  private static boolean isNew(Problem problem) {
+    return problem.symptom() != Symptom.SLOW_DISK
+        && problem.millis() >= HealthLimits.SLOW_MILLIS
+        && problem.millis() <= HealthLimits.LONG_STALL_MILLIS;
   }
 
   /** After a stall that all shared, disks and threads do not resume in the same moment. */
@@ -119,12 +156,8 @@ final class HealthMonitor {
     return Stream.concat(Stream.of(report), peers.recent().stream());
   }
 
-  private boolean isAnyTroubled() {
-    return all().anyMatch(HealthMonitor::isTroubled);
-  }
-
-  private static boolean isTroubled(HealthReport node) {
-    return node.getDelayMillis() >= HealthLimits.SLOW_MILLIS || node.getBrokenLinks() > 0;
+  private boolean isAnyDelayed() {
+    return all().anyMatch(node -> node.getDelayMillis() >= HealthLimits.SLOW_MILLIS);
   }
 
   private static List<Problem> ofLinks(Map<String, Long> broken) {

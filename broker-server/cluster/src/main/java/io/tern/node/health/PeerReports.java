@@ -73,7 +73,7 @@ final class PeerReports {
   }
 
   /**
-   * @param closely whether some node has a problem, so that reports go out in every round
+   * @param closely whether this node has a new problem, so that reports go out in every round
    */
   void send(HealthReport own, boolean closely, long nowMillis) {
     watched.values().forEach(all -> all.forEach(calls -> calls.send(own, closely, nowMillis)));

@@ -16,6 +16,7 @@ import io.tern.proto.peer.HealthReport;
 import io.tern.proto.peer.PeerHealthGrpc;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.HealthLimits;
+import io.tern.state.limits.Limits;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -251,7 +252,7 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
             (channel, answer) ->
                 PeerHealthGrpc.newStub(channel)
                     .withExecutor(Runnable::run)
-                    .withDeadlineAfter(HealthLimits.REPORT_MILLIS, TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
                     .compare(own, answer));
   }
 

@@ -118,6 +118,26 @@ class HealthMonitorTest {
   }
 
   @Test
+  void nodesThatAreShortOfCpuInTurnsKeepTheirLeaderships() {
+    on(
+        3,
+        (cluster, _, _) -> {
+          for (int turn = 0; turn < 12; turn++) {
+            Node starved = cluster.all().get(turn % 3);
+            starved.isLoopBlocked = true;
+            if (turn >= 2) {
+              cluster.all().forEach(other -> cluster.cut(other, starved, PEER_PORT));
+            }
+            cluster.run(turn < 2 ? 3_000 : 9_000);
+            assertThat(starved.unready).isEmpty();
+            starved.isLoopBlocked = false;
+            cluster.reconnect();
+          }
+          assertThat(cluster.all()).noneMatch(Node::hasGivenWay);
+        });
+  }
+
+  @Test
   void aBlockedEventLoopEndsEvenANodeThatIsNeeded() {
     on(
         2,

@@ -4,6 +4,8 @@ import io.tern.node.raft.RaftProgress;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.HealthLimits;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +80,7 @@ final class SimulatedNodes {
     private CompletableFuture<Long> probe = new CompletableFuture<>();
     private long probeBeganMillis;
     private long upMillis;
+    private final Deque<Runnable> loopTasks = new ArrayDeque<>();
 
     Node(String name) {
       LocalProgress local =
@@ -86,15 +89,7 @@ final class SimulatedNodes {
             probe = new CompletableFuture<>();
             return probe;
           });
-      local.watch(
-          Symptom.STUCK_LOOP,
-          "a loop",
-          task -> {
-            if (!isLoopBlocked) {
-              task.run();
-            }
-          },
-          () -> {});
+      local.watch(Symptom.STUCK_LOOP, "a loop", loopTasks::add, () -> {});
       monitor =
           new HealthMonitor(
               name, local, new PeerReports(List.of(port(PEER_PORT), port(RAFT_PORT))));
@@ -111,6 +106,9 @@ final class SimulatedNodes {
 
     private void step() {
       upMillis += STEP_MILLIS;
+      if (!isLoopBlocked && !loopTasks.isEmpty()) {
+        loopTasks.remove().run();
+      }
       if (upMillis - probeBeganMillis >= probeMillis) {
         probe.complete(upMillis - probeBeganMillis);
       }

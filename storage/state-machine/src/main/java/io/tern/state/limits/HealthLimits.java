@@ -20,6 +20,15 @@ public final class HealthLimits {
   /** A node is replaced only by nodes whose delay is this many times shorter. */
   public static final int SLOWER_FACTOR = 4;
 
+  /**
+   * If the event loops of two nodes were delayed, threads and calls may take this many times as
+   * long.
+   */
+  public static final int OVERLOAD_FACTOR = 10;
+
+  /** The longest such allowance, and for how long a delay of the loops counts. */
+  public static final long OVERLOAD_MILLIS = 30_000;
+
   /** A report covers this much time, and is valid for as long. */
   public static final long REPORT_MILLIS = 3_000;
 

@@ -3,7 +3,7 @@ package io.tern.node.raft.transport;
 import io.tern.node.raft.workarounds.RaftConnections;
 import io.tern.proto.peer.HealthReport;
 import io.tern.proto.peer.PeerHealthGrpc;
-import io.tern.state.limits.HealthLimits;
+import io.tern.state.limits.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,7 +57,7 @@ public final class RaftHealthCalls {
     CallOptions options =
         CallOptions.DEFAULT
             .withExecutor(Runnable::run)
-            .withDeadlineAfter(HealthLimits.REPORT_MILLIS, TimeUnit.MILLISECONDS);
+            .withDeadlineAfter(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS);
     try {
       ClientCalls.asyncUnaryCall(
           connections.channel(server, peer).newCall(COMPARE, options), own, new Answer(answer));
