@@ -36,12 +36,13 @@ public final class Recorder {
   /** A call that has begun and not ended. */
   public final class Begun {
     private final long id = ids.incrementAndGet();
-    private final long invokedNanos = nanos.getAsLong();
+    private final long invokedNanos;
     private final String workload;
     private final String client;
     private final String node;
 
-    private Begun(String workload, String client, String node) {
+    private Begun(String workload, String client, String node, long invokedNanos) {
+      this.invokedNanos = invokedNanos;
       this.workload = workload;
       this.client = client;
       this.node = node;
@@ -49,6 +50,11 @@ public final class Recorder {
 
     public Operation ok(Call call, Answer answer) {
       return end(Outcome.OK, null, call, answer);
+    }
+
+    /** Another operation that began at the same time. */
+    public Begun sibling() {
+      return new Begun(workload, client, node, invokedNanos);
     }
 
     public Operation notOk(Outcome outcome, String error, Call call) {
@@ -78,7 +84,7 @@ public final class Recorder {
 
   /** To be called just before the request is sent. */
   public Begun begin(String workload, String client, String node) {
-    return new Begun(workload, client, node);
+    return new Begun(workload, client, node, nanos.getAsLong());
   }
 
   public void queue(QueueFact queue) {

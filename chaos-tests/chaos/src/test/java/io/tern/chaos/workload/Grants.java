@@ -1,8 +1,11 @@
 package io.tern.chaos.workload;
 
+import io.tern.chaos.history.Delivery;
 import io.tern.chaos.history.Recorder;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /**
  * Since when a stream may have been given its next message. A receive over HTTP begins with its
@@ -11,9 +14,13 @@ import java.util.Deque;
  * {@link ReceiveByStream}.
  */
 final class Grants {
+  private static final int REMEMBERED_MESSAGES = 1_000;
+
   private final Client client;
   private final String node;
   private final Deque<Recorder.Begun> rooms = new ArrayDeque<>();
+  private final LinkedHashMap<String, Integer> receiveCounts = new LinkedHashMap<>();
+  private final Recorder.Begun opened;
 
   /**
    * @param node as in the history
@@ -21,6 +28,7 @@ final class Grants {
   Grants(Client client, String node) {
     this.client = client;
     this.node = node;
+    this.opened = client.begin(node);
   }
 
   /** To be called before the stream is told of it. */
@@ -37,6 +45,24 @@ final class Grants {
       rooms.removeFirst();
     }
     return oldest;
+  }
+
+  /**
+   * The same for these messages. A node runs several receives of a stream at once. One that arrives
+   * after a later receive of the same message was overtaken, and its room was counted for another.
+   */
+  Recorder.Begun take(List<Delivery> deliveries) {
+    boolean wasOvertaken = false;
+    for (Delivery each : deliveries) {
+      wasOvertaken |=
+          receiveCounts.merge(each.messageId(), each.receiveCount(), Math::max)
+              > each.receiveCount();
+      if (receiveCounts.size() > REMEMBERED_MESSAGES) {
+        receiveCounts.pollFirstEntry();
+      }
+    }
+    Recorder.Begun oldest = take(deliveries.size());
+    return wasOvertaken ? opened.sibling() : oldest;
   }
 
   boolean isEmpty() {

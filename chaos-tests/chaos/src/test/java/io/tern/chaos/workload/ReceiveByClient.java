@@ -2,6 +2,7 @@ package io.tern.chaos.workload;
 
 import io.tern.chaos.history.Answer;
 import io.tern.chaos.history.Call;
+import io.tern.chaos.history.Delivery;
 import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
 import io.tern.client.Consumer;
@@ -63,11 +64,12 @@ final class ReceiveByClient implements Step {
     if (messages.isEmpty()) {
       return;
     }
-    room.take(messages.size())
+    List<Delivery> deliveries =
+        messages.stream().map(each -> GrpcMessages.delivery(each.message())).toList();
+    room.take(deliveries)
         .ok(
             new Call.Receive(queue.name(), WINDOW, queue.fact().visibilitySeconds(), 0),
-            new Answer.Received(
-                messages.stream().map(each -> GrpcMessages.delivery(each.message())).toList()));
+            new Answer.Received(deliveries));
     long received = System.nanoTime();
     int done =
         client.happens(REJECT_PERCENT) ? client.random().nextInt(messages.size()) : messages.size();

@@ -107,7 +107,7 @@ final class ReceiveByStream implements Step {
               .map(each -> GrpcMessages.delivery(each.getMessage()))
               .toList();
       if (!deliveries.isEmpty()) {
-        grants.take(deliveries.size()).ok(receive(), new Answer.Received(deliveries));
+        grants.take(deliveries).ok(receive(), new Answer.Received(deliveries));
       }
       return deliveries;
     }
