@@ -21,7 +21,7 @@ public record Fault(String target, String detail, Impact impact, Runnable cure) 
 
   static Fault at(List<ContainerNode> nodes, String detail, Runnable cure) {
     List<String> names = nodes.stream().map(ContainerNode::nodeId).toList();
-    return new Fault(String.join(",", names), detail, new Impact(names, List.of()), cure);
+    return new Fault(String.join(",", names), detail, new Impact(names), cure);
   }
 
   /** For a fault that does not make all of its targets unhealthy. */

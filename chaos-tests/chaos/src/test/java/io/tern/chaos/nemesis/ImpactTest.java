@@ -20,14 +20,7 @@ class ImpactTest {
     assertThat(Impact.mustServe(NODES, List.of(down("n1"), down("n2")))).isEmpty();
   }
 
-  @Test
-  void onlyTheMiddleOfABridgeMustServe() {
-    Impact bridge = new Impact(List.of("n1"), List.of("n3"));
-    assertThat(Impact.mustServe(NODES, List.of(bridge))).containsExactly("n2");
-    assertThat(Impact.mustServe(NODES, List.of(bridge, down("n2")))).isEmpty();
-  }
-
   private static Impact down(String node) {
-    return new Impact(List.of(node), List.of());
+    return new Impact(List.of(node));
   }
 }

@@ -71,7 +71,7 @@ final class Partition implements Nemesis {
         links.cutBoth(node, far);
         String detail = node.nodeId() + " and " + far.nodeId() + " do not see each other";
         yield Fault.at(List.of(node, far), detail, links::heal)
-            .with(new Impact(List.of(node.nodeId()), List.of(far.nodeId())));
+            .with(new Impact(List.of(node.nodeId())));
       }
     };
   }
