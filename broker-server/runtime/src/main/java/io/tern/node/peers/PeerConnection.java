@@ -125,7 +125,10 @@ final class PeerConnection {
    * as often: left alone, gRPC would wait up to two minutes between tries.
    */
   void endOverdue() {
-    channel.resetConnectBackoff();
+    // It also resolves the name, and a failure of DNS would end a connection that works.
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.resetConnectBackoff();
+    }
     long now = clock.monotonicNanos();
     end((id, call) -> call.deadlineNanos() - now <= 0);
     limitHandshake(now);
