@@ -492,7 +492,7 @@ var SHAPES = {
   SchedulerOccurrences: { groupName: [""], name: [""], expression: [""], timeZone: [""], targetArn: [""], state: [""], nextMillis: [[]] },
   EventsRuleMatch: { name: [""], arn: [""], reason: [""] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
-  Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0] },
+  Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0], stalled: [!1] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
   BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0], clusterId: [""] },
   LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },

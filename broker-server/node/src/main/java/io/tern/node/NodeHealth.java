@@ -1,7 +1,9 @@
 package io.tern.node;
 
+import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
+import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages.Health;
 import io.tern.node.health.Watchdog;
@@ -10,15 +12,21 @@ import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.RaftNode;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.NodeDefinition;
+import io.tern.state.catalogue.PeerId;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Whether the node can serve, and if not, why, in one line. Kept by {@link TernNode}. */
 final class NodeHealth {
+  private final PeerId self;
   private final RaftNode raft;
   private final CatchUp catchUp;
   private final Watchdog watchdog;
@@ -30,6 +38,7 @@ final class NodeHealth {
   private volatile boolean joined;
   private volatile boolean serving;
   private volatile boolean stopping;
+  private volatile boolean removed;
 
   NodeHealth(
       String self,
@@ -39,6 +48,7 @@ final class NodeHealth {
       CatchUp catchUp,
       WallClock clock,
       Consumer<Throwable> fatal) {
+    this.self = new PeerId(self);
     this.raft = raft;
     this.catchUp = catchUp;
     this.clock = clock;
@@ -73,9 +83,23 @@ final class NodeHealth {
   }
 
   /** The AWS port answers. */
-  void serving(NodePorts ports) {
+  void serving(NodePorts ports, Supplier<KnownCluster> cluster, ScheduledExecutorService timer) {
+    PeriodicTask.start(
+        timer,
+        "checking whether this node was removed",
+        ClusterLimits.LOOK_MILLIS,
+        () -> leaveIfRemoved(ports, cluster.get()));
     ports.watchLoops(watchdog);
     serving = true;
+  }
+
+  /** Sends clients elsewhere before the watchdog refuses their requests. A removal is final. */
+  private void leaveIfRemoved(NodePorts ports, KnownCluster cluster) {
+    NodeDefinition node = cluster.membership().node(self);
+    if (!removed && node != null && node.state().isGone() && raft.partitions().isEmpty()) {
+      removed = true;
+      ports.beginLeaving();
+    }
   }
 
   void stopping() {
@@ -83,20 +107,20 @@ final class NodeHealth {
   }
 
   Health now(NodeReachability others) {
+    if (stopping || removed) {
+      return new Health(false, stopping ? "stopping" : "removed from the cluster");
+    }
     Health replicas = ofReplicas(others);
     // A stall that all nodes share must not take them all out of a load balancer.
     boolean serves = replicas.ready() || replicas.degraded();
     return watchdog
         .stall()
-        .filter(_ -> !stopping)
         .map(stall -> new Health(false, stall.reason(), serves && stall.isShared()))
         .orElse(replicas);
   }
 
   private Health ofReplicas(NodeReachability others) {
-    if (stopping) {
-      return new Health(false, "stopping");
-    }
+
     if (!serving && joined) {
       return new Health(false, "starting: applying definitions and opening ports");
     }

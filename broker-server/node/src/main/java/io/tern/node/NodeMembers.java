@@ -23,6 +23,7 @@ import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages.Health;
+import io.tern.node.health.Watchdog;
 import io.tern.node.identity.PeerGate;
 import io.tern.node.joining.GreetingService;
 import io.tern.node.metrics.MeterName;
@@ -273,14 +274,15 @@ final class NodeMembers {
 
   /** Where a description of the cluster comes from. */
   ClusterReport.Sources sources(
-      CatalogueMirror mirror, Function<PartitionId, Optional<String>> leader) {
+      CatalogueMirror mirror, Function<PartitionId, Optional<String>> leader, Watchdog watchdog) {
     return new ClusterReport.Sources(
         mirror::cluster,
         work::standing,
         leader,
         mirror::queuesIn,
         operations.backups()::status,
-        logs.readers()::all);
+        logs.readers()::all,
+        watchdog::isStalled);
   }
 
   CatchUp catchUp(List<Consumer<PartitionId>> passed, ScheduledExecutorService timer) {

@@ -263,7 +263,7 @@ public final class TernNode {
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);
     ports.openConsole(apis, access.signIns(sealingKey));
     catchUp.begin();
-    nodeHealth.serving(ports);
+    nodeHealth.serving(ports, mirror::cluster, timer);
     services.started();
     ports.tellHealth();
     AccountCheck.tell(config.identity(), mirror);
@@ -366,7 +366,8 @@ public final class TernNode {
         operations,
         directory,
         services.sqs().api(),
-        new ClusterReport(config, enrolment.peer(), members.sources(mirror, leaders::ask)),
+        new ClusterReport(
+            config, enrolment.peer(), members.sources(mirror, leaders::ask, nodeHealth.watchdog())),
         members.operations(),
         keeper,
         new Departures(config.nodeId(), departure, departures),

@@ -100,6 +100,7 @@ class MembershipTest {
     } finally {
       channel.shutdownNow();
     }
+    await(nameOf(node) + " is not ready").atMost(PATIENCE).until(() -> !node.isReady());
     assertThat(node.isAlive()).isTrue();
     node.stop();
   }

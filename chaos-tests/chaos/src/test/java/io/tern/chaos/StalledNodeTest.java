@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.tern.chaos.container.Capability;
 import io.tern.chaos.container.ClusterOptions;
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
 import io.tern.chaos.container.Machine;
+import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.cluster.Node;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +48,7 @@ class StalledNodeTest {
         try {
           eventually(() -> send(atHealthy, "during"));
           eventually(() -> atHealthy.createQueue(r -> r.queueName("unknown-to-the-sick-node")));
+          eventually(() -> assertThat(stalledNodes(healthy)).containsExactly(sick.nodeId()));
           assertGivesUp(sick, atSick);
         } finally {
           sick.disk().heal();
@@ -74,6 +81,21 @@ class StalledNodeTest {
             .isInstanceOf(SqsException.class)
             .hasMessageContaining("out of date"));
     eventually(() -> assertThat(sick.said("the node stops: it is stuck: the disk")).isOne());
+  }
+
+  private static List<String> stalledNodes(ContainerNode asked) {
+    ManagedChannel channel = ManagedChannelBuilder.forTarget(asked.grpc()).usePlaintext().build();
+    try {
+      return ClusterGrpc.newBlockingStub(channel)
+          .describeCluster(DescribeClusterRequest.getDefaultInstance())
+          .getNodesList()
+          .stream()
+          .filter(Node::getStalled)
+          .map(Node::getId)
+          .toList();
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   private static void send(SqsClient sqs, String body) {

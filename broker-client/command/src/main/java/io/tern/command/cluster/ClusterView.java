@@ -39,7 +39,12 @@ final class ClusterView {
     long moves = cluster.getPartitionsList().stream().filter(Partition::hasMove).count();
     long nodes = members.size();
     long partitions = cluster.getPartitionsCount();
-    boolean healthy = reachable == nodes && led == partitions && healing == 0 && silent == 0;
+    boolean healthy =
+        reachable == nodes
+            && led == partitions
+            && healing == 0
+            && silent == 0
+            && stalled().isEmpty();
     List<List<String>> pairs =
         new ArrayList<>(
             List.of(
@@ -77,6 +82,8 @@ final class ClusterView {
 
   private List<List<String>> notices() {
     List<List<String>> pairs = new ArrayList<>();
+    stalled()
+        .forEach(node -> pairs.add(List.of("warning", node + " is stalled; its log says why")));
     for (String zone : cluster.getMajorityZonesList()) {
       pairs.add(
           List.of(
@@ -95,6 +102,10 @@ final class ClusterView {
     return pairs;
   }
 
+  private List<String> stalled() {
+    return members().stream().filter(Node::getStalled).map(Node::getId).toList();
+  }
+
   private List<Node> members() {
     return cluster.getNodesList().stream()
         .filter(node -> node.getState() != NodeState.LOST)
@@ -108,6 +119,7 @@ final class ClusterView {
         .with("pendingLogic", cluster.getPendingLogic())
         .with("pendingFeatures", Value.texts(cluster.getPendingFeaturesList()))
         .with("majorityZones", Value.texts(cluster.getMajorityZonesList()))
+        .with("stalledNodes", Value.texts(stalled()))
         .withIf(!id.isEmpty(), "clusterId", id)
         .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""));
   }

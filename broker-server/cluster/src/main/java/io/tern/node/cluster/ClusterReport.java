@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -47,7 +48,8 @@ public final class ClusterReport {
       Function<PartitionId, Optional<String>> leader,
       ToLongFunction<PartitionId> queues,
       Supplier<BackupStatus> backups,
-      Supplier<List<LogReader>> logReaders) {}
+      Supplier<List<LogReader>> logReaders,
+      Predicate<PeerId> isStalled) {}
 
   private final TernConfig config;
   private final PeerId self;
@@ -155,6 +157,7 @@ public final class ClusterReport {
                     .orElseGet(() -> unheard(config.member(peer.text()), host))
                     .setId(partitions.name(peer))
                     .setReachable(answers.containsKey(peer))
+                    .setStalled(sources.isStalled().test(peer))
                     .setPartitionsLed(partitions.led(peer))
                     .setReplicas(partitions.held(peer))));
     return result.build();

@@ -70,18 +70,18 @@ final class HealthMonitor {
     problems.removeIf(
         problem -> !problem.symptom().isOfDisk() && problem.millis() < toleranceMillis);
     boolean isUrgent = problems.stream().anyMatch(HealthMonitor::isNew);
-    if (hasCaughtUp) {
-      problems.add(
-          new Problem(
-              Symptom.OUTDATED, "the catalogue", lagMillis(own.getCatalogueIndex(), nowMillis)));
-    }
+    long lagMillis = lagMillis(own.getCatalogueIndex(), hasCaughtUp, nowMillis);
+    problems.add(new Problem(Symptom.OUTDATED, "the catalogue", lagMillis));
     problems.sort(Comparator.comparing(Problem::symptom));
     Diagnosis diagnosis = new Diagnosis(problems, own.build(), peers.recent(), groups);
     if (diagnosis.unfit().isPresent()) {
       unfitUntilMillis = nowMillis + HealthLimits.UNFIT_MILLIS;
     }
     confirm(diagnosis.fatal().orElse(null), nowMillis);
-    report = own.setUnfit(nowMillis < unfitUntilMillis).build();
+    report =
+        own.setUnfit(nowMillis < unfitUntilMillis)
+            .setStalled(diagnosis.unready().isPresent())
+            .build();
     peers.send(report, isUrgent, nowMillis);
     return diagnosis;
   }
@@ -146,10 +146,15 @@ final class HealthMonitor {
 
   /** The nodes that should be given no leadership; this one may be among them. */
   Set<String> unfit() {
-    return all()
-        .filter(HealthReport::getUnfit)
-        .map(HealthReport::getPeer)
-        .collect(Collectors.toSet());
+    return names(HealthReport::getUnfit);
+  }
+
+  Set<String> stalled() {
+    return names(HealthReport::getStalled);
+  }
+
+  private Set<String> names(Predicate<HealthReport> which) {
+    return all().filter(which).map(HealthReport::getPeer).collect(Collectors.toSet());
   }
 
   private Stream<HealthReport> all() {
@@ -170,19 +175,20 @@ final class HealthMonitor {
     };
   }
 
-  private long catalogueIndex(List<RaftProgress.Sample> replicas) {
+  /** -1 without a replica: a node that was removed learns of no more changes. */
+  private static long catalogueIndex(List<RaftProgress.Sample> replicas) {
     return replicas.stream()
         .filter(replica -> replica.partition().isCatalogue())
         .mapToLong(RaftProgress.Sample::appliedIndex)
         .findAny()
-        .orElse(report.getCatalogueIndex());
+        .orElse(-1);
   }
 
   /** For how long this node has lacked an entry that a running peer has applied. */
-  private long lagMillis(long appliedIndex, long nowMillis) {
+  private long lagMillis(long appliedIndex, boolean hasCaughtUp, long nowMillis) {
     long newest =
         peers.recent().stream().mapToLong(HealthReport::getCatalogueIndex).max().orElse(-1);
-    if (appliedIndex >= Math.min(awaitedIndex, newest)) {
+    if (!hasCaughtUp || appliedIndex >= Math.max(0, Math.min(awaitedIndex, newest))) {
       awaitedIndex = newest;
       awaitedSinceMillis = nowMillis;
     }

@@ -15,6 +15,7 @@ import io.tern.node.raft.RaftProgress;
 import io.tern.proto.peer.HealthReport;
 import io.tern.proto.peer.PeerHealthGrpc;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.HealthLimits;
 import io.tern.state.limits.Limits;
 import java.io.IOException;
@@ -77,6 +78,7 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
   private final LocalProgress local;
   private final HealthMonitor monitor;
   private volatile @Nullable Stall stall;
+  private volatile Set<String> stalledPeers = Set.of();
   private final Set<Symptom> announced = ConcurrentHashMap.newKeySet();
 
   // Used by the watchdog's thread alone.
@@ -124,6 +126,11 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
     return Optional.ofNullable(stall);
   }
 
+  /** Whether that peer, which may be this node, reports that it is stalled. */
+  public boolean isStalled(PeerId peer) {
+    return stalledPeers.contains(peer.text());
+  }
+
   private void round() {
     // Time in which the whole process stood still does not count against any part of it.
     long nanos = ports.clock().monotonicNanos();
@@ -136,6 +143,7 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
     List<RaftProgress.Sample> replicas = ports.raft().samples();
     Diagnosis diagnosis = monitor.round(replicas, ports.hasCaughtUp().getAsBoolean(), nowMillis);
     ports.handovers().avoid(monitor.unfit());
+    stalledPeers = monitor.stalled();
     ports.router().refuseAll(diagnosis.isOutdated());
     retryMillis.values().removeIf(due -> due <= nowMillis);
     for (RaftProgress.Sample replica : replicas) {

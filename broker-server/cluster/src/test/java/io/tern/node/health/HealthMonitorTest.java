@@ -138,6 +138,17 @@ class HealthMonitorTest {
   }
 
   @Test
+  void aNodeWithoutTheCatalogueBecomesOutdated() {
+    on(
+        1,
+        (cluster, removed, _) -> {
+          removed.appliedIndex = -1;
+          cluster.run(HealthLimits.OUTDATED_MILLIS + 500);
+          assertThat(removed.isOutdated).isTrue();
+        });
+  }
+
+  @Test
   void aBlockedEventLoopEndsEvenANodeThatIsNeeded() {
     on(
         2,
