@@ -66,7 +66,9 @@ final class HealthMonitor {
     HealthReport.Builder own =
         describe(problems, broken.size(), nowMillis).setCatalogueIndex(catalogueIndex(replicas));
     problems.addAll(ofLinks(broken));
-    long toleranceMillis = toleranceMillis(nowMillis);
+    // A node that starts is cold, and the others have yet to reconnect.
+    long toleranceMillis =
+        Math.max(toleranceMillis(nowMillis), hasCaughtUp ? 0 : HealthLimits.LONG_STALL_MILLIS);
     problems.removeIf(
         problem -> !problem.symptom().isOfDisk() && problem.millis() < toleranceMillis);
     boolean isUrgent = problems.stream().anyMatch(HealthMonitor::isNew);
