@@ -41,6 +41,9 @@ public final class LeaderTransfer {
       leading.ifPresent(LeaderTerm::goOn);
       throw failure;
     }
+    // If the successor dies before it has asked for votes, this term does not end.
+    CompletableFuture.delayedExecutor(REST_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> leading.ifPresent(LeaderTerm::goOn));
   }
 
   /** Ends when the other node leads, or with the reason why this one goes on. */
