@@ -71,8 +71,8 @@ final class CatchUp {
     }
   }
 
-  boolean isDone() {
-    return done.isDone();
+  boolean hasCatalogue() {
+    return begun.contains(PartitionId.CATALOGUE) && !behind.contains(PartitionId.CATALOGUE);
   }
 
   /** Runs the task once, as soon as every replica has caught up. */

@@ -61,7 +61,7 @@ final class NodeHealth {
                 new LeaderTransfer(router, raft),
                 router,
                 peers,
-                catchUp::isDone,
+                catchUp::hasCatalogue,
                 clock,
                 fatal));
   }

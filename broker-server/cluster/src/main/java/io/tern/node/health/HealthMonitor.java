@@ -51,7 +51,7 @@ final class HealthMonitor {
   }
 
   /**
-   * @param hasCaughtUp whether the node has caught up since its start; until then it may lag
+   * @param hasCaughtUp whether the catalogue has caught up since the start; until then it may lag
    */
   Diagnosis round(List<RaftProgress.Sample> replicas, boolean hasCaughtUp, long nowMillis) {
     List<Set<String>> groups = replicas.stream().map(RaftProgress.Sample::voters).toList();

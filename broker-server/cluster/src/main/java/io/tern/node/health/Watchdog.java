@@ -47,7 +47,7 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
   /**
    * What a watchdog needs of its node.
    *
-   * @param hasCaughtUp whether the replicas have caught up since the start
+   * @param hasCaughtUp whether the catalogue has caught up since the start
    */
   public record Ports(
       RaftProgress raft,
