@@ -94,7 +94,10 @@ record Condition(
       return false;
     }
     // One permitted source or target must not let the others of its request pass.
-    if (each == Each.ONE && found.size() > 1 && !otherwise && !key.startsWith("aws:")) {
+    if (each == Each.ONE
+        && found.size() > 1
+        && !otherwise
+        && (key.startsWith("events:") || key.startsWith("cloudwatch:"))) {
       return false;
     }
     boolean ofAll = each == Each.ALL;
