@@ -69,7 +69,7 @@ class LostDenyTest {
         """;
     Path file = Files.writeString(folder.resolve("bus.yaml"), template);
     assertThat(node.tern("import", file.toString())).doesNotContain("skipped");
-    node.userWith("bus_clerk", statement("Allow", "events:*", "*"))
+    node.userWith("bus_user", statement("Allow", "events:*", "*"))
         .grpc(EventsGrpc.getPutEventsMethod(), "entries { event_bus_name: 'Payments' }")
         .refused();
 
