@@ -39,12 +39,8 @@ final class ClusterView {
     long moves = cluster.getPartitionsList().stream().filter(Partition::hasMove).count();
     long nodes = members.size();
     long partitions = cluster.getPartitionsCount();
-    boolean healthy =
-        reachable == nodes
-            && led == partitions
-            && healing == 0
-            && silent == 0
-            && stalled().isEmpty();
+    boolean nodesAreWell = reachable == nodes && stalled().isEmpty();
+    boolean healthy = nodesAreWell && led == partitions && healing == 0 && silent == 0;
     List<List<String>> pairs =
         new ArrayList<>(
             List.of(
