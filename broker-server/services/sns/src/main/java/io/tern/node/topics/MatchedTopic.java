@@ -219,6 +219,7 @@ final class MatchedTopic {
     return new TopicSubscriber(
         index,
         definition.subscription(),
+        definition.revision(),
         definition.protocol(),
         SubscriptionAttributes.isRaw(definition.attributes()),
         definition.endpoint(),

@@ -16,6 +16,8 @@ import io.tern.state.MessageId;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
+import io.tern.state.catalogue.SubscriptionDefinition;
+import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
@@ -211,7 +213,17 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
         .subscriptions()
         .find(subscription)
         .filter(known -> known.revision() >= revision)
+        .filter(
+            known -> known.state() != SubscriptionState.CONFIRMED || isArranged(known, revision))
         .isPresent();
+  }
+
+  /** The mirror shows a subscription a moment before the version of the topic that has it. */
+  private boolean isArranged(SubscriptionDefinition subscription, long revision) {
+    return topic(subscription.topic()).stream()
+        .flatMap(topic -> topic.subscribers().stream())
+        .anyMatch(each ->
+            each.subscription().equals(subscription.subscription()) && each.revision() >= revision);
   }
 
   private Deduplication deduplication(TopicMessage message, String group, TargetRoute.Way way) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record TopicSubscriber(
     int index,
     SubscriptionId subscription,
+    long revision,
     String protocol,
     boolean raw,
     String endpoint,
