@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -137,8 +138,19 @@ final class NodeMembers {
     this.identity = identity(folder, mirror);
     this.divergence = new Divergence(config, mirror::cluster, reach, refused);
     this.logs = NodeLogs.of(raft, mirror, router, clock);
-    this.controllers =
-        () -> new ControllerTask(mirror, config, work, router, raft.handovers()::unfit, clock);
+    this.controllers = () -> controller(config, mirror, router, clock);
+  }
+
+  private ControllerTask controller(
+      TernConfig config, CatalogueMirror mirror, PartitionRouter router, WallClock clock) {
+    return new ControllerTask(
+        mirror,
+        config,
+        work,
+        router,
+        raft.handovers()::unfit,
+        () -> CompletableFuture.supplyAsync(raft.progress()::probeDisk, diskWork),
+        clock);
   }
 
   private static RegisterNode request(String peer, TernConfig config) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +49,7 @@ final class Controller {
    * @param configured the members of the first start
    * @param sender the way to the partitions, the catalogue too
    * @param unfit the peers that should be given no leadership
+   * @param probeDisk completes with the milliseconds that a small write to this node's disk took
    */
   record Ports(
       CatalogueMirror mirror,
@@ -56,7 +58,8 @@ final class Controller {
       CommandSender sender,
       WallClock clock,
       boolean manualFinalize,
-      Supplier<Set<String>> unfit) {}
+      Supplier<Set<String>> unfit,
+      Supplier<CompletableFuture<Long>> probeDisk) {}
 
   /**
    * A controller at the begin of its term.
@@ -72,7 +75,7 @@ final class Controller {
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
     this.leftovers = new RemovedNodeCleanup(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);
-    this.leaders = new LeaderBalancer(ports.work(), ports.unfit(), ports.clock(), again);
+    this.leaders = new LeaderBalancer(ports, again);
   }
 
   /** Looks at the cluster and begins what is next. Never waits. */

@@ -7,6 +7,7 @@ import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.LeaderTask;
 import io.tern.state.limits.ClusterLimits;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ public final class ControllerTask implements LeaderTask {
       ReplicaWork work,
       CommandSender sender,
       Supplier<Set<String>> unfit,
+      Supplier<CompletableFuture<Long>> probeDisk,
       WallClock clock) {
     this.controller =
         new Controller(
@@ -51,7 +53,8 @@ public final class ControllerTask implements LeaderTask {
                 sender,
                 clock,
                 config.lifecycle().manualFinalize(),
-                unfit),
+                unfit,
+                probeDisk),
             this::again);
     var _ =
         thread.scheduleWithFixedDelay(

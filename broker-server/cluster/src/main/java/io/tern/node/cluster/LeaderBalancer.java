@@ -6,6 +6,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.HealthLimits;
 import io.tern.state.placement.ClusterHealth;
 import io.tern.state.placement.ClusterHealth.ReplicaOf;
 import io.tern.state.placement.ClusterView;
@@ -34,6 +35,7 @@ final class LeaderBalancer {
 
   private final ReplicaWork work;
   private final Supplier<Set<String>> unfit;
+  private final Supplier<CompletableFuture<Long>> probeDisk;
   private final WallClock clock;
   private final Runnable ended;
   private final TreeMap<PartitionId, Long> movedNanos = new TreeMap<>();
@@ -45,13 +47,15 @@ final class LeaderBalancer {
   private long unrestNanos;
   private List<PeerId> lastAbsent = List.of();
   private long restartOverNanos;
+  private @Nullable CompletableFuture<Long> diskMillis;
   private @Nullable Transfer transfer;
   private CompletableFuture<Void> transferring = CompletableFuture.completedFuture(null);
 
-  LeaderBalancer(ReplicaWork work, Supplier<Set<String>> unfit, WallClock clock, Runnable ended) {
-    this.work = work;
-    this.unfit = unfit;
-    this.clock = clock;
+  LeaderBalancer(Controller.Ports ports, Runnable ended) {
+    this.work = ports.work();
+    this.unfit = ports.unfit();
+    this.probeDisk = ports.probeDisk();
+    this.clock = ports.clock();
     this.ended = ended;
     this.unrestNanos = clock.monotonicNanos();
     this.restartOverNanos = unrestNanos;
@@ -71,6 +75,9 @@ final class LeaderBalancer {
     Optional<Transfer> next = LeaderPlan.next(withoutUnfit(view), now);
     if (next.isPresent() && isTimely(view, next.get())) {
       begin(next.get());
+    }
+    if (diskMillis != null && next.isEmpty() && diskMillis.isDone()) {
+      diskMillis = null;
     }
   }
 
@@ -130,7 +137,28 @@ final class LeaderBalancer {
             .anyMatch(node -> node.peer().equals(next.from()) && node.state() != NodeState.ACTIVE);
     boolean calm =
         millisSince(unrestNanos, now) >= ClusterLimits.CALM_MILLIS && now - restartOverNanos >= 0;
-    return !rests && (leaves || calm);
+    return !rests && (leaves || (calm && isDiskFast()));
+  }
+
+  /**
+   * If all disks are slow, no node is unfit, but an election takes many seconds. This node's disk
+   * stands for all, and is probed before each transfer. The answer is no until the probe has ended.
+   */
+  private boolean isDiskFast() {
+    if (diskMillis == null) {
+      diskMillis = probeDisk.get();
+      var _ = diskMillis.thenRun(ended);
+    }
+    if (!diskMillis.isDone()) {
+      return false;
+    }
+    boolean isFast =
+        diskMillis.exceptionally(_ -> Long.MAX_VALUE).join() < HealthLimits.SLOW_MILLIS;
+    diskMillis = null;
+    if (!isFast) {
+      unrestNanos = clock.monotonicNanos();
+    }
+    return isFast;
   }
 
   private static long millisSince(long then, long now) {

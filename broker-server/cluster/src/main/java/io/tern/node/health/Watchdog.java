@@ -18,10 +18,11 @@ import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.HealthLimits;
 import io.tern.state.limits.Limits;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -251,17 +252,14 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
   }
 
   private long probeDisk() {
-    long beganNanos = ports.clock().monotonicNanos();
     try {
-      ports.raft().probeDisk();
-    } catch (IOException failure) {
+      return ports.raft().probeDisk();
+    } catch (UncheckedIOException failure) {
       if (!timer.isShutdown()) {
-        ports.fatal().accept(failure);
+        ports.fatal().accept(Objects.requireNonNull(failure.getCause()));
       }
+      return 0;
     }
-    long millis = TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos() - beganNanos);
-    ports.raft().diskTook(millis);
-    return millis;
   }
 
   private CompletableFuture<HealthReport> callPeerPort(String peer, HealthReport own) {

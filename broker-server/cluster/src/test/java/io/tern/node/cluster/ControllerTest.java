@@ -14,6 +14,7 @@ import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.limits.ClusterLimits;
+import io.tern.state.limits.HealthLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -250,6 +251,21 @@ class ControllerTest {
     assertThat(led(world)).doesNotContainKey(peer("c1"));
 
     world.unfit.clear();
+    rest(world);
+  }
+
+  @Test
+  void leadersAreNotBalancedWhileDisksAreSlow() {
+    World world = started(1, 6, "a1", "b1", "c1");
+    rest(world);
+    world.diskMillis = HealthLimits.SLOW_MILLIS;
+    world.replicas.set(peer("c1"), false);
+    world.pass(30_000);
+    world.replicas.set(peer("c1"), true);
+    world.pass(2 * ClusterLimits.LEADER_REST_MILLIS);
+    assertThat(led(world)).doesNotContainKey(peer("c1"));
+
+    world.diskMillis = 0;
     rest(world);
   }
 

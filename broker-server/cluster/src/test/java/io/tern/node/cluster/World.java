@@ -43,6 +43,7 @@ final class World implements WallClock, CommandSender {
   private static final int TICKS_PER_ROUND = 4;
 
   final Set<String> unfit = new HashSet<>();
+  long diskMillis;
   final Random random;
   final Replicas replicas;
   final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
@@ -90,7 +91,15 @@ final class World implements WallClock, CommandSender {
 
   private Controller begin() {
     return new Controller(
-        new Controller.Ports(mirror, first, replicas, this, this, false, () -> unfit),
+        new Controller.Ports(
+            mirror,
+            first,
+            replicas,
+            this,
+            this,
+            false,
+            () -> unfit,
+            () -> CompletableFuture.completedFuture(diskMillis)),
         () -> again = true);
   }
 

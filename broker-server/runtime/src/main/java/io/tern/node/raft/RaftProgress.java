@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.WallClock;
 import io.tern.node.raft.disk.DiskProbe;
 import io.tern.node.raft.ratis.RatisMeters;
 import io.tern.node.raft.ratis.RatisNames;
@@ -8,11 +9,13 @@ import io.tern.node.raft.workarounds.RaftConnections;
 import io.tern.proto.peer.HealthReport;
 import io.tern.state.PartitionId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,14 +73,20 @@ public final class RaftProgress {
         isRunning && division.getRaftLog().getLastCommittedIndex() > applied);
   }
 
-  /** Writes and syncs a small file. */
-  public void probeDisk() throws IOException {
-    disk.probe();
-  }
-
-  /** Elections allow for the time that a probe has taken. */
-  public void diskTook(long millis) {
-    hosted.timeouts().diskTook(millis);
+  /** Writes and syncs a small file. Returns the milliseconds taken, which elections allow for. */
+  public long probeDisk() {
+    synchronized (disk) {
+      WallClock clock = WallClock.system();
+      long beganNanos = clock.monotonicNanos();
+      try {
+        disk.probe();
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
+      long millis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - beganNanos);
+      hosted.timeouts().diskTook(millis);
+      return millis;
+    }
   }
 
   /** Returns when it has had each replica's lock, which appends need and heartbeats do not. */
