@@ -43,7 +43,7 @@ final class HeapMonitor {
       NodeMemory memory, ScheduledExecutorService timer, NodeMetrics metrics, WallClock clock) {
     metrics.gauge(MeterName.INDEX_BYTES, memory::heldBytes);
     metrics.gauge(MeterName.INDEX_LIMIT, memory::limitBytes);
-    Map.of("connectors", memory.connectors(), "tables", memory.tables())
+    Map.of("connectors", memory.connectors(), "tables", memory.tables(), "events", memory.events())
         .forEach((name, share) -> {
           metrics.gauge(MeterName.RESERVED_BYTES, share::heldBytes, "share", name);
           metrics.gauge(MeterName.RESERVED_LIMIT, share::limitBytes, "share", name);

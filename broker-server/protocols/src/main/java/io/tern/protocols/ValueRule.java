@@ -32,7 +32,8 @@ public final class ValueRule {
    * the search need never return to it.
    */
   public static Pattern compile(String pattern) {
-    String[] parts = pattern.split("\\.\\*", -1);
+    // A region of Tern can have any name, such as "local".
+    String[] parts = pattern.replace("[a-z]+-[a-z]+-[\\w-]+", "[\\w-]+").split("\\.\\*", -1);
     StringBuilder bounded = new StringBuilder(parts[0]);
     for (int i = 1; i < parts.length; i++) {
       bounded.append(i == parts.length - 1 ? ".*" + parts[i] : "(?>.*?" + parts[i] + ")");

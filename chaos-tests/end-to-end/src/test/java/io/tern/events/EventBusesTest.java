@@ -320,6 +320,13 @@ class EventBusesTest {
   }
 
   @Test
+  void aMistakeInAPatternHasItsPosition() {
+    refused(
+        "[ ] }\"; line: 2, column: 11]",
+        () -> aws.events().putRule(r -> r.name("x").eventPattern("{\n  \"a\": [ ] }")));
+  }
+
+  @Test
   void mistakesGetTheErrorsOfAws() {
     EventBridgeClient events = aws.events();
     String queue = aws.queue("q");

@@ -237,22 +237,70 @@ class SchedulesTest {
   }
 
   @Test
+  void aDeletionCanBeRepeatedWithItsToken() {
+    aws.schedule("s", "cron(0/60 * * * ? *)", target(aws.queue("q")));
+    aws.scheduler().deleteSchedule(r -> r.name("s").clientToken("same"));
+    aws.scheduler().deleteSchedule(r -> r.name("s").clientToken("same"));
+    node.advance(Duration.ofMinutes(6));
+    assertThatThrownBy(() -> aws.scheduler().deleteSchedule(r -> r.name("s").clientToken("same")))
+        .isInstanceOf(ResourceNotFoundException.class);
+  }
+
+  @Test
+  void aUniversalTargetPublishesToAPhone() {
+    aws.schedule(
+        "sms",
+        AT_ONCE,
+        target("arn:aws:scheduler:::aws-sdk:sns:publish")
+            .input("{\"PhoneNumber\":\"+15555550100\",\"Message\":\"wake up\"}"));
+    node.advance(Duration.ofSeconds(5));
+    assertThat(node.get("/_tern/sms")).contains("+15555550100", "wake up");
+  }
+
+  @Test
+  void aRuleTakesTheMessageGroupFromTheEvent() {
+    aws.rule(
+        "till",
+        t -> t.arn(aws.queue("q.fifo")).sqsParameters(p -> p.messageGroupId("$.detail.customer")));
+    List.of("{\"customer\":\"ada\"}", "{\"customer\":7}", "{\"customer\":\"a b\"}", "{}")
+        .forEach(detail -> aws.put("till", detail));
+    assertThat(aws.take("q.fifo"))
+        .map(each -> each.attributesAsStrings().get("MessageGroupId"))
+        .hasSize(4)
+        .doesNotHaveDuplicates()
+        .contains("ada", "7", "$.detail.customer");
+  }
+
+  @Test
+  void aBusCanBeNamedByItsArnInAnyRegion() {
+    assertThatThrownBy(() ->
+            aws.events()
+                .describeEventBus(r -> r.name("arn:aws:events:local:000000000000:event-bus/shop")))
+        .hasMessageContaining("does not exist");
+  }
+
+  @Test
   void mistakesAreNamed() {
     Map<String, Consumer<CreateScheduleRequest.Builder>> mistakes =
         Map.of(
             "Invalid Schedule Expression rate(5 seconds).",
-                r -> r.scheduleExpression("rate(5 seconds)"),
-            "Invalid timezone Mars/Base.", r -> r.scheduleExpressionTimezone("Mars/Base"),
-            "The StartDate you specify cannot be earlier", r -> r.startDate(Instant.EPOCH),
+            r -> r.scheduleExpression("rate(5 seconds)"),
+            "Invalid timezone BST.",
+            r -> r.scheduleExpressionTimezone("BST"),
+            "Invalid timezone Mars/Base.",
+            r -> r.scheduleExpressionTimezone("Mars/Base"),
+            "The StartDate you specify cannot be earlier",
+            r -> r.startDate(Instant.EPOCH),
             "MaximumWindowInMinutes must be provided",
-                r -> r.flexibleTimeWindow(w -> w.mode("FLEXIBLE")),
+            r -> r.flexibleTimeWindow(w -> w.mode("FLEXIBLE")),
             "states is not a supported service",
-                r -> r.target(target(arn("states", "stateMachine:m")).build()),
+            r -> r.target(target(arn("states", "stateMachine:m")).build()),
             "Tern does not support the universal target s3:putObject",
-                r -> r.target(target("arn:aws:scheduler:::aws-sdk:s3:putObject").build()),
+            r -> r.target(target("arn:aws:scheduler:::aws-sdk:s3:putObject").build()),
             "Tern does not support EcsParameters",
-                r -> r.target(target(arn("sqs", "q")).ecsParameters(p -> p.taskCount(1)).build()),
-            "1 validation error detected", r -> r.name("a b"));
+            r -> r.target(target(arn("sqs", "q")).ecsParameters(p -> p.taskCount(1)).build()),
+            "1 validation error detected",
+            r -> r.name("a b"));
     mistakes.forEach((text, mistake) ->
         assertThatThrownBy(() ->
                 aws.scheduler()

@@ -11,37 +11,47 @@ import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.recording.RecordingServer;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A node in test mode, with a web server as its functions and its bucket. */
 final class TimedNode implements AutoCloseable {
   final RecordingServer server = RecordingServer.concurrent();
   final Queue<String> calls = new ConcurrentLinkedQueue<>();
-  private final TernCluster cluster =
-      TernCluster.start(
-          ClusterSpec.ofNodes("timed", 1)
-              .partitions(3)
-              .heap("256m")
-              .deliversToLoopback()
-              .leavesAtOnce()
-              .withFlags(
-                  "--test-mode",
-                  "--lambda-url=" + server.url(),
-                  "--firehose-store=" + server.url(),
-                  "--firehose-store-buckets=lake",
-                  "--delivery-access-key=node",
-                  "--delivery-secret-key=node"));
-  final URI endpoint = cluster.endpoints().getFirst();
-  final EventClients aws = EventClients.of(endpoint, AwsClients.key("test"));
-  final AlarmClients watch = AlarmClients.of(endpoint, AwsClients.key("test"));
+  private final TernCluster cluster;
+  final URI endpoint;
+  final EventClients aws;
+  final AlarmClients watch;
   private Duration ahead = Duration.ZERO;
 
-  /** The function "dead" answers 503. */
   TimedNode() {
+    this(ClusterSpec.ofNodes("timed", 1).partitions(3));
+  }
+
+  /** The function "dead" answers 503. */
+  TimedNode(ClusterSpec spec) {
+    cluster =
+        TernCluster.start(
+            spec.heap("256m")
+                .deliversToLoopback()
+                .leavesAtOnce()
+                .withFlags(
+                    "--test-mode",
+                    "--lambda-url=" + server.url(),
+                    "--firehose-store=" + server.url(),
+                    "--firehose-store-buckets=lake",
+                    "--delivery-access-key=node",
+                    "--delivery-secret-key=node"));
+    endpoint = cluster.endpoints().getFirst();
+    aws = EventClients.of(endpoint, AwsClients.key("test"));
+    watch = AlarmClients.of(endpoint, AwsClients.key("test"));
     server.handle(
         "/",
         exchange -> {
@@ -49,6 +59,19 @@ final class TimedNode implements AutoCloseable {
           RecordingServer.respond(
               exchange, exchange.getRequestURI().getPath().contains("dead") ? 503 : 200, "");
         });
+  }
+
+  /** The function of that name answers once the future is completed. */
+  CompletableFuture<Void> hold(String function) {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    server.handle(
+        "/2015-03-31/functions/" + function,
+        exchange -> {
+          calls.add(RecordingServer.bodyOf(exchange));
+          released.join();
+          RecordingServer.respond(exchange, 202, "");
+        });
+    return released;
   }
 
   Instant now() {
@@ -75,6 +98,16 @@ final class TimedNode implements AutoCloseable {
     Outcome outcome = Tern.inProcess(cluster.grpcTargets().getFirst()).run(words);
     assertThat(outcome.exit()).as(outcome.err()).isZero();
     return outcome.out();
+  }
+
+  String get(String path) {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return http.sendAsync(
+              HttpRequest.newBuilder(endpoint.resolve(path)).build(),
+              HttpResponse.BodyHandlers.ofString())
+          .join()
+          .body();
+    }
   }
 
   Path log() {

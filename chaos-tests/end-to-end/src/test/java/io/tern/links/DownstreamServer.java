@@ -9,10 +9,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.tern.recording.RecordingServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Stands for functions, a store and a remote. Until it is repaired it answers 503 to everything
@@ -25,9 +31,11 @@ final class DownstreamServer implements AutoCloseable {
   final Set<String> delivered = ConcurrentHashMap.newKeySet();
   final Set<String> refused = ConcurrentHashMap.newKeySet();
 
+  final Queue<String> tokens = new ConcurrentLinkedQueue<>();
   private final RecordingServer server = RecordingServer.concurrent();
   private final Set<String> emptied = ConcurrentHashMap.newKeySet();
   private volatile boolean isUp;
+  private volatile Predicate<List<String>> accepts = _ -> true;
 
   DownstreamServer() throws IOException {
     server.handle("/", this::serve);
@@ -42,6 +50,12 @@ final class DownstreamServer implements AutoCloseable {
     return server.url();
   }
 
+  /** From now on this decides about each request, by the names of its messages. It may block. */
+  void decideWith(Predicate<List<String>> decision) {
+    accepts = decision;
+    repair();
+  }
+
   void repair() {
     isUp = true;
   }
@@ -49,20 +63,34 @@ final class DownstreamServer implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String body = bodyOf(exchange);
+      if (body.contains("SubscribeURL")) {
+        tokens.add(JSON.readTree(body).path("Token").asText());
+      }
       String action = String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Target"));
-      List<String> names = NAME.matcher(body).results().map(found -> found.group(1)).toList();
+      boolean isFirehose = exchange.getRequestHeaders().containsKey("X-Amz-Firehose-Request-Id");
+      List<String> names =
+          NAME.matcher(isFirehose ? records(body) : body)
+              .results()
+              .map(found -> found.group(1))
+              .toList();
       boolean works =
-          isUp
+          (isUp && accepts.test(names))
               || action.contains("GetQueue")
               || names.stream().anyMatch(name -> name.startsWith("healthy"));
       (works ? delivered : refused).addAll(names);
       byte[] answer =
           works && action.startsWith("AmazonSQS")
               ? JSON.writeValueAsBytes(sqs(action, JSON.readTree(body)))
-              : new byte[0];
+              : isFirehose ? body.getBytes(StandardCharsets.UTF_8) : new byte[0];
       exchange.getResponseHeaders().add("ETag", "\"1\"");
       respond(exchange, works ? 200 : 503, answer);
     }
+  }
+
+  private static String records(String request) throws IOException {
+    return JSON.readTree(request).findValuesAsText("data").stream()
+        .map(data -> new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
+        .collect(Collectors.joining());
   }
 
   /** Each of the remote's queues has one message, until that is deleted. */

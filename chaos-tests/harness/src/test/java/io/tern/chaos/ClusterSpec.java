@@ -45,6 +45,11 @@ public record ClusterSpec(String name, int nodeCount, List<String> extraFlags) {
     return with(ServerCommand.HEAP + size);
   }
 
+  /** Nodes with two outgoing calls of each kind at a time, and 4 MiB for waiting deliveries. */
+  public ClusterSpec tinyLimits() {
+    return with("-Dtern.test.limitDivisor=512");
+  }
+
   /** Nodes that are stopped do not wait for load balancers to see it. */
   public ClusterSpec leavesAtOnce() {
     return with("--stop-notice-seconds", "0");

@@ -43,7 +43,7 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
     line.addAll(jvmFlags);
     line.add("-Djava.library.path=" + jar.resolveSibling("native"));
     line.addAll(Boolean.getBoolean("tern.fullSpeed") ? FULL_SPEED : SMALL);
-    extraFlags.stream().filter(flag -> flag.startsWith(HEAP)).forEach(line::add);
+    extraFlags.stream().filter(ServerCommand::isForJvm).forEach(line::add);
     line.add("-XX:AOTCache=" + ClassCache.of(this));
     line.addAll(List.of("-jar", jar.toString(), "serve"));
     return line;
@@ -63,8 +63,12 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
       line.add("--cluster");
       line.add(String.join(",", members.stream().map(NodeAddress::member).toList()));
     }
-    extraFlags.stream().filter(flag -> !flag.startsWith(HEAP)).forEach(line::add);
+    extraFlags.stream().filter(flag -> !isForJvm(flag)).forEach(line::add);
     return line;
+  }
+
+  private static boolean isForJvm(String flag) {
+    return flag.startsWith(HEAP) || flag.startsWith("-D");
   }
 
   private static List<String> flagsIn(Path jvmOptions) {

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
  * write one ask here. It knows where its parts are, so that policies compare them without copies.
  */
 public final class Arn {
+  /** Begins the resource of a target that is a phone number, for which AWS has no ARN. */
+  public static final String PHONE = "phone/";
+
   public static final int PARTS = 6;
   public static final int PARTITION = 1;
   public static final int REGION = 3;

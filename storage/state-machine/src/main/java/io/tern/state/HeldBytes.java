@@ -73,6 +73,13 @@ public final class HeldBytes {
     return TEXT + (long) length;
   }
 
+  /**
+   * An estimate for a long filter policy, whose values become objects. Usual ones count nothing.
+   */
+  public static long ofParsedFilter(String policy) {
+    return 16L * Math.max(0, policy.length() - 1_024);
+  }
+
   /** Attributes or tags. */
   public static long of(SortedMap<String, String> texts) {
     long bytes = 0;

@@ -66,7 +66,11 @@ public enum Logic {
       23, "2026-12-29", "The catalogue may list busy partitions, which new resources avoid."),
   TIMERS(24, "2026-12-29", "The log may hold schedules, event buses, rules and their deliveries."),
   METRICS(25, "2026-12-30", "The log may hold CloudWatch metrics and alarms."),
-  WATCHED_SERIES(26, "2027-01-01", "Custom metrics that alarms watch have higher limits.");
+  WATCHED_SERIES(26, "2027-01-01", "Custom metrics that alarms watch have higher limits."),
+  DELIVERY_SHARES(
+      27,
+      "2027-01-01",
+      "A share of the room for deliveries shrinks with that room, and schedules may have more expressions and recipients.");
 
   private final int level;
   private final String since;

@@ -109,7 +109,7 @@ public final class Failures {
         Printable.cell(
             Optional.ofNullable(refusal.getStatus().getDescription())
                 .orElse("")
-                .replaceFirst("\n at \\[Source: REDACTED [^;]*; ", " ["));
+                .replaceFirst("\n at \\[Source: (?s:.*); (?=line)", " ["));
     Optional<String> code = code(refusal);
     if (code.isPresent()) {
       String message = said.isEmpty() ? code.get() : said + " (" + code.get() + ")";

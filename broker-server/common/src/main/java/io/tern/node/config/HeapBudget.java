@@ -47,6 +47,16 @@ public record HeapBudget(long heapBytes) {
     return heapBytes / 6;
   }
 
+  /** The copies of events on their way into the log. */
+  public long fanOutBytes() {
+    return heapBytes / 8;
+  }
+
+  /** The parsed patterns and targets of all rules. */
+  public long ruleBytes() {
+    return heapBytes / 8;
+  }
+
   /** Parsed requests for lease tables, and their answers. */
   public long tableRequestBytes() {
     return heapBytes / 10;

@@ -67,6 +67,9 @@ public record FunctionMetrics(ResourceSamples samples) implements FunctionClient
   public void returned(String function, FunctionResult result, long nanos) {
     FunctionResult.Cause cause =
         result instanceof FunctionResult.Failed failed ? failed.cause() : null;
+    if (cause == FunctionResult.Cause.NO_ROOM) {
+      return;
+    }
     count(
         function,
         result instanceof FunctionResult.Returned,

@@ -1,6 +1,7 @@
 package io.tern.node.outbound;
 
 import io.tern.node.config.DeliveryConfig;
+import io.tern.node.config.ScaledLimits;
 import io.tern.node.outbound.WebExchange.Answer;
 import io.tern.node.outbound.WebExchange.Forbidden;
 import io.tern.node.outbound.WebExchange.Unanswered;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,6 +57,8 @@ public final class Egress implements AutoCloseable {
   private final DnsResolver lookups;
   private final long limitMillis;
   private final HttpClientAgent client;
+  private final CallSlots slots;
+  private final boolean limitsHosts;
   private final Semaphore answerRoom = new Semaphore(DeliveryLimits.EGRESS_HELD_ANSWER_BYTES);
   private final AtomicInteger underWay = new AtomicInteger();
   private final AtomicInteger connections = new AtomicInteger();
@@ -75,6 +79,8 @@ public final class Egress implements AutoCloseable {
 
     this.lookups = new DnsResolver(names, resolving);
     this.limitMillis = limitMillis;
+    this.slots = new CallSlots(DeliveryLimits.EGRESS_EXCHANGES, connectionsPerHost);
+    this.limitsHosts = connectionsPerHost < DeliveryLimits.EGRESS_EXCHANGES;
     this.client =
         vertx
             .httpClientBuilder()
@@ -121,9 +127,19 @@ public final class Egress implements AutoCloseable {
         DeliveryLimits.EGRESS_MILLIS);
   }
 
-  /** Makes one request whose status is all that counts; the future never fails. */
+  /**
+   * Makes one request whose status is all that counts. It waits for a slot before its time begins.
+   * The future never fails.
+   */
   public CompletableFuture<Answer> exchange(WebExchange.Request request) {
-    return run(request, RunningExchange.forStatus(request.body()), limitMillis);
+    Object destination = limitsHosts ? request.address().authority() : request.address();
+    CompletableFuture<Integer> slot = slots.acquire(destination, 1);
+    // On the releasing thread, waiting requests that fail at once would overflow the stack.
+    Executor start = slot.isDone() ? Runnable::run : Thread::startVirtualThread;
+    return slot.thenComposeAsync(
+            _ -> run(request, RunningExchange.forStatus(request.body()), limitMillis), start)
+        .whenComplete((_, _) -> slots.release(destination, 1))
+        .copy();
   }
 
   /**
@@ -148,6 +164,12 @@ public final class Egress implements AutoCloseable {
       long timeoutMillis,
       int maxAnswerBytes,
       IntFunction<CompletableFuture<Void>> reserve) {
+    if (underWay.get() >= ScaledLimits.of(DeliveryLimits.EGRESS_EXCHANGES)) {
+      // These callers must renew their messages' visibility while they wait.
+      return CompletableFuture.completedFuture(
+          new Unanswered(
+              "this node has too many outgoing requests in progress", Unanswered.Kind.NO_ROOM));
+    }
     return run(
         request,
         RunningExchange.forBody(request.body(), maxAnswerBytes, answerRoom, reserve),
@@ -156,11 +178,7 @@ public final class Egress implements AutoCloseable {
 
   private CompletableFuture<Answer> run(
       WebExchange.Request request, RunningExchange running, long timeoutMillis) {
-    if (underWay.incrementAndGet() > DeliveryLimits.EGRESS_EXCHANGES) {
-      underWay.decrementAndGet();
-      return CompletableFuture.completedFuture(
-          Unanswered.notSent("this node has too many outgoing requests in progress"));
-    }
+    underWay.incrementAndGet();
     long overdue = vertx.setTimer(Math.max(1, timeoutMillis), _ -> running.overdue(timeoutMillis));
     // A copy, because the action of a future that is cancelled does not run.
     CompletableFuture<Answer> ended =

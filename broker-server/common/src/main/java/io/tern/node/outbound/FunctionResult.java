@@ -24,13 +24,15 @@ public sealed interface FunctionResult {
     RESPONSE_TOO_LARGE,
     THROTTLED,
     UNAVAILABLE,
-    FORBIDDEN;
+    FORBIDDEN,
+    /** This node has reached a limit of its own, so the call is no attempt. */
+    NO_ROOM;
 
     /** Whether the function got the payload, which may therefore be at fault. */
     public boolean ran() {
       return switch (this) {
         case FUNCTION_ERROR, TIMEOUT, RESPONSE_TOO_LARGE -> true;
-        case THROTTLED, UNAVAILABLE, FORBIDDEN -> false;
+        case THROTTLED, UNAVAILABLE, FORBIDDEN, NO_ROOM -> false;
       };
     }
   }

@@ -59,7 +59,7 @@ public final class WebExchange {
       BROKEN,
       LATE,
       TOO_LARGE,
-      /** The node is reading too many large responses. */
+      /** The node has too many requests or large responses. That must not count as an attempt. */
       NO_ROOM
     }
 

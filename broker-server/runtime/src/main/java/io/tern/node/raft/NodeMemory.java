@@ -15,6 +15,7 @@ public final class NodeMemory {
   private final HeapBudget shares;
   private final MemoryShare connectors;
   private final MemoryShare tables;
+  private final MemoryShare events;
   private final AtomicLong held = new AtomicLong();
   private final AtomicInteger replicas = new AtomicInteger();
   private volatile boolean heapIsFull;
@@ -22,6 +23,7 @@ public final class NodeMemory {
   /** Nothing is held yet. */
   public NodeMemory(HeapBudget shares) {
     this.shares = shares;
+    this.events = new MemoryShare(shares.fanOutBytes());
     this.connectors = new MemoryShare(shares.connectorBytes());
     this.tables = new MemoryShare(shares.tableRequestBytes());
   }
@@ -29,6 +31,11 @@ public final class NodeMemory {
   /** Where mappings, links and delivery streams reserve their batches. */
   public MemoryShare connectors() {
     return connectors;
+  }
+
+  /** Where events reserve the copies for their targets. */
+  public MemoryShare events() {
+    return events;
   }
 
   /** Where requests for lease tables reserve their parsed form and their answers. */

@@ -54,6 +54,11 @@ public final class FilterPolicy implements ParsedPolicy {
     return text;
   }
 
+  /** An estimate, which includes its part of an index. */
+  public long heapBytes() {
+    return PolicyBytes.of(this);
+  }
+
   /** A message matches if it satisfies one of them. */
   List<Rule> rules() {
     return rules;

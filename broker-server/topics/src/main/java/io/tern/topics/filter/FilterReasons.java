@@ -3,10 +3,8 @@ package io.tern.topics.filter;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.topics.filter.MessageValues.Located;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +39,16 @@ public final class FilterReasons {
       List<ContentAttribute> attributes,
       String body,
       Precision precision) {
-    Map<Long, FilterPolicy> numbered = new HashMap<>();
-    policies.forEach(policy -> numbered.put((long) numbered.size(), policy));
-    ScopeIndex index = ScopeIndex.of(numbered, FilterScope.MESSAGE_BODY);
+    List<FilterPolicy> ofBody =
+        policies.stream().filter(policy -> policy.scope() == FilterScope.MESSAGE_BODY).toList();
+    WantedPaths wanted = new WantedPaths();
+    ofBody.forEach(policy -> policy.rules().forEach(rule -> rule.tests().forEach(wanted::add)));
     this.given = attributes;
     this.attributes = MessageValues.ofAttributes(attributes, _ -> true);
     this.body =
-        index.isEmpty() ? null : MessageValues.ofBody(body, index::wants, precision).orElse(null);
+        ofBody.isEmpty()
+            ? null
+            : MessageValues.ofBody(body, wanted::contains, precision).orElse(null);
   }
 
   /** Empty when the message matches. Of the branches of "$or", each has its reason. */

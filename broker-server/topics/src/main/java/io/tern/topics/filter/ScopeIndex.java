@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * All rules of many filter policies of one scope, arranged by path and pattern so that a message is
@@ -38,7 +38,7 @@ final class ScopeIndex {
   }
 
   private final Map<String, PathPatterns> paths = new HashMap<>();
-  private final Set<String> wanted = new HashSet<>();
+  private final WantedPaths wanted = new WantedPaths();
   private final List<FieldTest> tests = new ArrayList<>();
   private final List<int[]> rulesOfTests = new ArrayList<>();
   private final List<int[]> testsOfRules = new ArrayList<>();
@@ -95,21 +95,37 @@ final class ScopeIndex {
     Map<String, Map<Pattern, List<Integer>>> testsByPattern = new HashMap<>();
     for (int number = 0; number < tests.size(); number++) {
       FieldTest test = tests.get(number);
-      want(test.path());
+      wanted.add(test);
       if (test.absent()) {
         absenceTests.add(number);
       }
       Map<Pattern, List<Integer>> ofPath =
           testsByPattern.computeIfAbsent(test.path(), _ -> new HashMap<>());
+      Map<Value, int[]> equal =
+          paths
+              .computeIfAbsent(
+                  test.path(),
+                  _ -> new PathPatterns(new HashMap<>(), new HashMap<>(), new ArrayList<>()))
+              .equal();
+      // Most values belong to one test, and need no list of their own.
+      int[] alone = {number};
       for (Pattern pattern : new HashSet<>(test.patterns())) {
-        ofPath.computeIfAbsent(pattern, _ -> new ArrayList<>()).add(number);
+        int[] first =
+            pattern instanceof Pattern.Equal(Value expected)
+                ? equal.putIfAbsent(expected, alone)
+                : new int[0];
+        if (first != null) {
+          ofPath
+              .computeIfAbsent(pattern, _ -> new ArrayList<>(IntStream.of(first).boxed().toList()))
+              .add(number);
+        }
       }
     }
-    testsByPattern.forEach((path, ofPath) -> paths.put(path, arranged(ofPath)));
+    paths.forEach(
+        (path, patterns) -> addShared(testsByPattern.getOrDefault(path, Map.of()), patterns));
   }
 
-  private static PathPatterns arranged(Map<Pattern, List<Integer>> testsByPattern) {
-    PathPatterns patterns = new PathPatterns(new HashMap<>(), new HashMap<>(), new ArrayList<>());
+  private static void addShared(Map<Pattern, List<Integer>> testsByPattern, PathPatterns patterns) {
     testsByPattern.forEach((pattern, numbers) -> {
       int[] tests = toArray(numbers);
       if (pattern instanceof Pattern.Equal(Value expected)) {
@@ -120,15 +136,6 @@ final class ScopeIndex {
         patterns.others().add(new TestsOf(pattern, tests));
       }
     });
-    return patterns;
-  }
-
-  /** The path and all that leads to it. */
-  private void want(String path) {
-    wanted.add(path);
-    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
-      wanted.add(path.substring(0, dot));
-    }
   }
 
   private static int[] toArray(List<Integer> numbers) {

@@ -17,6 +17,9 @@ public final class OccurrenceChecker implements Checker {
   public static final String WORKLOAD = "events";
   public static final String SCHEDULES = "schedules";
 
+  /** Events reach this queue through a topic, and therefore at least once. */
+  public static final String THROUGH_TOPIC = "topic";
+
   /** Every schedule is due at least so long after its call began. */
   public static final int DELAY_SECONDS = 3;
 
@@ -46,7 +49,7 @@ public final class OccurrenceChecker implements Checker {
       for (String body :
           each.call() instanceof Call.Invoke arrival ? arrival.bodies() : List.<String>of()) {
         findings.checked();
-        if (!arrived.add(body)) {
+        if (!arrived.add(body) && !each.call().target().contains(THROUGH_TOPIC)) {
           findings.violation(body + " is in two messages");
         }
         if (each.endedNanos() < dueNanos.getOrDefault(body, Long.MIN_VALUE)

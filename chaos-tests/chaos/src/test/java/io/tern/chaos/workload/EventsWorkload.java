@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -40,7 +41,24 @@ final class EventsWorkload implements LoadedWorkload {
   @Override
   public void prepare() {
     connectors.submitter(queue(OccurrenceChecker.SCHEDULES), false, EventsWorkload::schedule);
-    String name = queue("rules");
+    String direct = queue("rules");
+    rule(direct, QUEUES + direct);
+    String subscribed = queue(OccurrenceChecker.THROUGH_TOPIC);
+    String topic =
+        load.unrecorded(node -> node.sns().createTopic(r -> r.name(subscribed))).topicArn();
+    var _ =
+        load.unrecorded(node ->
+            node.sns()
+                .subscribe(r ->
+                    r.topicArn(topic)
+                        .protocol("sqs")
+                        .endpoint(QUEUES + subscribed)
+                        .attributes(Map.of("RawMessageDelivery", "true"))));
+    rule(subscribed, topic);
+  }
+
+  /** It allows no retry, so an event is lost if a fault of the cluster counts as an attempt. */
+  private void rule(String name, String target) {
     var _ =
         load.unrecorded(node ->
             node.events()
@@ -53,7 +71,8 @@ final class EventsWorkload implements LoadedWorkload {
                         .targets(
                             Target.builder()
                                 .id("q")
-                                .arn(QUEUES + name)
+                                .arn(target)
+                                .retryPolicy(policy -> policy.maximumRetryAttempts(0))
                                 .inputPath("$.detail-type")
                                 .build())));
     connectors.submitter(

@@ -27,6 +27,8 @@ final class DefinitionBytes {
 
   void count(SubscriptionDefinition subscription, int by) {
     count(subscription.endpoint(), subscription.attributes(), by);
+    total +=
+        by * HeldBytes.ofParsedFilter(subscription.attributes().getOrDefault("FilterPolicy", ""));
   }
 
   void count(ResourceDefinition resource, int by) {

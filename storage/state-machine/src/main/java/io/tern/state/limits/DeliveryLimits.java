@@ -82,6 +82,9 @@ public final class DeliveryLimits {
   /** Subscriptions whose deliveries have figures of their own at a node. */
   public static final int METERED_SUBSCRIPTIONS = 1_000;
 
+  /** Connections of a node to the mail server. */
+  public static final int MAIL_CONNECTIONS = 4;
+
   /** Mails that may wait for a connection to the mail server. */
   public static final int MAILS_WAITING = 256;
 

@@ -119,7 +119,7 @@ final class AlarmEdit {
   }
 
   private void deliver(Route.Builder route, String body) {
-    if (batch.hasRoomForDeliveries()) {
+    if (batch.hasRoomForDeliveries(alarm.id())) {
       batch.deliver(
           Delivery.newBuilder().setOwner(alarm.id()).setRoute(route).setBody(body).build());
     } else {

@@ -131,13 +131,13 @@ final class EventApi {
   }
 
   private PutEventsResult put(Caller caller, PutEventsRequest request) {
-    FanOut fanOut = new FanOut(timers, rules);
+    FanOut fanOut = new FanOut(node.memory().events(), timers, rules);
     List<PutEventsResultEntry> entries = new ArrayList<>();
     for (PutEventsRequestEntry entry : request.getEntriesList()) {
       entries.add(
           EntryChecks.refusal(caller, entry).orElseGet(() -> accept(caller, entry, fanOut)));
     }
-    Map<String, TernException> failures = fanOut.finish();
+    Map<String, TernException> failures = fanOut.finish(caller.account());
     if (failures.size() == entries.size()) {
       // SDKs retry a request that has failed, but not its entries.
       throw failures.values().iterator().next();
@@ -157,7 +157,7 @@ final class EventApi {
       Arrival arrival = arrival(caller, entry);
       if (bus.existsIn(node.mirror())) {
         events.incrementAndGet();
-        fanOut.add(bus, arrival);
+        fanOut.add(bus, arrival, EventsLimits.FAN_OUT_BYTES);
       } else {
         // AWS reports a success too.
         withoutBus.incrementAndGet();
@@ -218,7 +218,7 @@ final class EventApi {
         bus.region().equals(source.region())
             ? given
             : UUID.nameUUIDFromBytes((given + bus.arn()).getBytes(UTF_8)).toString();
-    FanOut fanOut = new FanOut(timers, rules);
+    FanOut fanOut = new FanOut(node.memory().events(), timers, rules);
     events.incrementAndGet();
     fanOut.add(
         bus,
@@ -229,8 +229,9 @@ final class EventApi {
             delivery.getBody().replaceFirst(given, id),
             node.clock().wallMillis(),
             delivery.getTraceHeader(),
-            source.service().equals("events")));
-    TernException failure = fanOut.finish().get(id);
+            source.service().equals("events")),
+        Long.MAX_VALUE);
+    TernException failure = fanOut.finish(bus.account()).get(id);
     if (failure != null) {
       throw failure;
     }

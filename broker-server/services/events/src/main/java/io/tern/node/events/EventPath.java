@@ -44,6 +44,10 @@ public final class EventPath {
     return end == text.length() ? Optional.of(new EventPath(steps)) : Optional.empty();
   }
 
+  int length() {
+    return steps.size();
+  }
+
   /** The JSON of one member of an event; empty if it has none. */
   static String member(String event, String name) {
     return new EventPath(List.of(name)).select(event).orElse("");

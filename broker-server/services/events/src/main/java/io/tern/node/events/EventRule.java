@@ -8,7 +8,6 @@ import io.tern.node.secrets.EncryptedDefinitions;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.service.Definition;
 import io.tern.node.targets.Event;
-import io.tern.node.targets.RawJson;
 import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.TimerBatch;
 import io.tern.node.timers.TimerOwner;
@@ -17,16 +16,21 @@ import io.tern.proto.buses.StoredRule;
 import io.tern.proto.buses.StoredTargets;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.events.DescribeRuleResult;
+import io.tern.proto.timers.Delivery;
+import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.ParsedPolicy;
 import io.tern.topics.filter.PolicyRefusal;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -66,15 +70,11 @@ final class EventRule implements TimerOwner {
     if (parsed instanceof FilterPolicy valid && !valid.text().equals("{}")) {
       return valid;
     }
-    String reason =
+    throw PatternError.of(
+        text,
         parsed instanceof PolicyRefusal.Malformed malformed
-            ? malformed.text().lines().findFirst().orElse("")
-            : "Empty objects are not allowed";
-    if (reason.startsWith("prefix match")
-        && RawJson.compact(text).contains("\"anything-but\":{\"prefix\":{")) {
-      reason = "Value of anything-but must be an array or single string/number value.";
-    }
-    throw EventsError.PATTERN.with("Event pattern is not valid. Reason: " + reason);
+            ? malformed.text()
+            : "Empty objects are not allowed");
   }
 
   /** The same for a schedule. Rules are stricter than Scheduler about the unit of a rate. */
@@ -111,6 +111,19 @@ final class EventRule implements TimerOwner {
 
   FilterPolicy pattern() {
     return pattern.get();
+  }
+
+  /** An estimate for its parsed form. It parses the rule. */
+  long heapBytes() {
+    return (settings().getEventPattern().isEmpty() ? 0 : pattern().heapBytes())
+        + targets().stream().mapToLong(RuleTarget::heapBytes).sum();
+  }
+
+  /** The same without parsing. Older versions did not store it. */
+  long storedHeapBytes() {
+    return stored.getHeapBytes() > 0
+        ? stored.getHeapBytes()
+        : 16L * settings().getEventPattern().length();
   }
 
   EventRule with(StoredRule.Builder next) {
@@ -160,7 +173,8 @@ final class EventRule implements TimerOwner {
 
   @Override
   public SortedMap<String, String> attributes(Keyring keyring) {
-    SortedMap<String, String> attributes = Definition.attributesOf(stored, id());
+    SortedMap<String, String> attributes =
+        Definition.attributesOf(stored.toBuilder().setHeapBytes(heapBytes()).build(), id());
     StoredTargets secret =
         StoredTargets.newBuilder()
             .addAllTargets(targets().stream().map(RuleTarget::stored).toList())
@@ -179,6 +193,27 @@ final class EventRule implements TimerOwner {
   @Override
   public boolean hasTarget(String arn) {
     return targets().stream().anyMatch(each -> each.settings().getArn().equals(arn));
+  }
+
+  /** Several targets may have one ARN, and a target may have got another ID. */
+  @Override
+  public Optional<Route> currentRoute(Delivery delivery, Function<String, Optional<Timer>> timers) {
+    return targets().stream()
+        .filter(each -> each.settings().getArn().equals(delivery.getRoute().getTarget().getArn()))
+        .max(Comparator.comparing(each -> each.settings().getId().equals(delivery.getSender())))
+        .map(each -> each.stored().getRoute());
+  }
+
+  @Override
+  public List<String> targetsOf(Timer timer) {
+    return targets().stream().map(each -> each.settings().getArn()).toList();
+  }
+
+  @Override
+  public OptionalLong dueMillisAfter(Timer timer, long nowMillis) {
+    return hasOwnTimer()
+        ? parseSchedule(settings().getScheduleExpression()).next(timer.getDueMillis(), nowMillis)
+        : OptionalLong.empty();
   }
 
   @Override
@@ -208,22 +243,23 @@ final class EventRule implements TimerOwner {
       return;
     }
     Recurrence recurrence = parseSchedule(settings().getScheduleExpression());
-    long dueMillis = timer.getDueMillis();
-    long oldestMillis = batch.nowMillis() - 1_000L * TimerLimits.AGE_SECONDS;
-    if (dueMillis > oldestMillis) {
-      Arrival arrival =
-          new Arrival(
-              Event.about(arn(), Event.SCHEDULED, "aws.events", dueMillis, "{}"),
-              batch.nowMillis(),
-              "");
-      batch.trigger(id());
-      targets().forEach(target -> batch.deliver(target.delivery(this, arrival)));
-    } else {
+    long overdueMillis = timer.getDueMillis();
+    long dueMillis =
+        recurrence.resumeMillis(
+            overdueMillis, batch.nowMillis() - 1_000L * TimerLimits.AGE_SECONDS, batch.nowMillis());
+    if (dueMillis > overdueMillis) {
       batch.discard(
           id(),
-          (long) targets().size() * recurrence.count(dueMillis, oldestMillis),
+          (long) targets().size() * recurrence.count(overdueMillis, dueMillis - 1),
           "The rule has missed occurrences that are older than a day.");
     }
-    batch.put(timer, recurrence.next(dueMillis, Math.max(dueMillis, oldestMillis)));
+    Arrival arrival =
+        new Arrival(
+            Event.about(arn(), Event.SCHEDULED, "aws.events", dueMillis, "{}"),
+            batch.nowMillis(),
+            "");
+    batch.trigger(id());
+    targets().forEach(target -> batch.deliver(target.delivery(this, arrival)));
+    batch.put(timer, recurrence.next(dueMillis, dueMillis));
   }
 }

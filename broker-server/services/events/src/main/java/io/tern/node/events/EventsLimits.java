@@ -21,6 +21,14 @@ final class EventsLimits {
   /** A larger request reserves memory first. This limit is Tern's. */
   static final int SMALL_REQUEST_BYTES = 8 << 10;
 
+  /** A larger fan-out reserves memory first. This limit is Tern's. */
+  static final int SMALL_FAN_OUT_BYTES = 8 << 10;
+
+  /**
+   * The whole copies of one event, which are stored before a client gives up. This limit is Tern's.
+   */
+  static final long FAN_OUT_BYTES = 512 << 20;
+
   private EventsLimits() {}
 
   /**

@@ -17,8 +17,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One target of a rule, ready to turn events into deliveries. */
 final class RuleTarget {
@@ -31,11 +34,20 @@ final class RuleTarget {
           "aws.events.event");
   private static final int KEY_CHARACTERS = 256;
 
+  private static final Pattern GROUP_ID = Pattern.compile("[!-~]{1,128}");
+
+  /** A placeholder or a step of a path, as objects. */
+  private static final long PIECE_BYTES = 96;
+
+  /** The objects of a target or of a delivery, apart from their texts. */
+  private static final long OBJECT_BYTES = 512;
+
   private final StoredTarget stored;
   private final Target settings;
   private final TargetKind kind;
   private final EventPath input;
   private final EventPath partitionKey;
+  private final @Nullable EventPath group;
   private final InputTemplate template;
   private final Map<String, EventPath> paths = new HashMap<>();
 
@@ -52,6 +64,8 @@ final class RuleTarget {
             settings.hasKinesisParameters()
                 ? settings.getKinesisParameters().getPartitionKeyPath()
                 : "$.id");
+    String groupId = settings.getSqsParameters().getMessageGroupId();
+    this.group = groupId.length() > 1 ? EventPath.parse(groupId).orElse(null) : null;
     this.template = new InputTemplate(settings.getInputTransformer().getInputTemplate());
     settings
         .getInputTransformer()
@@ -71,6 +85,29 @@ final class RuleTarget {
 
   Target settings() {
     return settings;
+  }
+
+  /** An estimate for its parsed form. */
+  long heapBytes() {
+    long steps =
+        Stream.concat(Stream.of(input, partitionKey), paths.values().stream())
+            .mapToLong(EventPath::length)
+            .sum();
+    return OBJECT_BYTES
+        + 2L * stored.getSerializedSize()
+        + PIECE_BYTES * (steps + 2L * paths.size() + template.names().count());
+  }
+
+  boolean getsWholeEvent() {
+    return !settings.hasInputTransformer() && settings.getInput().isEmpty() && input.length() == 0;
+  }
+
+  /** About the most that a delivery of the event takes. */
+  long deliveryBytes(Arrival arrival) {
+    long copies = settings.hasInputTransformer() ? template.names().count() : 1;
+    return OBJECT_BYTES
+        + stored.getSerializedSize()
+        + Math.min(EventsLimits.PAYLOAD_BYTES, copies * arrival.json().length());
   }
 
   /** Throws a validation error unless PutTargets may store it. */
@@ -126,11 +163,16 @@ final class RuleTarget {
             .setOwner(rule.id())
             .setRoute(stored.getRoute())
             .setBody(arrival.json())
-            .setTraceHeader(arrival.traceHeader());
-    if (stored.getRoute().hasDeadLetters()) {
-      delivery.putAttributes("RULE_ARN", rule.arn());
-    }
-    if (kind == TargetKind.STREAM) {
+            .setTraceHeader(arrival.traceHeader())
+            .setSender(settings.getId())
+            .putAttributes("RULE_ARN", rule.arn());
+    if (kind == TargetKind.QUEUE && group != null) {
+      group
+          .select(arrival.json())
+          .map(RawJson::text)
+          .map(RuleTarget::groupId)
+          .ifPresent(delivery.getRouteBuilder()::setKey);
+    } else if (kind == TargetKind.STREAM) {
       delivery
           .getRouteBuilder()
           .setKey(
@@ -158,6 +200,13 @@ final class RuleTarget {
       return new TargetFailure("INVALID_JSON", unusable.detail(), /* isTemporary= */ false)
           .giveUp(delivery.build());
     }
+  }
+
+  /** A value that SQS would refuse still gets a group of its own. */
+  private static String groupId(String value) {
+    return GROUP_ID.matcher(value).matches()
+        ? value
+        : UUID.nameUUIDFromBytes(value.getBytes(UTF_8)).toString();
   }
 
   private String body(EventRule rule, Arrival arrival) {

@@ -2,11 +2,14 @@ package io.tern.node.events;
 
 import com.google.common.base.Suppliers;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.Replies;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
+import io.tern.node.timers.Recurrence;
 import io.tern.proto.events.EmptyResult;
 import io.tern.state.Logic;
+import io.tern.state.Rejections;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
 import io.tern.topics.filter.EventPatterns;
@@ -22,6 +25,7 @@ import java.util.stream.Collectors;
 final class Rules extends LeasedDefinitions<EventRule> {
   private final NodeContext node;
   private final Buses buses;
+  private final RuleBudget budget = new RuleBudget();
   private volatile Indexes indexes = new Indexes(-1, Map.of());
 
   private record Index(List<EventRule> rules, Supplier<EventPatterns> patterns) {}
@@ -72,6 +76,35 @@ final class Rules extends LeasedDefinitions<EventRule> {
         .thenApply(_ -> EmptyResult.getDefaultInstance());
   }
 
+  @Override
+  protected <T> CompletableFuture<T> commit(
+      Caller caller, Supplier<CompletableFuture<Edit<T>>> decision) {
+    return super.<T>commit(
+            caller,
+            () ->
+                decision
+                    .get()
+                    .thenApply(edit -> {
+                      if (edit.result() instanceof EventRule next) {
+                        admit(decision, next);
+                      }
+                      return edit;
+                    }))
+        .whenComplete((_, _) -> budget.release(decision))
+        .copy();
+  }
+
+  private void admit(Object change, EventRule next) {
+    Logic level = Recurrence.levelOf(next.settings().getScheduleExpression());
+    if (!level.in(node.mirror().cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(level));
+    }
+    long growth = next.heapBytes() - known(next.name()).map(EventRule::heapBytes).orElse(0L);
+    if (growth > 0) {
+      budget.reserve(change, next.name().bus().account(), growth, all());
+    }
+  }
+
   /** The rules of the bus that match. It may take long, so it does not belong on an event loop. */
   List<EventRule> matching(BusName bus, String event) {
     Index index = indexes().get(bus);
@@ -88,6 +121,14 @@ final class Rules extends LeasedDefinitions<EventRule> {
   }
 
   private Map<BusName, Index> indexes() {
+    Indexes known = indexes;
+    return known.changes() == node.mirror().resources().serviceChanges()
+        ? known.byBus()
+        : updatedIndexes();
+  }
+
+  /** One thread at a time, so that each index is built once. */
+  private synchronized Map<BusName, Index> updatedIndexes() {
     Indexes known = indexes;
     long changes = node.mirror().resources().serviceChanges();
     if (known.changes() == changes) {

@@ -5,6 +5,7 @@ import io.tern.node.destinations.Endpoint.Refusal;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.outbound.WebExchange.Answer;
+import io.tern.node.outbound.WebExchange.Unanswered;
 import io.tern.node.processing.DataRecord;
 import io.tern.node.processing.RecordFailure;
 import io.tern.node.processing.RecordOutput;
@@ -102,9 +103,15 @@ final class EndpointDelivery {
   }
 
   private @Nullable Undelivered attempt(SpooledRecords open, int attempts)
-      throws IOException, InterruptedException {
+      throws IOException, DeliveryFailure, InterruptedException {
     long beganMillis = nowMillis();
     List<Refusal> refusals = exchange(open.load());
+    while (refusals == null) {
+      output.backOff("This node has too many outgoing requests.", 1, Long.MAX_VALUE);
+      deadlineMillis += nowMillis() - beganMillis;
+      beganMillis = nowMillis();
+      refusals = exchange(open.load());
+    }
     deadlineMillis += endpoint.countsWaits() ? 0 : nowMillis() - beganMillis;
     boolean isLast = nowMillis() >= deadlineMillis;
     List<Refusal> again = new ArrayList<>();
@@ -129,7 +136,8 @@ final class EndpointDelivery {
     return new Undelivered(left, failure(again.getFirst(), attempts), isLast);
   }
 
-  private List<Refusal> exchange(List<DataRecord> records) throws InterruptedException {
+  /** Null if this node had no room for the request, which is not the endpoint's failure. */
+  private @Nullable List<Refusal> exchange(List<DataRecord> records) throws InterruptedException {
     String requestId = StableIds.of(records.getFirst().id() + " to " + records.getLast().id());
     CompletableFuture<Answer> answer =
         egress.fetch(
@@ -137,7 +145,9 @@ final class EndpointDelivery {
             DestinationLimits.REQUEST_TIMEOUT_MILLIS,
             endpoint.responseBytes());
     try {
-      return endpoint.judge(records, requestId, answer.get());
+      return answer.get() instanceof Unanswered none && none.kind() == Unanswered.Kind.NO_ROOM
+          ? null
+          : endpoint.judge(records, requestId, answer.get());
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     } finally {

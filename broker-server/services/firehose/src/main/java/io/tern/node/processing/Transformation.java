@@ -64,7 +64,8 @@ public final class Transformation {
   /** Calls the function, and returns the records that it has transformed. */
   List<DataRecord> transform(SpooledRecords request, RecordOutput output)
       throws IOException, DeliveryFailure, InterruptedException {
-    for (int attempts = 1; ; attempts++) {
+    int attempts = 1;
+    while (true) {
       FunctionResponse response = new FunctionResponse(function.arn(), attempts, output);
       switch (call(request.load())) {
         case Returned(Bytes payload) -> {
@@ -73,11 +74,13 @@ public final class Transformation {
         // The node's configuration is at fault, so the records wait.
         case Failed failed when failed.cause() == Cause.FORBIDDEN ->
             throw new DeliveryFailure("The function cannot be called: " + failed.reason());
+        case Failed failed when failed.cause() == Cause.NO_ROOM ->
+            output.backOff(failed.reason(), 1, LONGEST_PAUSE_MILLIS);
         case Failed failed -> {
           if (attempts > function.retries()) {
             return response.failAll(request.load(), code(failed), failed.reason());
           }
-          output.backOff(code(failed) + ": " + failed.reason(), attempts, LONGEST_PAUSE_MILLIS);
+          output.backOff(code(failed) + ": " + failed.reason(), attempts++, LONGEST_PAUSE_MILLIS);
         }
       }
     }
@@ -86,7 +89,7 @@ public final class Transformation {
   private static String code(Failed failed) {
     return switch (failed.cause()) {
       case FUNCTION_ERROR, TIMEOUT, RESPONSE_TOO_LARGE -> "Lambda.FunctionError";
-      case THROTTLED -> "Lambda.InvokeLimitExceeded";
+      case THROTTLED, NO_ROOM -> "Lambda.InvokeLimitExceeded";
       case UNAVAILABLE, FORBIDDEN ->
           failed.status() == NOT_FOUND ? "Lambda.ResourceNotFound" : "Lambda.InvocationFailure";
     };

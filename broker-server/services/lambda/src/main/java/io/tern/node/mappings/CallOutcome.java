@@ -17,9 +17,15 @@ import java.util.Set;
  * @param ran false if the function did not get them
  * @param status of HTTP, and the error as Lambda reports it, for the failure destination
  * @param problem for people; empty if nothing failed
+ * @param lackedRoom whether a limit of this node has prevented the call
  */
 public record CallOutcome(
-    Set<String> failed, boolean ran, int status, String functionError, String problem) {
+    Set<String> failed,
+    boolean ran,
+    int status,
+    String functionError,
+    String problem,
+    boolean lackedRoom) {
   private static final int OK = 200;
 
   /**
@@ -35,14 +41,15 @@ public record CallOutcome(
               failure.cause().ran(),
               failure.status(),
               failure.functionError(),
-              failure.reason());
+              failure.reason(),
+              failure.cause() == FunctionResult.Cause.NO_ROOM);
       case FunctionResult.Returned(Bytes response) ->
           reportsItems ? reported(response, ids) : returned(Set.of(), "");
     };
   }
 
   private static CallOutcome returned(Set<String> failed, String problem) {
-    return new CallOutcome(failed, true, OK, "", failed.isEmpty() ? "" : problem);
+    return new CallOutcome(failed, true, OK, "", failed.isEmpty() ? "" : problem, false);
   }
 
   private static CallOutcome reported(Bytes response, Set<String> ids) {

@@ -45,6 +45,9 @@ public final class MappingLimits {
   /** The pauses before a function that could not be reached is called again. */
   static final Backoff BACKOFF = new Backoff(100, 5_000);
 
+  /** The pause before another call, while the node has too many. */
+  static final long NO_ROOM_PAUSE_MILLIS = 1_000;
+
   /** Records and bytes that are read from a shard at once, for all its parallel calls. */
   static final int SHARD_RECORDS = 10_000;
 

@@ -247,7 +247,12 @@ final class QueueBatch {
         loadNextCall();
         continue;
       }
-      if (!call(nextCall())) {
+      CallOutcome outcome = call(nextCall());
+      if (outcome.lackedRoom()) {
+        // Giving the messages back would use up one of their receives.
+        hideAgain(MappingLimits.WAITING_HIDDEN_MILLIS);
+        Thread.sleep(MappingLimits.NO_ROOM_PAUSE_MILLIS);
+      } else if (!outcome.ran()) {
         if (pausedMillis >= timeoutMillis) {
           return;
         }
@@ -282,8 +287,7 @@ final class QueueBatch {
     return waiting.subList(0, size);
   }
 
-  /** Returns whether the function has run. */
-  private boolean call(List<Item> items) throws InterruptedException {
+  private CallOutcome call(List<Item> items) throws InterruptedException {
     List<EventRecord> records = items.stream().map(this::event).toList();
     CallOutcome outcome =
         ports.functions().call(mapping, records, RandomIds.next().toString(), timeoutMillis);
@@ -305,7 +309,7 @@ final class QueueBatch {
     } else {
       shared.health().succeeded();
     }
-    return outcome.ran();
+    return outcome;
   }
 
   /** Deletes what has succeeded, and removes all these items from the batch. */

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 
 /** How many calls the mapping of a queue gets. */
 class ConcurrencyTest implements WallClock {
-  private static final CallOutcome SUCCESS = new CallOutcome(Set.of(), true, 200, "", "");
-  private static final CallOutcome THROTTLED = new CallOutcome(Set.of("a"), false, 429, "", "busy");
+  private static final CallOutcome SUCCESS = new CallOutcome(Set.of(), true, 200, "", "", false);
+  private static final CallOutcome THROTTLED =
+      new CallOutcome(Set.of("a"), false, 429, "", "busy", false);
 
   private final AtomicInteger nodeCalls = new AtomicInteger();
   private final Concurrency concurrency = new Concurrency(nodeCalls, this);

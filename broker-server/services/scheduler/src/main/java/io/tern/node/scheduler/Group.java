@@ -6,13 +6,19 @@ import io.tern.node.service.Definition;
 import io.tern.node.timers.TimerBatch;
 import io.tern.node.timers.TimerOwner;
 import io.tern.proto.schedules.StoredGroup;
+import io.tern.proto.timers.Delivery;
+import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,5 +72,20 @@ record Group(GroupName name, StoredGroup stored) implements TimerOwner {
   @Override
   public void fire(Timer timer, TimerBatch batch) {
     Schedule.of(timer).fire(timer, batch);
+  }
+
+  @Override
+  public Optional<Route> currentRoute(Delivery delivery, Function<String, Optional<Timer>> timers) {
+    return timers.apply(delivery.getSender()).map(timer -> Schedule.stored(timer).getRoute());
+  }
+
+  @Override
+  public List<String> targetsOf(Timer timer) {
+    return List.of(Schedule.stored(timer).getRoute().getTarget().getArn());
+  }
+
+  @Override
+  public OptionalLong dueMillisAfter(Timer timer, long nowMillis) {
+    return Schedule.of(timer).recomputedDueMillis(timer, nowMillis);
   }
 }

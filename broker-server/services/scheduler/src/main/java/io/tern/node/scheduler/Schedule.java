@@ -118,29 +118,45 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
     return settings.hasEndDate() ? settings.getEndDate() : Long.MAX_VALUE;
   }
 
-  /** After an outage, occurrences that are older than the maximum event age are skipped. */
+  /**
+   * After an outage, occurrences that are older than the maximum event age are skipped, but never
+   * the last.
+   */
   void fire(Timer timer, TimerBatch batch) {
     if (timer.getName().startsWith(COMPLETED)) {
       batch.remove(timer);
       return;
     }
-    long occurrenceMillis = timer.getDueMillis() - offsetMillis();
-    long oldestMillis = batch.nowMillis() - offsetMillis() - 1_000L * route.getMaxAgeSeconds();
-    if (recurrence instanceof Recurrence.Once once) {
-      batch.deliver(delivery(timer.getOwner(), once.millis()));
-    } else if (occurrenceMillis > oldestMillis) {
-      batch.deliver(delivery(timer.getOwner(), occurrenceMillis));
-    } else {
+    long overdueMillis =
+        recurrence instanceof Recurrence.Once once
+            ? once.millis()
+            : timer.getDueMillis() - offsetMillis();
+    long nowMillis = batch.nowMillis() - offsetMillis();
+    long occurrenceMillis =
+        recurrence.resumeMillis(
+            overdueMillis,
+            nowMillis - 1_000L * route.getMaxAgeSeconds(),
+            Math.min(nowMillis, endMillis()));
+    if (occurrenceMillis > overdueMillis) {
       batch.discard(
           timer.getOwner(),
-          recurrence.count(occurrenceMillis, Math.min(oldestMillis, endMillis())),
+          recurrence.count(overdueMillis, occurrenceMillis - 1),
           "Schedule "
               + timer.getName()
               + " has missed occurrences that are older than its maximum event age.");
     }
-    OptionalLong next =
-        dueMillis(recurrence.next(occurrenceMillis, Math.max(occurrenceMillis, oldestMillis)));
-    store(timer, next, batch);
+    batch.deliver(delivery(timer.getOwner(), occurrenceMillis));
+    store(timer, dueMillis(recurrence.next(occurrenceMillis, occurrenceMillis)), batch);
+  }
+
+  /** The first due time after now, in step with the timer's. */
+  OptionalLong recomputedDueMillis(Timer timer, long nowMillis) {
+    return timer.getName().startsWith(COMPLETED)
+        ? OptionalLong.empty()
+        : dueMillis(
+            recurrence.next(
+                timer.getDueMillis() - offsetMillis(),
+                Math.max(nowMillis - offsetMillis(), settings.getStartDate() - 1)));
   }
 
   /** A schedule that deletes itself leaves its token, so that a retried creation has no effect. */
@@ -182,20 +198,20 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
         Delivery.newBuilder()
             .setOwner(owner)
             .setRoute(route)
+            .setSender(settings.getName())
             .setBody(body)
             .setAttemptPlaceholder(body.contains(ATTEMPT) ? ATTEMPT : "");
-    if (route.hasDeadLetters()) {
-      delivery.putAllAttributes(
-          Map.of(
-              "SCHEDULE_ARN",
-              arn,
-              "SCHEDULED_TIME",
-              Event.time(occurrenceMillis),
-              "EXECUTION_ID",
-              id,
-              "IS_PAYLOAD_TRUNCATED",
-              "false"));
-    }
+    // A dead-letter queue may be added while the delivery waits.
+    delivery.putAllAttributes(
+        Map.of(
+            "SCHEDULE_ARN",
+            arn,
+            "SCHEDULED_TIME",
+            Event.time(occurrenceMillis),
+            "EXECUTION_ID",
+            id,
+            "IS_PAYLOAD_TRUNCATED",
+            "false"));
     return delivery.build();
   }
 

@@ -3,8 +3,11 @@ package io.tern.node.scheduler;
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Replies;
 import io.tern.node.service.NodeContext;
 import io.tern.node.targets.Members;
+import io.tern.node.targets.TargetRequests;
+import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.Timers;
 import io.tern.proto.scheduler.CreateScheduleRequest;
 import io.tern.proto.scheduler.CreateScheduleResult;
@@ -17,7 +20,10 @@ import io.tern.proto.scheduler.UpdateScheduleRequest;
 import io.tern.proto.scheduler.UpdateScheduleResult;
 import io.tern.proto.schedules.ScheduleRead;
 import io.tern.proto.schedules.ScheduleWrite;
+import io.tern.proto.schedules.StoredSchedule;
 import io.tern.protocols.TernException;
+import io.tern.state.Logic;
+import io.tern.state.Rejections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,7 +50,12 @@ record ScheduleApi(
         (caller, request) ->
             groupOf(caller, request)
                 .thenCompose(group ->
-                    write(caller, group, ScheduleWrite.newBuilder().setName(request.getName()))));
+                    write(
+                        caller,
+                        group,
+                        ScheduleWrite.newBuilder()
+                            .setName(request.getName())
+                            .setDeleteToken(request.getClientToken()))));
     table.add(
         "ResumeSchedules",
         ResumeSchedulesRequest.class,
@@ -72,8 +83,22 @@ record ScheduleApi(
               .setClientToken(Members.text(request, "client_token"));
           return write.getCreates() ? groups.requireStored(caller, name) : groupOf(caller, request);
         })
-        .thenCompose(group -> write(caller, group, write))
+        .thenCompose(group -> {
+          requireLevel(write.getSchedule());
+          return write(caller, group, write);
+        })
         .thenApply(_ -> settings.getArn());
+  }
+
+  /** An older node could not fire it. */
+  private void requireLevel(StoredSchedule schedule) {
+    Logic level =
+        TargetRequests.isDirectPublish(schedule.getRoute())
+            ? Logic.DELIVERY_SHARES
+            : Recurrence.levelOf(schedule.getSettings().getScheduleExpression());
+    if (!level.in(node.mirror().cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(level));
+    }
   }
 
   private CompletableFuture<EmptyResult> write(

@@ -25,14 +25,20 @@ import io.tern.proto.timers.Route;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.support.rpc.SameFields;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.zone.ZoneRulesProvider;
+import java.util.Set;
 
 /** Checks a request that creates or updates a schedule, and turns it into what is stored. */
 record ScheduleChecks(NodeContext node, RequestAuthorizer authorizer) {
   private static final String UNIVERSAL = ":scheduler:::aws-sdk:";
   private static final long LAST_MILLIS = Instant.parse("9999-12-31T23:59:59Z").toEpochMilli();
+
+  /**
+   * IANA's names that the JDK does not list. Its other abbreviations mislead: BST is Bangladesh.
+   */
+  private static final Set<String> SHORT_ZONES = Set.of("EST", "MST", "HST", "GMT+0", "GMT-0");
 
   /** The settings with their defaults. */
   static GetScheduleResult settings(GroupName group, Message request) {
@@ -75,11 +81,10 @@ record ScheduleChecks(NodeContext node, RequestAuthorizer authorizer) {
   }
 
   private static ZoneId zone(String name) {
-    try {
-      return ZoneId.of(name, ZoneId.SHORT_IDS);
-    } catch (DateTimeException unknown) {
-      throw SchedulerError.VALIDATION.with("Invalid timezone " + name + ".");
-    }
+    require(
+        ZoneRulesProvider.getAvailableZoneIds().contains(name) || SHORT_ZONES.contains(name),
+        "Invalid timezone " + name + ".");
+    return ZoneId.of(name, ZoneId.SHORT_IDS);
   }
 
   /** The mirror must be up to date. */
@@ -177,9 +182,18 @@ record ScheduleChecks(NodeContext node, RequestAuthorizer authorizer) {
       }
       PublishRequest publish = TargetRequests.parsePublish(input);
       Replies.require(publish.getMessage(), "Message");
-      return Arn.topic(publish.hasTopicArn() ? publish.getTopicArn() : publish.getTargetArn())
-          .map(Arn::of)
-          .orElseThrow(() -> Replies.missing("TopicArn"));
+      require(
+          publish.hasTopicArn() || publish.hasTargetArn() || publish.hasPhoneNumber(),
+          "The request must contain a TopicArn, a TargetArn or a PhoneNumber.");
+      if (!publish.hasTopicArn() && !publish.hasTargetArn()) {
+        return Arn.of(
+            "sns", caller.region(), caller.account(), Arn.PHONE + publish.getPhoneNumber());
+      }
+      String target = publish.hasTopicArn() ? publish.getTopicArn() : publish.getTargetArn();
+      require(
+          TargetKind.of(target) == TargetKind.TOPIC && !target.contains(":" + Arn.PHONE),
+          target + " is not the ARN of a topic or an endpoint.");
+      return Arn.topic(target).map(Arn::of).orElse(target);
     } catch (TernException invalid) {
       throw SchedulerError.VALIDATION.with(
           "Invalid RequestJson provided. Reason: " + invalid.getMessage());

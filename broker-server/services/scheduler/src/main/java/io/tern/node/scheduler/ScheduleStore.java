@@ -23,6 +23,8 @@ import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +35,7 @@ final class ScheduleStore implements Tenant {
           "schedules.write",
           Codec.of(ScheduleWrite.parser()),
           Codec.of(ScheduleWritten.parser()),
-          (term, write, _) ->
-              Timers.edit(term, batch -> write(write, batch))
-                  .exceptionally(ScheduleStore::refused));
+          (term, write, _) -> edit(term, write).exceptionally(ScheduleStore::refused));
 
   final LeaderCall<ScheduleRead, SchedulePage> read;
 
@@ -61,7 +61,43 @@ final class ScheduleStore implements Tenant {
     return "Schedule " + name + " does not exist.";
   }
 
+  /** A full partition cannot store the token of a deletion, but must still delete. */
+  private static CompletableFuture<ScheduleWritten> edit(LeaderTerm term, ScheduleWrite write) {
+    return Timers.edit(term, batch -> write(write, batch))
+        .exceptionallyCompose(failure ->
+            RaftFailure.causeOf(failure) instanceof TernException
+                    && !write.getDeleteToken().isEmpty()
+                ? edit(term, write.toBuilder().clearDeleteToken().build())
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /** The name of the record that remembers a deletion. */
+  private static String deletion(ScheduleWrite write) {
+    return Schedule.COMPLETED + write.getName() + "/" + write.getDeleteToken();
+  }
+
+  private static void delete(ScheduleWrite write, Timer old, TimerBatch batch) {
+    batch.remove(old);
+    if (!write.getDeleteToken().isEmpty()) {
+      // Older versions parse the expression before they remove the record.
+      StoredSchedule rest =
+          StoredSchedule.newBuilder()
+              .setSettings(Schedule.stored(old).getSettings().toBuilder().clearTarget())
+              .build();
+      batch.put(
+          old.toBuilder()
+              .setName(deletion(write))
+              .setDefinition(rest.toByteString())
+              .setRecord(true)
+              .build(),
+          OptionalLong.of(batch.nowMillis() + SchedulerLimits.TOKEN_MILLIS));
+    }
+  }
+
   private static ScheduleWritten write(ScheduleWrite write, TimerBatch batch) {
+    if (!write.hasSchedule() && batch.find(write.getGroup(), deletion(write)).isPresent()) {
+      return ScheduleWritten.getDefaultInstance();
+    }
     Timer old = batch.find(write.getGroup(), write.getName()).orElse(null);
     String token = write.getSchedule().getClientToken();
     if (write.getCreates()
@@ -78,7 +114,7 @@ final class ScheduleStore implements Tenant {
           : error(SchedulerError.NOT_FOUND, missing(write.getName()));
     }
     if (!write.hasSchedule()) {
-      batch.remove(old);
+      delete(write, old, batch);
     } else if (!write.getCreates()) {
       return put(write, old, batch);
     } else {

@@ -43,6 +43,7 @@ final class DeliveryLane {
   private final Runnable wakeUp = this::wake;
   private final AtomicBoolean isWoken = new AtomicBoolean();
   private final Throttle throttle;
+  private final LaneSlots slots;
   private @Nullable QueueGauge gauge;
   private @Nullable DeliveryTarget target;
   private DeliveryMetrics.@Nullable OfSubscription meters;
@@ -65,6 +66,7 @@ final class DeliveryLane {
     this.ports = ports;
     this.targets = targets;
     this.writer = writer;
+    this.slots = new LaneSlots(ports, this::takeNext);
     this.settlement = new Settlement(queue, queues, ports, oldest);
     this.throttle = new Throttle(ports.clock().monotonicNanos());
   }
@@ -231,7 +233,7 @@ final class DeliveryLane {
       setAlarm(throttle.waitMillis() + 1);
     }
     int wanted = Math.min(Limits.BATCH_ENTRIES, Math.min(room, allowed));
-    return wanted <= 0 ? 0 : ports.permits(to.protocol()).take(wanted, wakeUp);
+    return wanted <= 0 ? 0 : slots.take(to, wanted);
   }
 
   private int window(Protocol protocol) {
@@ -250,11 +252,11 @@ final class DeliveryLane {
       }
       counted = meters(to);
     }
-    ports.permits(to.protocol()).give(unused);
+    slots.release(unused);
     for (ReceivedNotification message : messages) {
       oldest.tried(message.delivery().number(), message.content().getMessage());
       if (!execute(() -> deliver(to, message, counted))) {
-        ended(to, true);
+        ended(true);
       }
     }
     if (!messages.isEmpty()) {
@@ -271,7 +273,7 @@ final class DeliveryLane {
             .exceptionally(bug -> new Outcome.Retry(0, "no attempt could be made: " + bug))
             .thenAccept(outcome -> {
               unsettled.incrementAndGet();
-              ended(to, outcome instanceof Outcome.Delivered);
+              ended(outcome instanceof Outcome.Delivered);
               // Refused when the node stops: the queue keeps the message for the next leader.
               execute(() -> {
                 var _ =
@@ -316,7 +318,7 @@ final class DeliveryLane {
     return closed;
   }
 
-  private void ended(DeliveryTarget to, boolean isDelivered) {
+  private void ended(boolean isDelivered) {
     synchronized (this) {
       underWay--;
       window =
@@ -324,7 +326,7 @@ final class DeliveryLane {
               ? Math.min(DeliveryLimits.DELIVERIES_PER_SUBSCRIPTION, window + 1)
               : Math.max(1, window / 2);
     }
-    ports.permits(to.protocol()).give(1);
+    slots.release(1);
     wake();
   }
 

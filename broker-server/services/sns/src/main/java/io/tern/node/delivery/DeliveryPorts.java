@@ -3,6 +3,7 @@ package io.tern.node.delivery;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
+import io.tern.node.outbound.CallSlots;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.Recorder;
@@ -47,7 +48,7 @@ public record DeliveryPorts(
     Permits permits) {
 
   /** How many deliveries the node may have under way, each kind by itself. */
-  record Permits(DeliveryPermits mails, DeliveryPermits streamRecords, DeliveryPermits others) {}
+  record Permits(CallSlots mails, CallSlots streamRecords, CallSlots others) {}
 
   public DeliveryPorts(
       CatalogueMirror mirror,
@@ -81,9 +82,11 @@ public record DeliveryPorts(
         chance,
         new DropLog(notifications, clock),
         new Permits(
-            new DeliveryPermits(DeliveryLimits.MAILS_UNDER_WAY),
-            new DeliveryPermits(DeliveryLimits.STREAM_RECORDS_UNDER_WAY),
-            new DeliveryPermits(DeliveryLimits.DELIVERIES_UNDER_WAY)));
+            new CallSlots(DeliveryLimits.MAILS_UNDER_WAY, DeliveryLimits.MAIL_CONNECTIONS),
+            new CallSlots(
+                DeliveryLimits.STREAM_RECORDS_UNDER_WAY, DeliveryLimits.STREAM_RECORDS_UNDER_WAY),
+            new CallSlots(
+                DeliveryLimits.DELIVERIES_UNDER_WAY, DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST)));
   }
 
   /** Makes one attempt at a delivery, as a step of the message's trace. */
@@ -98,7 +101,7 @@ public record DeliveryPorts(
         .whenComplete((outcome, _) -> trace.end(outcome == null ? "" : outcome.error(), () -> {}));
   }
 
-  DeliveryPermits permits(Protocol protocol) {
+  CallSlots permits(Protocol protocol) {
     return switch (protocol) {
       case EMAIL, EMAIL_JSON -> permits.mails();
       case FIREHOSE -> permits.streamRecords();

@@ -1,5 +1,6 @@
 package io.tern.node.delivery;
 
+import io.tern.node.outbound.WebAddress;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
@@ -31,6 +32,17 @@ record DeliveryTarget(
    */
   record Feedback(int successPercent, boolean failures) {
     static final Feedback NONE = new Feedback(0, false);
+  }
+
+  /** The same for all subscriptions whose deliveries share their connections. */
+  Object destination() {
+    return switch (protocol) {
+      case HTTP, HTTPS ->
+          WebAddress.parse(subscription.endpoint()).map(WebAddress::authority).orElse("");
+      case FIREHOSE -> subscription.endpoint();
+      case EMAIL, EMAIL_JSON -> Protocol.EMAIL;
+      case LAMBDA, SMS, APPLICATION, SQS -> protocol;
+    };
   }
 
   /** Deliveries a second, 0 for no limit. */

@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Submits mail to the operator's server, one connection for each. The library blocks, so it has a
- * few threads of its own; the limit of time counts from the moment a mail is handed in.
+ * few threads of its own; the limit of time counts from the moment a thread takes a mail.
  */
 final class MailSender implements AutoCloseable {
-  private static final int THREADS = 4;
+  private static final int THREADS = DeliveryLimits.MAIL_CONNECTIONS;
   private static final int PERMANENT = 500;
   private static final int ACCEPTED = 250;
 
@@ -85,13 +85,11 @@ final class MailSender implements AutoCloseable {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     TrackedSockets sockets = new TrackedSockets();
     try {
-      ScheduledFuture<?> overdue =
-          timer.schedule(() -> overdue(outcome, sockets), limitMillis, TimeUnit.MILLISECONDS);
-      var _ = outcome.whenComplete((_, _) -> overdue.cancel(false));
       pool.execute(() -> {
-        if (!outcome.isDone()) {
-          outcome.complete(submit(mail, sockets));
-        }
+        ScheduledFuture<?> overdue =
+            timer.schedule(() -> overdue(outcome, sockets), limitMillis, TimeUnit.MILLISECONDS);
+        outcome.complete(submit(mail, sockets));
+        overdue.cancel(false);
       });
     } catch (RejectedExecutionException full) {
       outcome.complete(new Outcome.Retry(0, "too many emails are waiting to be sent"));

@@ -75,7 +75,22 @@ public final class TopicResolver implements ResourceResolver {
   public Optional<AccessRequest> byArn(String action, Caller caller, String arn) {
     return Arn.topic(arn)
         .or(() -> SubscriptionArn.parse(arn).map(SubscriptionArn::topic))
-        .map(topic -> known(action, topic));
+        .map(topic -> known(action, topic))
+        .or(() ->
+            Arn.split(arn)
+                .filter(parts -> action.equals("sns:Publish") && parts.service().equals("sns"))
+                .flatMap(parts -> recipient(action, parts)));
+  }
+
+  /** A phone or a device, under the name by which Publish checks it. */
+  private static Optional<AccessRequest> recipient(String action, Arn arn) {
+    if (arn.resource().startsWith(Arn.PHONE)) {
+      return Optional.of(
+          AccessRequest.of(action, arn.resource().substring(Arn.PHONE.length()), arn.account()));
+    }
+    return Optional.of(Arn.of("sns", arn.region(), arn.account(), arn.resource()))
+        .filter(DirectPublishing::isEndpoint)
+        .map(name -> AccessRequest.of(action, name, arn.account()));
   }
 
   @Override

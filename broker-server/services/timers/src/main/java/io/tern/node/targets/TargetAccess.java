@@ -50,7 +50,9 @@ public record TargetAccess(NodeContext node) {
       Message request,
       Route.Builder route,
       ApiError invalid) {
-    var _ = TargetKind.check(route.getTarget().getArn());
+    if (!TargetRequests.isDirectPublish(route.build())) {
+      var _ = TargetKind.check(route.getTarget().getArn());
+    }
     List<Destination.Builder> destinations = new ArrayList<>(List.of(route.getTargetBuilder()));
     if (route.hasDeadLetters()) {
       String arn = route.getDeadLetters().getArn();

@@ -16,10 +16,17 @@ import io.tern.proto.timers.Route;
 import io.tern.protocols.JsonReader;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
+import io.tern.state.Arn;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** The requests with which a delivery reaches a queue, a topic or a stream. */
 public final class TargetRequests {
+  private static final Pattern DIRECT =
+      Pattern.compile(
+          "arn:aws[a-z-]*:sns:[a-z0-9-]+:\\d{12}:(?:"
+              + Arn.PHONE
+              + "\\+?[\\d ./()-]{1,32}|endpoint(?:/[\\w.-]{1,256}){3})");
   private static final JsonReader READER = new JsonReader();
   private static final Operation SEND = operation(OperationTable.sqs(), "SendMessage");
   private static final Operation PUBLISH = operation(OperationTable.sns(), "Publish");
@@ -87,7 +94,21 @@ public final class TargetRequests {
     if (!route.getSubject().isEmpty()) {
       request.setSubject(route.getSubject());
     }
-    return new Call(PUBLISH, request.setTopicArn(route.getTarget().getArn()).build());
+    String arn = route.getTarget().getArn();
+    String resource = Arn.split(arn).orElseThrow().resource();
+    if (!isDirectPublish(route)) {
+      request.setTopicArn(arn);
+    } else if (resource.startsWith(Arn.PHONE)) {
+      request.clearTopicArn().setPhoneNumber(resource.substring(Arn.PHONE.length()));
+    } else {
+      request.clearTopicArn().setTargetArn(arn);
+    }
+    return new Call(PUBLISH, request.build());
+  }
+
+  /** Whether it is a universal target that publishes to a phone or a device. */
+  public static boolean isDirectPublish(Route route) {
+    return route.getUniversal() && DIRECT.matcher(route.getTarget().getArn()).matches();
   }
 
   static Call toStream(Route route, String body) {

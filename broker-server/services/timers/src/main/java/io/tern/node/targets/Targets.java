@@ -11,6 +11,7 @@ import io.tern.node.outbound.Quotes;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.NewMessages;
+import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.proto.timers.Delivery;
@@ -45,6 +46,9 @@ public final class Targets implements AutoCloseable {
 
   /** The target does not have it. */
   public record Failed(TargetFailure failure) implements Result {}
+
+  /** This cluster has no room or no leader for it at the moment. That uses up no retry. */
+  public record Waiting(String reason) implements Result {}
 
   private static final long QUEUE_PAUSE_MILLIS = 1_000;
   private static final long LONGEST_QUEUE_PAUSE_MILLIS = 30_000;
@@ -101,7 +105,7 @@ public final class Targets implements AutoCloseable {
   public NewDelivery pending(Delivery delivery, long delayMillis) {
     return NewDelivery.newBuilder()
         .setOwner(delivery.getOwner())
-        .setLane(destination(delivery).getArn().hashCode() & 0xFFFF)
+        .setLane(TimerKeys.Lane.of(delivery.getOwner(), destination(delivery).getArn()).target())
         .setDelayMillis(delayMillis)
         .setDeadLetter(delivery.getGivenUp())
         .setDelivery(cipher.seal(delivery.getOwner(), delivery))
@@ -142,7 +146,10 @@ public final class Targets implements AutoCloseable {
         }
       };
     } catch (IOException | RuntimeException failure) {
-      return new Failed(TargetFailure.of(failure));
+      TargetFailure known = TargetFailure.of(failure);
+      return known.isTemporary() && TargetFailure.leftMillis(delivery) > 0
+          ? new Waiting(known.message())
+          : new Failed(known);
     }
   }
 
@@ -158,8 +165,7 @@ public final class Targets implements AutoCloseable {
             ? queue.partOfGroup(request.getMessageGroupId())
             : queues.partInTurn(queue);
     Command.SendMessage message = messages.command(caller(delivery), queue, part, request);
-    long pauseMillis =
-        Math.clamp(delivery.getAgeMillis() / 4, QUEUE_PAUSE_MILLIS, LONGEST_QUEUE_PAUSE_MILLIS);
+    long pauseMillis = pauseMillis(delivery);
     Delivery.Builder ifRefused =
         delivery.toBuilder().setAgeMillis(delivery.getAgeMillis() + pauseMillis);
     if (request.getMessageBody().equals(delivery.getBody())) {
@@ -170,6 +176,18 @@ public final class Targets implements AutoCloseable {
             .setMessage(ServiceCodec.encodeMessage(message))
             .setPartition(part.partition().number())
             .build());
+  }
+
+  /** The row of a delivery that is {@link Waiting}. */
+  public NewDelivery postponed(Delivery delivery) {
+    long pauseMillis = pauseMillis(delivery);
+    return pending(
+        delivery.toBuilder().setAgeMillis(delivery.getAgeMillis() + pauseMillis).build(),
+        pauseMillis);
+  }
+
+  private static long pauseMillis(Delivery delivery) {
+    return Math.clamp(delivery.getAgeMillis() / 4, QUEUE_PAUSE_MILLIS, LONGEST_QUEUE_PAUSE_MILLIS);
   }
 
   private Sent call(Delivery delivery, TargetRequests.Call call) {
@@ -205,6 +223,27 @@ public final class Targets implements AutoCloseable {
 
   private static Failed failed(String code, String message, boolean isTemporary) {
     return new Failed(new TargetFailure(code, message, isTemporary));
+  }
+
+  /**
+   * The delivery with the permissions, dead-letter queue and retry policy of a newer route to its
+   * target.
+   */
+  public static Delivery rerouted(Delivery delivery, Route current) {
+    Route old = delivery.getRoute();
+    if (!current.getTarget().getArn().equals(old.getTarget().getArn())
+        || (delivery.getGivenUp() && !current.hasDeadLetters())) {
+      return delivery;
+    }
+    return delivery.toBuilder()
+        .setRoute(
+            current.toBuilder()
+                .setUniversal(old.getUniversal())
+                .setKey(old.getKey())
+                .setEventSource(old.getEventSource())
+                .setDetailType(old.getDetailType())
+                .setSubject(old.getSubject()))
+        .build();
   }
 
   /** Where it goes next. The ARN is empty if it was given up and has no dead-letter queue. */

@@ -11,53 +11,95 @@ import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;
-import io.tern.proto.timers.Destination;
 import io.tern.proto.timers.PendingRow;
+import io.tern.proto.timers.Timer;
 import io.tern.proto.timers.Usage;
+import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /** Sends a few pending rows to one target, and commits what became of them. It blocks. */
-record LaneBatch(
-    Timers timers, LeaderTerm term, TimerTask task, TimerKeys.Lane lane, DeliveryHealth health) {
+final class LaneBatch implements AutoCloseable {
   /** A row is also held decrypted, as text, as a request and as its next version. */
   private static final long COPIES = 6;
 
   private static final Duration COMMIT_PAUSE = Duration.ofSeconds(1);
 
+  /** A target that holds less than one part in so many of the room is not why it is short. */
+  private static final int SMALL_BACKLOG_PARTS = 1_024;
+
   /** The rows, unless they are larger than the memory that was reserved. */
   private record Page(List<ServiceRows.Row> rows, long bytes) {}
 
-  private record Attempt(Bytes key, Delivery delivery, Targets.Result result) {}
+  private record Pending(Bytes key, Delivery delivery, boolean wasRefused) {}
 
-  /** Returns a time before which no row is due, or NEVER if the lane is empty. */
-  long run(long fromMillis) throws InterruptedException {
+  private record Attempt(Bytes key, Delivery delivery, Targets.Result result) {
+    /** Whether its row is deleted without a successor. */
+    boolean isLast() {
+      return result instanceof Targets.Sent
+          || (result instanceof Targets.Failed failed && failed.failure().next(delivery).isEmpty());
+    }
+  }
+
+  private final Timers timers;
+  private final LeaderTerm term;
+  private final TimerTask task;
+  private final TimerKeys.Lane lane;
+  private int slots;
+
+  /**
+   * @param slots for calls to the target, which it releases
+   */
+  LaneBatch(Timers timers, LeaderTerm term, TimerTask task, TimerKeys.Lane lane, int slots) {
+    this.timers = timers;
+    this.term = term;
+    this.task = task;
+    this.lane = lane;
+    this.slots = slots;
+  }
+
+  /**
+   * Returns a time before which no row is due, or NEVER if the lane is empty.
+   *
+   * @param failingSinceMillis the queue time since which all attempts have failed, or NEVER; it is
+   *     updated
+   */
+  long run(long fromMillis, DeliveryHealth health, AtomicLong failingSinceMillis)
+      throws InterruptedException {
     String name = "lane " + lane.owner() + " " + lane.target();
     try (Reservation memory =
         timers.node().memory().connectors().reservation(name, "target " + lane.target(), health)) {
-      Page page = reservePage(memory, fromMillis);
+      Page page = reservePage(memory, lane.key(fromMillis, 0), slots);
       if (page.rows().isEmpty()) {
         return TimedWork.NEVER;
       }
       long nowMillis = term.batcher().queueMillis();
       List<ServiceRows.Row> due =
           page.rows().stream().filter(row -> TimerKeys.dueMillis(row.key()) <= nowMillis).toList();
+      keepSlots(due.size());
       if (!due.isEmpty()) {
         timers.upToDate().join();
         if (task.isClosed() || !timers.owners().containsKey(lane.owner())) {
           return TimedWork.NEVER;
         }
         List<Attempt> attempts =
-            due.stream().gather(Gatherers.mapConcurrent(due.size(), this::attempt)).toList();
+            open(due).stream().gather(Gatherers.mapConcurrent(due.size(), this::attempt)).toList();
+        keepSlots(0);
         commit(attempts);
         if (attempts.stream().allMatch(each -> each.result() instanceof Targets.Failed)) {
-          trimBacklog(memory, fromMillis, attempts.getLast());
+          if (nowMillis - failingSinceMillis.accumulateAndGet(nowMillis, Math::min)
+              >= TimerLimits.DOWN_MILLIS) {
+            trimBacklog(memory, fromMillis, attempts.getLast());
+          }
           memory.failed();
         } else {
+          failingSinceMillis.set(TimedWork.NEVER);
           health.succeeded();
         }
       }
@@ -66,62 +108,100 @@ record LaneBatch(
     }
   }
 
-  private Page reservePage(Reservation memory, long fromMillis) throws InterruptedException {
+  private void keepSlots(int count) {
+    timers.slots().release(lane.target(), slots - count);
+    slots = count;
+  }
+
+  @Override
+  public void close() {
+    keepSlots(0);
+  }
+
+  private Page reservePage(Reservation memory, Bytes from, int mostRows)
+      throws InterruptedException {
     Page page = new Page(List.of(), TimerLimits.LANE_BYTES);
     while (page.rows().isEmpty()) {
       long bytes = page.bytes();
       if (bytes == 0 || !memory.reserve(COPIES * bytes, () -> !task.isClosed())) {
         return page;
       }
-      page = timers.node().scans().read(() -> read(fromMillis, bytes)).join();
+      page = timers.node().scans().read(() -> read(from, mostRows, bytes)).join();
     }
     memory.reduceTo(COPIES * page.bytes());
     return page;
   }
 
-  /** Gives up deliveries to a target that is down, before they take the room of other targets. */
+  /**
+   * Moves the backlog of a target that is down to its dead-letter queue, before producers are
+   * throttled.
+   */
   private void trimBacklog(Reservation memory, long fromMillis, Attempt last)
       throws InterruptedException {
-    if (!(last.result() instanceof Targets.Failed failed) || !failed.failure().maySucceedLater()) {
+    Predicate<Delivery> isMovable =
+        each ->
+            !each.getGivenUp()
+                && each.getRoute().hasDeadLetters()
+                && Targets.destination(each).equals(Targets.destination(last.delivery()));
+    if (!(last.result() instanceof Targets.Failed failed
+        && failed.failure().maySucceedLater()
+        && isMovable.test(last.delivery()))) {
       return;
     }
-    Destination down = Targets.destination(last.delivery());
-    long nextMillis = fromMillis;
+    Usage.Builder kept = Usage.newBuilder();
+    Bytes from = lane.key(fromMillis, 0);
     while (!task.isClosed()
-        && task.read(now -> TimerLimits.exceedsShare(now.usage(lane.owner()), now.total()))) {
+        && task.read(now -> TimerLimits.isShortOfRoom(now.usage(lane.owner()), now.total()))) {
+      Page page = reservePage(memory, from, TimerLimits.LANE_ROWS);
       List<Attempt> givenUp =
-          reservePage(memory, nextMillis).rows().stream()
-              .map(row ->
+          open(page.rows()).stream()
+              .filter(each -> isMovable.test(each.delivery()))
+              .map(each ->
                   new Attempt(
-                      row.key(),
-                      timers.targets().cipher().delivery(lane.owner(), parse(row)),
-                      new Targets.Failed(TargetFailure.BACKLOG_FULL)))
-              .filter(each -> Targets.destination(each.delivery()).equals(down))
+                      each.key(), each.delivery(), new Targets.Failed(TargetFailure.BACKLOG_FULL)))
               .toList();
       if (givenUp.isEmpty()) {
         return;
+      } else if (TimerLimits.isFilled(kept.build(), SMALL_BACKLOG_PARTS)) {
+        commit(givenUp);
+      } else {
+        kept.setPending(kept.getPending() + page.rows().size())
+            .setPendingBytes(kept.getPendingBytes() + page.bytes());
       }
-      commit(givenUp);
-      nextMillis = TimerKeys.dueMillis(givenUp.getLast().key());
+      from = TimerKeys.next(page.rows().getLast().key());
     }
   }
 
-  private static PendingRow parse(ServiceRows.Row stored) {
-    return MessageCodec.parse(PendingRow.parser(), stored.value().array());
+  /** Decrypts the rows on the pool for reads, because the settings of a schedule are on disk. */
+  private List<Pending> open(List<ServiceRows.Row> rows) {
+    return timers.node().scans().read(() -> rows.stream().map(this::openRow).toList()).join();
   }
 
-  private Page read(long fromMillis, long reservedBytes) {
+  private Pending openRow(ServiceRows.Row row) {
+    PendingRow stored = MessageCodec.parse(PendingRow.parser(), row.value().array());
+    Delivery delivery = timers.targets().cipher().delivery(lane.owner(), stored);
+    Delivery current =
+        Optional.ofNullable(timers.owners().get(lane.owner()))
+            .flatMap(owner -> owner.currentRoute(delivery, this::timer))
+            .map(route -> Targets.rerouted(delivery, route))
+            .orElse(delivery);
+    return new Pending(row.key(), current, !stored.getContent().isEmpty());
+  }
+
+  private Optional<Timer> timer(String name) {
+    Bytes key = TimerKeys.timer(lane.owner(), name);
+    return task.rows().get(key).map(row -> timers.targets().cipher().timer(key, row));
+  }
+
+  private Page read(Bytes from, int mostRows, long reservedBytes) {
     List<ServiceRows.Row> rows =
-        task.rows()
-            .scan(
-                lane.key(fromMillis, 0), lane.end(), TimerLimits.LANE_ROWS, TimerLimits.LANE_BYTES);
+        task.rows().scan(from, lane.end(), mostRows, TimerLimits.LANE_BYTES);
     long bytes = rows.stream().mapToLong(row -> row.value().size()).sum();
     return new Page(bytes > reservedBytes ? List.of() : rows, bytes);
   }
 
-  private Attempt attempt(ServiceRows.Row row) {
-    PendingRow pending = parse(row);
-    Delivery delivery = timers.targets().cipher().delivery(lane.owner(), pending);
+  private Attempt attempt(Pending row) {
+    Delivery delivery = row.delivery();
     TimerOwner owner = timers.owners().get(lane.owner());
     boolean isRemoved =
         owner != null
@@ -131,9 +211,11 @@ record LaneBatch(
     Targets.Result result =
         isRemoved
             ? new Targets.Failed(TargetFailure.REMOVED)
-            : timers.targets().attempt(delivery, !pending.getContent().isEmpty());
+            : timers.targets().attempt(delivery, row.wasRefused());
     if (result instanceof Targets.Failed failed) {
       timers.meters().failed(lane.owner(), problem(delivery, failed));
+    } else if (result instanceof Targets.Waiting waiting) {
+      timers.meters().failed(lane.owner(), "Deliveries are waiting: " + waiting.reason());
     }
     timers.counts().attempted(delivery, result);
     long waitedMillis = term.batcher().queueMillis() - TimerKeys.dueMillis(row.key());
@@ -143,14 +225,31 @@ record LaneBatch(
         result);
   }
 
-  /** Giving up here would send the rows again and again while a disk is full. */
+  /**
+   * A full partition stores no retry. Such rows stay as they are, and the refusal is thrown to
+   * pause the lane.
+   */
   private void commit(List<Attempt> attempts) throws InterruptedException {
+    try {
+      store(attempts, /* tellsOwner= */ true);
+    } catch (TernException refusal) {
+      List<Attempt> ended = attempts.stream().filter(Attempt::isLast).toList();
+      if (!ended.isEmpty()) {
+        store(ended, /* tellsOwner= */ false);
+      }
+      if (ended.size() < attempts.size()) {
+        throw refusal;
+      }
+    }
+  }
+
+  private void store(List<Attempt> attempts, boolean tellsOwner) throws InterruptedException {
     while (!task.isClosed()) {
       try {
         var _ =
             task.submit(
                     batch -> {
-                      attempts.forEach(each -> settle(each, batch));
+                      attempts.forEach(each -> settle(each, batch, tellsOwner));
                       return true;
                     },
                     Optional.ofNullable(timers.owners().get(lane.owner()))
@@ -159,21 +258,26 @@ record LaneBatch(
                 .join();
         return;
       } catch (CompletionException failure) {
+        if (failure.getCause() instanceof TernException refusal) {
+          throw refusal;
+        }
         TimerTask.logFailure(failure);
         Thread.sleep(COMMIT_PAUSE);
       }
     }
   }
 
-  private void settle(Attempt attempt, TimerBatch batch) {
+  private void settle(Attempt attempt, TimerBatch batch, boolean tellsOwner) {
     if (!batch.settle(attempt.key())) {
       return;
     }
     Delivery delivery = attempt.delivery();
     Optional.ofNullable(timers.owners().get(lane.owner()))
+        .filter(_ -> tellsOwner && !(attempt.result() instanceof Targets.Waiting))
         .ifPresent(owner -> owner.attempted(delivery, attempt.result(), batch));
     switch (attempt.result()) {
       case Targets.Sent _ -> batch.count(lane.owner(), Usage.newBuilder().setDelivered(1));
+      case Targets.Waiting _ -> batch.add(timers.targets().postponed(delivery));
       case Targets.Queued queued -> batch.add(queued.message());
       case Targets.Failed failed ->
           failed

@@ -1,6 +1,7 @@
 package io.tern.node.timers;
 
 import io.tern.disk.ServiceRows;
+import io.tern.node.config.Backoff;
 import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
@@ -13,13 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Starts a {@link LaneBatch} for each target whose pending rows are due, so that one target cannot
  * hold up another. Of each lane it remembers only the earliest time.
  */
 final class Lanes {
-  private static final long FAILURE_PAUSE_MILLIS = 1_000;
+  private static final Backoff AFTER_FAILURE = new Backoff(1_000, 15_000);
 
   private final Timers timers;
   private final LeaderTerm term;
@@ -35,11 +37,13 @@ final class Lanes {
   private static final class State {
     final Lane lane;
     final DeliveryHealth health = new DeliveryHealth();
+    final AtomicLong failingSinceMillis = new AtomicLong(TimedWork.NEVER);
 
     /** No row of the lane is due earlier. While it is busy, that holds for new rows only. */
     long dueMillis = TimedWork.NEVER;
 
     long pausedUntilMillis;
+    int failures;
     boolean isBusy;
 
     State(Lane lane) {
@@ -83,17 +87,29 @@ final class Lanes {
         long fromMillis = state.dueMillis;
         state.dueMillis = TimedWork.NEVER;
         state.isBusy = true;
-        Thread.ofVirtual().name("timer-lane").start(() -> send(state, fromMillis));
+        var _ =
+            timers
+                .slots()
+                .acquire(state.lane.target(), TimerLimits.LANE_ROWS)
+                .thenAccept(slots ->
+                    Thread.ofVirtual()
+                        .name("timer-lane")
+                        .start(() -> send(state, fromMillis, slots)));
       }
     }
   }
 
-  private void send(State state, long fromMillis) {
-    try {
-      end(state, new LaneBatch(timers, term, task, state.lane, state.health).run(fromMillis), 0);
+  private void send(State state, long fromMillis, int slots) {
+    try (LaneBatch batch = new LaneBatch(timers, term, task, state.lane, slots)) {
+      long nextMillis =
+          task.isClosed()
+              ? TimedWork.NEVER
+              : batch.run(fromMillis, state.health, state.failingSinceMillis);
+      state.failures = 0;
+      end(state, nextMillis, 0);
     } catch (RuntimeException failure) {
       TimerTask.logFailure(failure);
-      end(state, fromMillis, term.batcher().queueMillis() + FAILURE_PAUSE_MILLIS);
+      end(state, fromMillis, term.batcher().queueMillis() + AFTER_FAILURE.millis(++state.failures));
     } catch (InterruptedException _) {
       end(state, fromMillis, 0);
     }
@@ -113,9 +129,14 @@ final class Lanes {
 
   /** Until the next lane can start. */
   synchronized long waitMillis() {
-    return idle.isEmpty() || lanes.size() - idle.size() >= TimerLimits.BUSY_LANES
+    return idle.isEmpty()
         ? TimedWork.NEVER
         : Math.max(0, idle.first().startMillis() - term.batcher().queueMillis());
+  }
+
+  /** Whether it may have pending rows. On the thread of the task. */
+  synchronized boolean has(Lane lane) {
+    return !isLoaded || lanes.containsKey(lane);
   }
 
   synchronized boolean isBusy() {

@@ -1,10 +1,12 @@
 package io.tern.node.timers;
 
 import io.tern.node.timerstore.TimerLimits;
+import io.tern.state.Logic;
 import java.text.ParseException;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.ZoneId;
@@ -27,6 +29,13 @@ public sealed interface Recurrence {
 
   /** The first occurrence that is later than a time, given any earlier occurrence. */
   OptionalLong next(long occurrenceMillis, long afterMillis);
+
+  /** The level from which all nodes can read a valid expression. */
+  static Logic levelOf(String expression) {
+    return expression.matches("cron\\((\\S*/60|\\S+ \\S*/24).*")
+        ? Logic.DELIVERY_SHARES
+        : Logic.TIMERS;
+  }
 
   /** Empty if the expression is not valid. */
   static Optional<Recurrence> parse(String expression, ZoneId zone) {
@@ -86,8 +95,11 @@ public sealed interface Recurrence {
   /**
    * {@code cron}. A local time that the zone skips does not occur, and one that it repeats occurs
    * once. Quartz only finds local times, because it treats those two cases differently.
+   *
+   * @param nearestWeekday the day before a W, or empty. Quartz skips times of such a day, so it is
+   *     given all days.
    */
-  record Cron(CronExpression fields, ZoneId zone) implements Recurrence {
+  record Cron(CronExpression fields, String nearestWeekday, ZoneId zone) implements Recurrence {
     private static final String NUMBER = "[0-5]?\\d";
     private static final String NAME = "(?:[01]?\\d|[A-Z]{3})";
 
@@ -128,9 +140,37 @@ public sealed interface Recurrence {
         parts[4] =
             parts[4].replace(day.name().substring(0, 3), Integer.toString(day.plus(1).getValue()));
       }
+      // Quartz refuses a step that is as long as the whole field.
+      parts[0] = parts[0].replaceAll("(?<![^,])(\\d+)/60", "$1");
+      parts[1] = parts[1].replaceAll("(?<![^,])(\\d+)/24", "$1");
+      String nearestWeekday = "";
+      if (parts[2].endsWith("W")) {
+        CronExpression.validateExpression("0 " + String.join(" ", parts));
+        nearestWeekday = parts[2].replace("W", "");
+        parts[2] = "*";
+      }
       CronExpression fields = new CronExpression("0 " + String.join(" ", parts));
       fields.setTimeZone(TimeZone.getTimeZone(ZoneOffset.UTC));
-      return Optional.of(new Cron(fields, zone));
+      return Optional.of(new Cron(fields, nearestWeekday, zone));
+    }
+
+    /** The nearest weekday is never in another month. */
+    private boolean isNearestWeekday(LocalDate date) {
+      int last = date.lengthOfMonth();
+      int day =
+          nearestWeekday.equals("L")
+              ? last
+              : nearestWeekday.startsWith("L")
+                  ? last - Integer.parseInt(nearestWeekday.substring(2))
+                  : Integer.parseInt(nearestWeekday);
+      return day >= 1
+          && day <= last
+          && date.getDayOfMonth()
+              == switch (date.withDayOfMonth(day).getDayOfWeek()) {
+                case SATURDAY -> day == 1 ? 3 : day - 1;
+                case SUNDAY -> day == last ? day - 2 : day + 1;
+                case MONDAY, TUESDAY, WEDNESDAY, THURSDAY, FRIDAY -> day;
+              };
     }
 
     @Override
@@ -149,6 +189,10 @@ public sealed interface Recurrence {
           break;
         }
         local = LocalDateTime.ofInstant(next.toInstant(), ZoneOffset.UTC);
+        if (!nearestWeekday.isEmpty() && !isNearestWeekday(local.toLocalDate())) {
+          local = local.toLocalDate().atTime(23, 59);
+          continue;
+        }
         List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
         long millis =
             offsets.isEmpty() ? afterMillis : local.toInstant(offsets.getFirst()).toEpochMilli();
@@ -158,6 +202,30 @@ public sealed interface Recurrence {
       }
       return OptionalLong.empty();
     }
+  }
+
+  /**
+   * The occurrence with which an overdue timer continues: the first after the oldest allowed time,
+   * or else the last that was missed, so that an outage never costs all of them.
+   */
+  default long resumeMillis(long overdueMillis, long oldestMillis, long latestMillis) {
+    long first =
+        overdueMillis > oldestMillis
+            ? overdueMillis
+            : next(overdueMillis, oldestMillis).orElse(Long.MAX_VALUE);
+    if (first <= latestMillis) {
+      return first;
+    }
+    long low = overdueMillis;
+    for (long high = latestMillis; low < high; ) {
+      long middle = low + (high - low) / 2;
+      if (next(overdueMillis, middle).orElse(Long.MAX_VALUE) > latestMillis) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
   }
 
   /**

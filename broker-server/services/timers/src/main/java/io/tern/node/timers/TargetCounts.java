@@ -83,6 +83,10 @@ public final class TargetCounts {
           result instanceof Targets.Failed && delivery.getRoute().hasDeadLetters() ? 1 : 0);
       return;
     }
+    if (result instanceof Targets.Waiting) {
+      add(owner, Count.ATTEMPT_THROTTLED, 1);
+      return;
+    }
     add(owner, Count.RETRIED, Math.min(1, delivery.getRetries()));
     if (result instanceof Targets.Failed failed) {
       TargetFailure failure = failed.failure();

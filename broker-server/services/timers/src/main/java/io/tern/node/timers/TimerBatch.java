@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The edits of one commit. Its reads see its own writes, and block. One thread uses it. */
@@ -37,12 +38,21 @@ public final class TimerBatch {
   private final Set<Bytes> settled = new HashSet<>();
   private final Map<Long, String> discardReasons = new HashMap<>();
   private final List<Long> triggered = new ArrayList<>();
+  private final LongFunction<Usage> storedUsage;
   private Usage total;
   private long bytes;
+  private boolean setsDueTimes;
 
   private record StoredTimer(Timer timer, int bytes) {}
 
-  TimerBatch(ServiceRows rows, Targets targets, long revision, Usage total, long nowMillis) {
+  TimerBatch(
+      ServiceRows rows,
+      Targets targets,
+      long revision,
+      Usage total,
+      LongFunction<Usage> storedUsage,
+      long nowMillis) {
+    this.storedUsage = storedUsage;
     this.rows = rows;
     this.targets = targets;
     this.total = total;
@@ -61,8 +71,10 @@ public final class TimerBatch {
         && total.getTimerBytes() < TimerLimits.TIMER_BYTES;
   }
 
-  public boolean hasRoomForDeliveries() {
-    return !TimerLimits.isFilled(total, 1);
+  /** Whether an alarm may add deliveries. A few fit whatever other owners hold. */
+  public boolean hasRoomForDeliveries(long owner) {
+    Usage own = storedUsage.apply(owner);
+    return own.getPending() < TimerLimits.LANE_ROWS || TimerLimits.hasRoom(own, total);
   }
 
   public Optional<Timer> find(long owner, String name) {
@@ -93,6 +105,7 @@ public final class TimerBatch {
   public void put(Timer given, OptionalLong dueMillis) {
     Timer.Builder next = given.toBuilder().clearDueMillis();
     dueMillis.ifPresent(next::setDueMillis);
+    setsDueTimes |= dueMillis.isPresent();
     Timer timer = next.build();
     remove(timer);
     Bytes key = TimerKeys.timer(timer.getOwner(), timer.getName());
@@ -169,7 +182,11 @@ public final class TimerBatch {
     }
   }
 
-  private void write(Bytes key, @Nullable ByteString value) {
+  boolean setsDueTimes() {
+    return setsDueTimes;
+  }
+
+  void write(Bytes key, @Nullable ByteString value) {
     RowWrite.Builder write = change.addWritesBuilder().setKey(ByteString.copyFrom(key.array()));
     bytes += key.size();
     if (value != null) {
@@ -184,6 +201,7 @@ public final class TimerBatch {
 
   boolean isEmpty() {
     return usage.isEmpty()
+        && change.getWritesCount() == 0
         && deliveries.isEmpty()
         && !change.hasPaused()
         && change.getForgottenCount() == 0;

@@ -5,8 +5,12 @@ import io.tern.node.partition.Reserve;
 import io.tern.node.service.Definition;
 import io.tern.node.targets.Targets;
 import io.tern.proto.timers.Delivery;
+import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A definition that has timers or pending deliveries. They are deleted after it. */
@@ -39,6 +43,25 @@ public interface TimerOwner extends Definition {
   /** What its commits may use while disks or memory are full; null if they wait. */
   default @Nullable Reserve reserve() {
     return null;
+  }
+
+  /**
+   * The route that a new delivery of the same sender would take. It may read the owner's timers by
+   * name.
+   */
+  default Optional<Route> currentRoute(
+      Delivery delivery, Function<String, Optional<Timer>> timers) {
+    return Optional.empty();
+  }
+
+  /** The ARNs to which a timer delivers. */
+  default List<String> targetsOf(Timer timer) {
+    return List.of();
+  }
+
+  /** When a recurring timer would be due next, if the clock had never been later than now. */
+  default OptionalLong dueMillisAfter(Timer timer, long nowMillis) {
+    return OptionalLong.empty();
   }
 
   /** Hears how an attempt has ended, in the commit that records it. */

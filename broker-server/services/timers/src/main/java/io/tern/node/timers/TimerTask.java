@@ -15,22 +15,23 @@ import io.tern.node.timerstore.TimerMachine;
 import io.tern.proto.timers.RowWrite;
 import io.tern.proto.timers.TimerChange;
 import io.tern.proto.timers.Usage;
+import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerTask implements LeaderTask {
 
-  private static final Bytes NONE_DUE = TimerKeys.due(NEVER);
   private static final Backoff BACKOFF = new Backoff(10, 1_000);
   private static final long LONGEST_SLEEP_MILLIS = 1_000;
 
@@ -57,14 +57,13 @@ final class TimerTask implements LeaderTask {
   private final Timers timers;
   private final LeaderTerm term;
   private final Lanes lanes;
+  private final DueTimers due;
+  private final ClockRepair clock;
   private final TimerUpkeep upkeep;
   private final TimerMachine counters;
   private final BlockingQueue<Call<?>> calls = new LinkedBlockingQueue<>(TimerLimits.WAITING_CALLS);
   private final Semaphore signal = new Semaphore(0);
   private final AtomicBoolean isStarted = new AtomicBoolean();
-
-  /** No due row is before this key. A search from the start would step over all deleted rows. */
-  private final AtomicReference<Bytes> cursor = new AtomicReference<>(NONE_DUE);
 
   private volatile boolean isWorking;
   private volatile boolean closed;
@@ -74,6 +73,8 @@ final class TimerTask implements LeaderTask {
     this.term = term;
     this.counters = new TimerMachine(term.partition());
     this.lanes = new Lanes(timers, term, this);
+    this.due = new DueTimers(timers, this, lanes);
+    this.clock = new ClockRepair(timers, term, this);
     this.upkeep = new TimerUpkeep(timers, term.partition(), this);
   }
 
@@ -81,8 +82,8 @@ final class TimerTask implements LeaderTask {
   public void begin(ReplicatedMachine machine) {
     TimerMachine.STORAGE.machineIn(machine).image().forEach(this::follow);
     Usage total = read(TimerMachine::total);
-    if (total.getTimers() + total.getPending() > 0) {
-      cursor.set(TimerKeys.due(0));
+    if (total.getTimers() + total.getRecords() + total.getPending() > 0) {
+      due.add(TimerKeys.due(0));
       wake();
     }
   }
@@ -102,7 +103,7 @@ final class TimerTask implements LeaderTask {
     for (RowWrite write : change.getWritesList()) {
       Bytes key = Bytes.of(write.getKey().toByteArray());
       if (write.hasValue() && TimerKeys.isDue(key)) {
-        cursor.accumulateAndGet(key, TimerKeys::min);
+        due.add(key);
       } else if (write.hasValue() && TimerKeys.isPending(key)) {
         lanes.add(key);
       }
@@ -180,7 +181,8 @@ final class TimerTask implements LeaderTask {
   private boolean runRound() {
     boolean succeeded = true;
     for (Runnable step :
-        List.<Runnable>of(this::serveCalls, this::fire, lanes::startDue, upkeep::step)) {
+        List.<Runnable>of(
+            this::serveCalls, clock::step, lanes::startDue, due::fire, upkeep::step)) {
       try {
         step.run();
       } catch (RuntimeException failure) {
@@ -196,21 +198,24 @@ final class TimerTask implements LeaderTask {
   }
 
   private void serveCalls() {
-    Call<?> first = calls.peek();
-    if (first == null) {
-      return;
+    if (!calls.isEmpty()) {
+      serve(calls);
     }
+  }
+
+  private void serve(Queue<Call<?>> waiting) {
+    Call<?> first = waiting.element();
     List<Call<?>> taken = new ArrayList<>();
     try {
       TimerBatch batch = newBatch();
       List<Runnable> answers = new ArrayList<>();
-      while (!batch.isFull()
-          && taken.size() < TimerLimits.COMMIT_ROWS
-          && Optional.ofNullable(calls.peek())
-              .filter(next -> next.share() == first.share())
-              .isPresent()
-          && calls.drainTo(taken, 1) > 0) {
-        answers.add(taken.getLast().run(batch));
+      while (!batch.isFull() && taken.size() < TimerLimits.COMMIT_ROWS) {
+        Call<?> call = waiting.peek();
+        if (call == null || call.share() != first.share() || !waiting.remove(call)) {
+          break;
+        }
+        taken.add(call);
+        answers.add(call.run(batch));
       }
       // An answer such as "not found" needs the commit too, which proves that the rows were
       // current.
@@ -221,48 +226,19 @@ final class TimerTask implements LeaderTask {
           failure instanceof StoreClosed
               ? RaftFailure.notLeader(null)
               : RaftFailure.causeOf(failure);
-      taken.forEach(call -> call.answer().completeExceptionally(cause));
+      if (cause instanceof TernException && taken.size() > 1) {
+        // A full partition refuses a shared commit, but takes those of its calls that free space.
+        taken.forEach(call -> serve(new ArrayDeque<>(List.of(call))));
+      } else {
+        taken.forEach(call -> call.answer().completeExceptionally(cause));
+      }
     }
   }
 
-  private void fire() {
-    if (TimerKeys.dueMillis(cursor.get()) > timers.nowMillis()) {
-      return;
-    }
-    TimerBatch batch = newBatch();
-    List<ServiceRows.Row> due = dueRows(batch.nowMillis());
-    for (int i = 0; i < due.size() && !batch.isFull() && mayFire(); i++) {
-      batch
-          .find(TimerKeys.timerOf(due.get(i).key()))
-          .ifPresent(timer ->
-              timers
-                  .requireOwner(timer.getOwner())
-                  .ifPresentOrElse(owner -> owner.fire(timer, batch), () -> batch.remove(timer)));
-    }
-    if (!batch.isEmpty()) {
-      commit(batch);
-    }
-  }
-
-  /** Also moves the cursor to the first due row, whether its time has come or not. */
-  private List<ServiceRows.Row> dueRows(long nowMillis) {
-    Bytes first = cursor.getAndSet(NONE_DUE);
-    try {
-      first =
-          rows().scan(first, NONE_DUE, 1, 0).stream()
-              .map(ServiceRows.Row::key)
-              .findFirst()
-              .orElse(NONE_DUE);
-    } finally {
-      cursor.accumulateAndGet(first, TimerKeys::min);
-    }
-    return TimerKeys.dueMillis(first) > nowMillis
-        ? List.of()
-        : rows().scan(first, TimerKeys.due(nowMillis + 1), TimerLimits.COMMIT_ROWS, Long.MAX_VALUE);
-  }
-
-  private boolean mayFire() {
-    return read(now -> !now.isPaused() && !TimerLimits.isFilled(now.total(), 1));
+  /** Ends the pause after a restore, and takes the present time as correct. */
+  void resume(TimerBatch batch) {
+    batch.resume();
+    clock.begin();
   }
 
   TimerBatch newBatch() {
@@ -271,6 +247,7 @@ final class TimerTask implements LeaderTask {
         timers.targets(),
         read(TimerMachine::revision),
         read(TimerMachine::total),
+        owner -> read(now -> now.usage(owner)),
         timers.nowMillis());
   }
 
@@ -280,6 +257,9 @@ final class TimerTask implements LeaderTask {
   }
 
   private void commit(TimerBatch batch, @Nullable Reserve share) {
+    if (batch.setsDueTimes()) {
+      clock.record(batch);
+    }
     Reply reply =
         new LevelSender(
                 Logic.TIMERS, timers.node().mirror(), (_, command) -> term.submit(command, share))
@@ -294,17 +274,15 @@ final class TimerTask implements LeaderTask {
     batch.triggered().forEach(owner -> timers.counts().add(owner, TargetCounts.Count.TRIGGERED, 1));
   }
 
-  /** How long the earliest timer is overdue. */
+  /** How long the earliest timer is overdue, or how far the clock has gone back. */
   long lateMillis() {
-    long dueMillis = TimerKeys.dueMillis(cursor.get());
-    return dueMillis == 0 ? 0 : Math.max(0, timers.nowMillis() - dueMillis);
+    return Math.max(due.lateMillis(), clock.behindMillis());
   }
 
   private long waitMillis() {
-    long dueMillis = TimerKeys.dueMillis(cursor.get());
-    long timerMillis =
-        dueMillis == NEVER || !mayFire() ? NEVER : Math.max(0, dueMillis - timers.nowMillis());
-    return !calls.isEmpty() || upkeep.isDue() ? 0 : Math.min(timerMillis, lanes.waitMillis());
+    return !calls.isEmpty() || upkeep.isDue() || clock.isDue()
+        ? 0
+        : Math.min(due.waitMillis(), lanes.waitMillis());
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.outbound.CallSlots;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
@@ -31,6 +32,7 @@ import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.DeliveryLimits;
 import io.tern.state.limits.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +63,8 @@ public final class Timers implements Service, Tenant {
   private final ClusterClock clock;
   private final SharedBarrier barrier;
   private final TimerMeters meters;
+  private final CallSlots slots =
+      new CallSlots(DeliveryLimits.EGRESS_EXCHANGES, DeliveryLimits.EGRESS_EXCHANGES);
   private final List<DefinitionReader<? extends TimerOwner>> directories =
       new CopyOnWriteArrayList<>();
   private volatile Owners owners = new Owners(-1, Map.of());
@@ -119,7 +123,7 @@ public final class Timers implements Service, Tenant {
           if (!TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied()) {
             throw new TernException(
                 ErrorCode.REQUEST_THROTTLED,
-                "Too many deliveries are waiting for the target of a rule.");
+                "Too many deliveries are waiting for the target of a rule. Repair or remove that target, or give it a dead-letter queue.");
           }
         });
   }
@@ -146,7 +150,7 @@ public final class Timers implements Service, Tenant {
       return CompletableFuture.completedFuture(OwnerAnswer.getDefaultInstance());
     }
     return task.submit(batch -> {
-      batch.resume();
+      task.resume(batch);
       return OwnerAnswer.getDefaultInstance();
     });
   }
@@ -165,6 +169,10 @@ public final class Timers implements Service, Tenant {
 
   public Targets targets() {
     return targets;
+  }
+
+  CallSlots slots() {
+    return slots;
   }
 
   TimerMeters meters() {

@@ -20,8 +20,15 @@ public final class TimerKeys {
 
   public static final Bytes AFTER_PENDING = after(FIRST_PENDING);
 
+  /** The key of the only other row, a ClockHistory. */
+  public static final Bytes CLOCK = Bytes.of(new byte[] {'c'});
+
   /** The pending deliveries of one owner to one target. */
   public record Lane(long owner, int target) {
+    public static Lane of(long owner, String targetArn) {
+      return new Lane(owner, targetArn.hashCode() & 0xFFFF);
+    }
+
     public static Lane of(Bytes pendingKey) {
       ByteBuffer key = ByteBuffer.wrap(pendingKey.array());
       return new Lane(key.getLong(1), key.getInt(9));
@@ -98,6 +105,11 @@ public final class TimerKeys {
     byte[] next = Arrays.copyOf(prefix.array(), length);
     next[length - 1]++;
     return Bytes.of(next);
+  }
+
+  /** The least key that is greater. */
+  public static Bytes next(Bytes key) {
+    return Bytes.of(Arrays.copyOf(key.array(), key.size() + 1));
   }
 
   public static Bytes min(Bytes one, Bytes other) {

@@ -1,5 +1,6 @@
 package io.tern.node.timerstore;
 
+import io.tern.node.config.ScaledLimits;
 import io.tern.proto.timers.Usage;
 
 /** The limits of the timer store. Those on rows are for one partition. */
@@ -9,10 +10,16 @@ public final class TimerLimits {
 
   public static final long TIMER_BYTES = 2L << 30;
 
-  /** Pending deliveries, and their bytes. Timers wait at these, and events are refused earlier. */
-  public static final long PENDING = 1_000_000;
+  /** Pending deliveries, and their bytes. See {@link #hasRoom} for the share of each owner. */
+  public static final long PENDING = ScaledLimits.of(1_000_000);
 
-  public static final long PENDING_BYTES = 2L << 30;
+  public static final long PENDING_BYTES = (long) ScaledLimits.of(2 << 10) << 20;
+
+  /** A target is down if all its attempts have failed for so long. */
+  public static final long DOWN_MILLIS = 60_000;
+
+  /** Jumps of the clock and stops that a partition remembers. */
+  public static final int CLOCK_GAPS = 16;
 
   /** A commit takes no more work once it has so many rows or bytes. */
   public static final int COMMIT_ROWS = 500;
@@ -22,10 +29,9 @@ public final class TimerLimits {
   /** Calls that wait for a commit. */
   public static final int WAITING_CALLS = 4_096;
 
-  /** Targets that are being sent to, and the deliveries and bytes on their way to each. */
-  public static final int BUSY_LANES = 1_024;
-
+  /** The deliveries and bytes that are on their way from one owner to one target. */
   public static final int LANE_ROWS = 32;
+
   public static final int LANE_BYTES = 32 << 10;
 
   /** AWS's default retry policy. Dead letters wait as long for their queue. */
@@ -49,8 +55,22 @@ public final class TimerLimits {
         || usage.getPendingBytes() >= PENDING_BYTES / parts;
   }
 
-  /** Whether an owner has more than its share of the room for pending deliveries. */
-  public static boolean exceedsShare(Usage own, Usage total) {
-    return isFilled(own, 8) || (isFilled(own, 256) && isFilled(total, 3));
+  /**
+   * Whether an owner may add deliveries. It may hold a third as much as is still free, so the
+   * largest owners wait first, and one with nothing pending never does.
+   */
+  public static boolean hasRoom(Usage own, Usage total) {
+    return isBelow(own, 3, total);
+  }
+
+  /** Whether an owner has used about half of its share. */
+  public static boolean isShortOfRoom(Usage own, Usage total) {
+    return !isBelow(own, 7, total);
+  }
+
+  private static boolean isBelow(Usage own, int parts, Usage total) {
+    return own.getPending() == 0
+        || (parts * own.getPending() < PENDING - total.getPending()
+            && parts * own.getPendingBytes() < PENDING_BYTES - total.getPendingBytes());
   }
 }

@@ -48,7 +48,7 @@ public final class TimerMachine
   @Override
   public ServiceDecision<TimerCommand, TimerChange, TimerReply> decide(
       TimerCommand command, ServiceContext context) {
-    if (!accepts(command)) {
+    if (!accepts(command, context)) {
       return ServiceDecision.of(TimerReply.getDefaultInstance());
     }
     List<TimerChange> changes = new ArrayList<>();
@@ -80,8 +80,7 @@ public final class TimerMachine
         new ServiceUpdate<>(changes, sends, messages));
   }
 
-  /** A failing target gives up its oldest deliveries earlier, so this holds back slow ones. */
-  private boolean accepts(TimerCommand command) {
+  private boolean accepts(TimerCommand command, ServiceContext context) {
     if (command.hasChange()) {
       return command.getChange().getRevision() == revision + 1;
     }
@@ -89,6 +88,9 @@ public final class TimerMachine
         || command.getDeliveriesList().stream()
             .noneMatch(each -> {
               Usage own = usage(each.getOwner());
+              if (Logic.DELIVERY_SHARES.in(context.logic())) {
+                return !hasRoom(each.getOwner());
+              }
               return TimerLimits.isFilled(own, 4)
                   || (own.getPending() >= TimerLimits.LANE_ROWS && TimerLimits.isFilled(total, 2));
             });
@@ -188,6 +190,10 @@ public final class TimerMachine
   @Override
   public void load(TimerChange part) {
     evolve(part);
+  }
+
+  public boolean hasRoom(long owner) {
+    return TimerLimits.hasRoom(usage(owner), total);
   }
 
   public Usage usage(long owner) {

@@ -12,6 +12,7 @@ import io.tern.proto.buses.StoredRule;
 import io.tern.proto.buses.StoredTargets;
 import io.tern.proto.schedules.StoredGroup;
 import io.tern.proto.schedules.StoredSchedule;
+import io.tern.proto.timers.ClockHistory;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Timer;
 import io.tern.proto.timers.TimerCommand;
@@ -79,6 +80,16 @@ class GoldenTimersTest {
                 .machineIn(PartitionMachine.of(machine.image(), services()))
                 .image())
         .isEqualTo(TimerMachine.STORAGE.machineIn(machine).image());
+  }
+
+  @Test
+  void whatLevel27AddedKeepsItsBytes() throws IOException {
+    HexFormat hex = HexFormat.of();
+    assertThat(hex.formatHex(TimerKeys.CLOCK.array())).isEqualTo("63");
+    assertThat(shown(ClockHistory.parseFrom(hex.parseHex("080110021a0408031004"))))
+        .isEqualTo("wall_millis: 1 queue_millis: 2 gaps { from_millis: 3 until_millis: 4 }\n");
+    assertThat(Delivery.parseFrom(hex.parseHex("520174")).getSender()).isEqualTo("t");
+    assertThat(StoredRule.parseFrom(hex.parseHex("2807")).getHeapBytes()).isEqualTo(7);
   }
 
   @Test

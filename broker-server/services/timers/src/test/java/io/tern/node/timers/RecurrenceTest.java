@@ -3,12 +3,16 @@ package io.tern.node.timers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +58,41 @@ class RecurrenceTest {
         .isEqualTo(expected);
   }
 
+  @Test
+  void theNearestWeekdayHasAllItsTimes() {
+    for (int day = 1; day <= 31; day++) {
+      Recurrence times =
+          Recurrence.parse("cron(0/60 9,17 " + day + "W * ? *)", ZoneOffset.UTC).orElseThrow();
+      int wanted = day;
+      LocalDate start = LocalDate.of(2027, 1, 1);
+      long at = millis(start, 0);
+      for (LocalDate month = start; month.getYear() < 2030; month = month.plusMonths(1)) {
+        LocalDate nearest =
+            month
+                .datesUntil(month.plusMonths(1))
+                .filter(date -> date.getDayOfWeek().getValue() <= 5)
+                .min(Comparator.comparingInt(date -> Math.abs(date.getDayOfMonth() - wanted)))
+                .orElseThrow();
+        for (int hour : day <= month.lengthOfMonth() ? List.of(9, 17) : List.<Integer>of()) {
+          at = times.next(at, at).orElseThrow();
+          assertThat(at).as("%dW of %s", day, month).isEqualTo(millis(nearest, hour));
+        }
+      }
+    }
+  }
+
+  private static long millis(LocalDate date, int hour) {
+    return date.atTime(hour, 0).toInstant(ZoneOffset.UTC).toEpochMilli();
+  }
+
+  @Test
+  void anOutageNeverCostsTheLastOccurrence() {
+    Recurrence times = new Recurrence.Rate(100);
+    assertThat(times.resumeMillis(100, 50, 950)).isEqualTo(100);
+    assertThat(times.resumeMillis(100, 650, 950)).isEqualTo(700);
+    assertThat(times.resumeMillis(100, 940, 950)).isEqualTo(900);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -71,6 +110,7 @@ class RecurrenceTest {
         "cron(0 1 ? * ? *)",
         "cron(60 1 * * ? *)",
         "cron(99 1 * * ? *)",
+        "cron(*/60 1 * * ? *)",
         "cron(0 1 0W * ? *)",
         "cron(0 1 ? * 0 *)",
         "cron(0 1 * ABC ? *)"

@@ -1,0 +1,69 @@
+package io.tern.node.delivery;
+
+import io.tern.node.outbound.CallSlots;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots for the calls of one {@link DeliveryLane}. A message is received only with a slot,
+ * because each receive counts as an attempt.
+ */
+final class LaneSlots {
+  private record Share(CallSlots slots, Object destination) {}
+
+  private final DeliveryPorts ports;
+  private final Runnable takeNext;
+  private volatile @Nullable Share share;
+  private boolean isWaiting;
+  private int granted;
+
+  /**
+   * @param takeNext runs when slots have been granted after a wait; what it leaves is released
+   */
+  LaneSlots(DeliveryPorts ports, Runnable takeNext) {
+    this.ports = ports;
+    this.takeNext = takeNext;
+  }
+
+  /** Takes up to that many. */
+  synchronized int take(DeliveryTarget to, int wanted) {
+    if (granted > 0 || isWaiting) {
+      return takeGranted(wanted);
+    }
+    Share own =
+        Objects.requireNonNullElseGet(
+            share, () -> new Share(ports.permits(to.protocol()), to.destination()));
+    share = own;
+    CompletableFuture<Integer> request = own.slots().acquire(own.destination(), wanted);
+    if (request.isDone()) {
+      return request.join();
+    }
+    isWaiting = true;
+    var _ = request.thenAcceptAsync(this::offer, ports.work());
+    return 0;
+  }
+
+  void release(int count) {
+    Share own = Objects.requireNonNull(share);
+    own.slots().release(own.destination(), count);
+  }
+
+  private void offer(int count) {
+    synchronized (this) {
+      isWaiting = false;
+      granted += count;
+    }
+    try {
+      takeNext.run();
+    } finally {
+      release(takeGranted(count));
+    }
+  }
+
+  private synchronized int takeGranted(int wanted) {
+    int taken = Math.min(wanted, granted);
+    granted -= taken;
+    return taken;
+  }
+}
