@@ -60,6 +60,7 @@ class RuleLimitsTest {
     } finally {
       released.complete(null);
     }
+    // The server closes idle connections beyond 200 without notice.
     await().atMost(WITHIN).until(node.calls::size, calls -> calls == 3_001);
   }
 

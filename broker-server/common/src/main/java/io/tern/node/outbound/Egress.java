@@ -25,7 +25,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -57,6 +59,11 @@ public final class Egress implements AutoCloseable {
   private final DnsResolver lookups;
   private final long limitMillis;
   private final HttpClientAgent client;
+
+  /** Opens a connection for each request. */
+  private final HttpClientAgent unpooled;
+
+  private final Set<HttpConnection> unused = ConcurrentHashMap.newKeySet();
   private final CallSlots slots;
   private final boolean limitsHosts;
   private final Semaphore answerRoom = new Semaphore(DeliveryLimits.EGRESS_HELD_ANSWER_BYTES);
@@ -81,29 +88,34 @@ public final class Egress implements AutoCloseable {
     this.limitMillis = limitMillis;
     this.slots = new CallSlots(DeliveryLimits.EGRESS_EXCHANGES, connectionsPerHost);
     this.limitsHosts = connectionsPerHost < DeliveryLimits.EGRESS_EXCHANGES;
-    this.client =
-        vertx
-            .httpClientBuilder()
-            .with(clientConfig())
-            .with(
-                new ClientSSLOptions()
-                    .setTrustOptions(trusted == null ? null : TrustOptions.wrap(trusted))
-                    .setTrustAll(false)
-                    .setHostnameVerificationAlgorithm("HTTPS"))
-            .with(
-                new PoolOptions()
-                    .setHttp1MaxSize(connectionsPerHost)
-                    .setMaxWaitQueueSize(DeliveryLimits.EGRESS_WAITING_PER_HOST))
-            .withConnectHandler(this::connected)
-            .build();
+    this.client = client(trusted, connectionsPerHost, /* keepsAlive= */ true);
+    this.unpooled = client(trusted, connectionsPerHost, /* keepsAlive= */ false);
   }
 
-  private HttpClientConfig clientConfig() {
+  private HttpClientAgent client(
+      @Nullable TrustManagerFactory trusted, int connectionsPerHost, boolean keepsAlive) {
+    return vertx
+        .httpClientBuilder()
+        .with(clientConfig(keepsAlive))
+        .with(
+            new ClientSSLOptions()
+                .setTrustOptions(trusted == null ? null : TrustOptions.wrap(trusted))
+                .setTrustAll(false)
+                .setHostnameVerificationAlgorithm("HTTPS"))
+        .with(
+            new PoolOptions()
+                .setHttp1MaxSize(connectionsPerHost)
+                .setMaxWaitQueueSize(DeliveryLimits.EGRESS_WAITING_PER_HOST))
+        .withConnectHandler(this::connected)
+        .build();
+  }
+
+  private HttpClientConfig clientConfig(boolean keepsAlive) {
     return new HttpClientConfig()
         .setVersions(HttpVersion.HTTP_1_1)
         .setHttp1Config(
             new Http1ClientConfig()
-                .setKeepAlive(true)
+                .setKeepAlive(keepsAlive)
                 .setKeepAliveTimeout(IDLE)
                 .setPipelining(false)
                 .setMaxHeaderSize(HEADER_BYTES))
@@ -210,6 +222,7 @@ public final class Egress implements AutoCloseable {
   @Override
   public void close() {
     var _ = client.close();
+    var _ = unpooled.close();
     resolving.close();
   }
 
@@ -244,7 +257,7 @@ public final class Egress implements AutoCloseable {
             new Forbidden(
                 "the endpoint's address " + address + " is not public and not allowed here"));
       } else {
-        connect(request, permitted, running);
+        connect(client, request, permitted, running);
       }
     } catch (RuntimeException unexpected) {
       running.end(Unanswered.notSent("the request could not be made: " + unexpected));
@@ -253,15 +266,22 @@ public final class Egress implements AutoCloseable {
 
   /** Tries the first address; the next ones only while nothing has been sent. */
   private void connect(
-      WebExchange.Request request, List<InetAddress> addresses, RunningExchange running) {
+      HttpClientAgent through,
+      WebExchange.Request request,
+      List<InetAddress> addresses,
+      RunningExchange running) {
     var _ =
-        client
+        through
             .request(options(request, addresses.getFirst()))
             .onComplete(connected -> {
               if (connected.succeeded()) {
-                running.send(connected.result());
+                boolean isReused =
+                    !unused.remove(connected.result().connection()) && through.equals(client);
+                running.send(
+                    connected.result(),
+                    isReused ? () -> connect(unpooled, request, addresses, running) : null);
               } else if (addresses.size() > 1 && !running.answer().isDone()) {
-                connect(request, addresses.subList(1, addresses.size()), running);
+                connect(through, request, addresses.subList(1, addresses.size()), running);
               } else {
                 running.end(Unanswered.notSent("no connection: " + reason(connected.cause())));
               }
@@ -290,8 +310,15 @@ public final class Egress implements AutoCloseable {
 
   private void connected(HttpConnection connection) {
     connections.incrementAndGet();
+    unused.add(connection);
     // What a stranger's server does wrong ends its exchange; it is not an event of this node.
-    var _ = connection.exceptionHandler(_ -> {}).closeHandler(_ -> connections.decrementAndGet());
+    var _ =
+        connection
+            .exceptionHandler(_ -> {})
+            .closeHandler(_ -> {
+              connections.decrementAndGet();
+              unused.remove(connection);
+            });
   }
 
   /** What resolves names when a node runs, in the order of the machine's own settings. */

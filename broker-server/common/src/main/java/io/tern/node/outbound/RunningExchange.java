@@ -73,8 +73,14 @@ final class RunningExchange {
     answer.complete(how);
   }
 
-  /** There is a connection. Called on its event loop. */
-  void send(HttpClientRequest opened) {
+  /**
+   * There is a connection. Called on its event loop.
+   *
+   * @param sendAgain null unless the connection was used before. The server may have just closed it
+   *     as idle, which must not cost a delivery its attempt. A synchronous call is never repeated
+   *     here.
+   */
+  void send(HttpClientRequest opened, @Nullable Runnable sendAgain) {
     synchronized (this) {
       request = opened;
     }
@@ -90,6 +96,9 @@ final class RunningExchange {
             .onComplete(answered -> {
               if (answered.succeeded()) {
                 read(answered.result());
+              } else if (sendAgain != null && room == null && !answer.isDone()) {
+                drop();
+                sendAgain.run();
               } else {
                 cutOff("no answer: " + Egress.reason(answered.cause()), Kind.BROKEN);
               }
