@@ -57,7 +57,7 @@
   annotations:
     summary: Schedules are more than a minute late. After a restore they wait for "tern schedule resume".
 - alert: TernMetricsDropped
-  expr: increase(cloudwatch_dropped_points_total{NODES}[10m]) > 0
+  expr: increase(cloudwatch_dropped_points_no_room_total{NODES}[10m]) > 0
   labels: {severity: warning}
   annotations:
     summary: CloudWatch metric data has been dropped.

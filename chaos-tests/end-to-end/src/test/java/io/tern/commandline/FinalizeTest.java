@@ -57,7 +57,10 @@ class FinalizeTest {
             .putMetricData(r ->
                 r.namespace("kcl")
                     .metricData(MetricDatum.builder().metricName("m").value(1.0).build()));
-        assertThat(cluster.node(0).metrics()).contains("cloudwatch_dropped_points_total 1.0");
+        assertThat(cluster.node(0).metrics())
+            .contains(
+                "cloudwatch_dropped_points_total 1.0",
+                "cloudwatch_dropped_points_no_room_total 0.0");
       }
       NewCheckpoints.force(cluster, cluster.nodes());
 

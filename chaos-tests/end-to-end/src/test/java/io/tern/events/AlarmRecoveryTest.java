@@ -35,7 +35,7 @@ class AlarmRecoveryTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void anOutageIsNoRecovery() {
+  void anOutageIsNoRecoveryAndACrashHidesNoFailure() {
     try (TernCluster cluster =
             TernCluster.prepare(ClusterSpec.ofNodes("alarm-outage", 1).leavesAtOnce());
         EventClients aws = EventClients.of(cluster.endpoints().getFirst(), AwsClients.key("test"));
@@ -91,6 +91,8 @@ class AlarmRecoveryTest {
     watch
         .cloudWatch()
         .putMetricAlarm(AlarmClients.onAny(errors).period(600).alarmActions(topic).build());
+    aws.rule("aws.cloudwatch", t -> t.arn(aws.queue("events")));
+    aws.rule("aws.cloudwatch", t -> t.id("topic").arn(watch.topicFor(aws.queue("forwarded"))));
     disk.fill(100L << 20);
     await()
         .atMost(WITHIN)
@@ -101,6 +103,9 @@ class AlarmRecoveryTest {
     threeMinutes.run();
 
     assertThat(aws.bodies("inbox")).filteredOn(body -> body.contains("ALARM: ")).hasSize(2);
+    for (String queue : List.of("events", "forwarded")) {
+      assertThat(aws.bodies(queue)).as(queue).filteredOn(body -> body.contains("ALARM")).hasSize(2);
+    }
     assertThat(aws.take("q")).hasSize(1);
     threeMinutes.run();
     assertThat(watch.state("q")).isEqualTo("OK");
@@ -141,5 +146,16 @@ class AlarmRecoveryTest {
     assertThat(watch.state("q")).isEqualTo("ALARM");
     assertThat(watch.values(ofQueue("q", "NumberOfMessagesSent"), "Sum", Instant.now().plus(ahead)))
         .isEmpty();
+
+    Metric refused =
+        Metric.builder().namespace("AWS/Events").metricName("PutEventsFailedEntriesCount").build();
+    watch.cloudWatch().putMetricAlarm(AlarmClients.onAny(refused).build());
+    aws.put("aws.forged", "{}");
+    // A read makes the collector take its turn.
+    assertThat(watch.sum(refused, Instant.now().plus(ahead))).isEqualTo(1);
+    node.kill();
+    node.startIn(clock.environment());
+    node.awaitReady();
+    assertThat(watch.sum(refused, Instant.now().plus(ahead))).isEqualTo(1);
   }
 }

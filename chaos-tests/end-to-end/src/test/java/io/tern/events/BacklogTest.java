@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -97,6 +98,12 @@ class BacklogTest {
     }
     await().atMost(WITHIN).until(() -> Set.copyOf(node.calls).size() == 51);
     node.awaitMetric("tern_timer_late_seconds 0.0");
+    assertThat(
+            node.watch.sum(
+                AlarmClients.metric(
+                    "AWS/Scheduler", "InvocationThrottleCount", "ScheduleGroup", "default"),
+                node.now()))
+        .isPositive();
   }
 
   @Test
@@ -116,6 +123,34 @@ class BacklogTest {
                         .build()));
     node.advance(Duration.ofMinutes(11));
     assertThat(aws.bodies("letters")).containsExactly("1");
+  }
+
+  @Test
+  void anAlarmWithAFullBacklogStillSendsWhatItsEvaluationFinds() {
+    CompletableFuture<Void> released = node.hold("pager");
+    List<String> slow =
+        IntStream.range(0, 5).mapToObj(i -> arn("lambda", "function:pager" + i)).toList();
+    try {
+      node.watch
+          .cloudWatch()
+          .putMetricAlarm(
+              AlarmClients.onQueue("absent")
+                  .period(10)
+                  .alarmDescription("x".repeat(1_000))
+                  .alarmActions(slow)
+                  .okActions(slow)
+                  .insufficientDataActions(node.watch.topicFor(aws.queue("inbox")))
+                  .build());
+
+      assertThatThrownBy(() ->
+              IntStream.range(0, 200)
+                  .forEach(i -> node.watch.setState("absent", i % 2 == 0 ? "ALARM" : "OK")))
+          .hasMessageContaining("Too many messages of this alarm");
+
+      assertThat(aws.next("inbox").body()).contains("INSUFFICIENT_DATA: ");
+    } finally {
+      released.complete(null);
+    }
   }
 
   @Test

@@ -326,6 +326,7 @@ class CloudWatchMetricsTest {
     client.putMetricData(r -> r.namespace("AWS/SQS").metricData(sale("a").value(1.0).build()));
 
     node.awaitMetric("cloudwatch_dropped_points_total 90001");
+    node.awaitMetric("cloudwatch_dropped_points_no_room_total 90000");
     assertThat(client.listMetricsPaginator().metrics().stream().distinct().count())
         .isEqualTo(10_000);
     Map.of(

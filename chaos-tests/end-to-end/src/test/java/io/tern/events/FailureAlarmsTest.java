@@ -21,8 +21,11 @@ import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
 import software.amazon.awssdk.services.cloudwatch.model.Metric;
 import software.amazon.awssdk.services.cloudwatch.model.MetricDatum;
+import software.amazon.awssdk.services.eventbridge.model.Target;
+import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
 import software.amazon.awssdk.services.kinesis.model.PutRecordsRequestEntry;
+import software.amazon.awssdk.services.kinesis.model.SubscribeToShardResponseHandler;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 
 /** The usual alarms on failures are raised, and none takes dropped or old data for good news. */
@@ -90,8 +93,15 @@ class FailureAlarmsTest {
     assertThat(watch.state("Watched")).isEqualTo("ALARM");
     assertThat(watch.state("Late")).isEqualTo("INSUFFICIENT_DATA");
     assertThat(node.tern("alarm", "describe", "Late")).contains("Some of its data is missing");
-    node.advance(Duration.ofMinutes(4));
+    node.advance(Duration.ofMinutes(10));
     assertThat(watch.state("Late")).isEqualTo("OK");
+
+    Metric batched = metric("shop", "Batched", "Till", "a");
+    IntStream.rangeClosed(1, 5)
+        .forEach(ago -> watch.put(batched, node.now().minusSeconds(60L * ago)));
+    client.putMetricAlarm(onAny(batched).evaluationPeriods(10).datapointsToAlarm(5).build());
+    node.advance(Duration.ofMinutes(1));
+    assertThat(watch.state("Batched")).isEqualTo("INSUFFICIENT_DATA");
   }
 
   @Test
@@ -140,6 +150,68 @@ class FailureAlarmsTest {
   }
 
   @Test
+  void aStoppedLoopCountsForItsRuleAndItsBus() {
+    String other = aws.events().createEventBus(r -> r.name("other")).eventBusArn();
+    aws.rule("loop", t -> t.arn(other));
+    aws.events()
+        .putRule(r -> r.eventBusName("other").name("back").eventPattern("{\"source\":[\"loop\"]}"));
+    aws.events()
+        .putTargets(r ->
+            r.eventBusName("other")
+                .rule("back")
+                .targets(Target.builder().id("t").arn(arn("events", "event-bus/default")).build()));
+
+    aws.put("loop", "{}");
+    node.endMinute();
+
+    assertThat(sums("AWS/Events", "EventBusName", "other", "TriggeredRules DeadLetterInvocations"))
+        .containsOnly(1.0);
+    assertThat(Stream.of("Call", "Success", "Failed", "Throttled"))
+        .map(kind ->
+            watch.sum(
+                Metric.builder()
+                    .namespace("AWS/Events")
+                    .metricName("PutEventsApproximate" + kind + "Count")
+                    .build(),
+                node.now()))
+        .containsExactly(1.0, 1.0, 0.0, 0.0);
+  }
+
+  @Test
+  void aConsumerHasItsOwnLag() {
+    node.tern("stream", "create", "s", "--shards=1");
+
+    try (KinesisAsyncClient kinesis =
+        AwsClients.at(KinesisAsyncClient.builder(), node.endpoint).build()) {
+      kinesis
+          .putRecord(r -> r.streamName("s").partitionKey("k").data(SdkBytes.fromUtf8String("a")))
+          .join();
+      String consumer =
+          kinesis
+              .registerStreamConsumer(
+                  r -> r.streamARN(arn("kinesis", "stream/s")).consumerName("c"))
+              .join()
+              .consumer()
+              .consumerARN();
+      var _ =
+          kinesis.subscribeToShard(
+              r ->
+                  r.consumerARN(consumer)
+                      .shardId("shardId-000000000000")
+                      .startingPosition(p -> p.type("TRIM_HORIZON")),
+              SubscribeToShardResponseHandler.builder().subscriber(_ -> {}).build());
+      Metric lag =
+          client
+              .listMetrics(r -> r.metricName("SubscribeToShardEvent.MillisBehindLatest"))
+              .metrics()
+              .getFirst();
+
+      assertThat(lag.dimensions()).map(each -> each.value()).containsExactly("c", "s");
+      await().atMost(WITHIN).until(() -> !watch.values(lag, "Maximum", node.now()).isEmpty());
+    }
+  }
+
+  @Test
   void theRulesOfACustomBusAreListedWithIt() {
     aws.events().createEventBus(r -> r.name("shop"));
     aws.events()
@@ -149,7 +221,12 @@ class FailureAlarmsTest {
     assertThat(client.listMetrics(r -> r.metricName("FailedInvocations")).metrics())
         .map(each ->
             each.dimensions().stream().map(d -> d.name() + "=" + d.value()).toList().toString())
-        .containsExactly("[RuleName=plain]", "[EventBusName=shop, RuleName=r]", "[]");
+        .containsExactly(
+            "[RuleName=plain]",
+            "[EventBusName=shop, RuleName=r]",
+            "[EventBusName=default]",
+            "[EventBusName=shop]",
+            "[]");
   }
 
   @Test

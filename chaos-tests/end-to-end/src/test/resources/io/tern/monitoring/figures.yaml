@@ -40,7 +40,7 @@ tests:
         values: 0.1x20
       - series: tern_raft_term{job="tern",instance="n1",partition="3"}
         values: 1+1x20
-      - series: cloudwatch_dropped_points_total{job="tern",instance="n1"}
+      - series: cloudwatch_dropped_points_no_room_total{job="tern",instance="n1"}
         values: 0 1x20
       - series: tern_replicas_differing{job="tern",instance="n1"}
         values: 0 1x20

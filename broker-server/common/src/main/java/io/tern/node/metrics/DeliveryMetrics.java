@@ -20,6 +20,7 @@ import java.util.function.LongSupplier;
 public final class DeliveryMetrics {
   private final MeterRegistry registry;
   private final ResourceSamples samples;
+  private final FunctionMetrics functions;
   private final AtomicInteger subscriptions = new AtomicInteger();
 
   /** The same meter as that of messages which find no room in a queue. */
@@ -27,6 +28,7 @@ public final class DeliveryMetrics {
 
   public DeliveryMetrics(MeterRegistry registry, ResourceSamples samples) {
     this.samples = samples;
+    this.functions = new FunctionMetrics(samples);
     this.registry = registry;
     this.dropped = ResourceMeters.counter(registry, MeterName.DROPPED, Tags.empty());
   }
@@ -42,7 +44,7 @@ public final class DeliveryMetrics {
 
   /** Counts one call of a subscribed function for CloudWatch. */
   public void invoked(String function, Outcome outcome) {
-    new FunctionMetrics(samples).sent(function, outcome);
+    functions.sent(function, outcome);
   }
 
   /** One was given up, and there is no dead-letter queue for it. */

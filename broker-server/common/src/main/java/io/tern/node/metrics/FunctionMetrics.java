@@ -7,6 +7,7 @@ import io.tern.proto.metrics.SeriesKind;
 import io.tern.state.Arn;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * Counts Tern's calls of functions for CloudWatch. A function that cannot be reached has an error
  * too.
  */
-public record FunctionMetrics(ResourceSamples samples) implements FunctionClient.Listener {
+public final class FunctionMetrics implements FunctionClient.Listener {
   public static final AwsMetric INVOCATIONS =
       AwsMetric.count(SeriesKind.FUNCTION, 0, "Invocations");
   public static final AwsMetric ERRORS = AwsMetric.failure(SeriesKind.FUNCTION, 1, "Errors");
@@ -30,6 +31,16 @@ public record FunctionMetrics(ResourceSamples samples) implements FunctionClient
       List.of(INVOCATIONS, ERRORS, THROTTLES, DURATION, ITERATOR_AGE, DESTINATION_FAILURES);
 
   private static final String PREFIX = "function:";
+  private static final int CACHED_FUNCTIONS = 1_024;
+
+  private final ResourceSamples samples;
+
+  /** The ids of each function's series are hashes, which cost too much for every call. */
+  private final Map<String, List<Long>> ids = new ConcurrentHashMap<>();
+
+  public FunctionMetrics(ResourceSamples samples) {
+    this.samples = samples;
+  }
 
   /** The names of a function's series: FunctionName, and FunctionName/Resource. A URL has none. */
   public static List<String> names(String function) {
@@ -45,15 +56,22 @@ public record FunctionMetrics(ResourceSamples samples) implements FunctionClient
   }
 
   public void add(String function, Map<AwsMetric, Long> values) {
-    Arn.parse("lambda", function)
-        .ifPresent(arn ->
+    if (ids.size() > CACHED_FUNCTIONS) {
+      ids.clear();
+    }
+    for (long id : ids.computeIfAbsent(function, FunctionMetrics::idsOf)) {
+      values.forEach((metric, value) -> samples.add(metric, id, value.doubleValue()));
+    }
+  }
+
+  private static List<Long> idsOf(String function) {
+    return Arn.parse("lambda", function).stream()
+        .flatMap(arn ->
             Stream.concat(
-                    Stream.of(AwsMetric.totalOf(arn.region(), arn.account())),
-                    names(function).stream()
-                        .map(name -> AwsMetric.idOf(arn.region(), arn.account(), name)))
-                .forEach(id ->
-                    values.forEach(
-                        (metric, value) -> samples.add(metric, id, value.doubleValue()))));
+                Stream.of(AwsMetric.totalOf(arn.region(), arn.account())),
+                names(function).stream()
+                    .map(name -> AwsMetric.idOf(arn.region(), arn.account(), name))))
+        .toList();
   }
 
   /** An asynchronous call has ended. */

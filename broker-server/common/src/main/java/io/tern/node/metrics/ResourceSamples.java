@@ -23,7 +23,7 @@ public final class ResourceSamples {
   /** Count, sum, minimum and maximum. */
   private static final int STATISTICS = 4;
 
-  /** A resource takes up to 560 bytes, so they fill at most a seventh of the heap. */
+  /** A resource takes up to 660 bytes, so they fill at most a sixth of the heap. */
   private final long mostResources = Runtime.getRuntime().maxMemory() / 4_096;
 
   private final Map<Key, double[]> resources = new ConcurrentHashMap<>();

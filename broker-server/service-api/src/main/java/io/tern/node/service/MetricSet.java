@@ -104,7 +104,7 @@ public record MetricSet(
     this(namespace, dimensions, type, metrics, directory, /* isExclusive= */ false);
   }
 
-  /** The only set of a namespace that takes no custom data. */
+  /** A set of a namespace that takes no custom data. */
   public static MetricSet exclusive(
       String namespace,
       String dimension,

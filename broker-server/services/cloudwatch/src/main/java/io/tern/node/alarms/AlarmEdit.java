@@ -118,15 +118,12 @@ final class AlarmEdit {
             () -> addAction(action, UNSUPPORTED_ACTION));
   }
 
+  /**
+   * This needs no room: evaluations are seconds apart, a message expires after a day, and changes
+   * by hand are throttled.
+   */
   private void deliver(Route.Builder route, String body) {
-    if (batch.hasRoomForDeliveries(alarm.id())) {
-      batch.deliver(
-          Delivery.newBuilder().setOwner(alarm.id()).setRoute(route).setBody(body).build());
-    } else {
-      String reason = "Too many deliveries are waiting in the partition.";
-      batch.discard(alarm.id(), 1, reason);
-      addAction(route.getTarget().getArn(), reason);
-    }
+    batch.deliver(Delivery.newBuilder().setOwner(alarm.id()).setRoute(route).setBody(body).build());
   }
 
   void addAction(String action, @Nullable String error) {

@@ -25,6 +25,8 @@ import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.SetAlarmStateRequest;
 import io.tern.proto.metrics.AlarmRecord;
 import io.tern.proto.metrics.ForwardedRequest;
+import io.tern.protocols.TernException;
+import io.tern.state.limits.ErrorCode;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -218,6 +220,11 @@ public final class AlarmStore implements Tenant {
       LeaderTerm term, ForwardedRequest scope, SetAlarmStateRequest request) {
     named(term, scope)
         .forEach(alarm -> {
+          if (request.hasStateValue() && !Timers.hasRoom(term, alarm)) {
+            throw new TernException(
+                ErrorCode.REQUEST_THROTTLED,
+                "Too many messages of this alarm are waiting. Repair or remove the action that fails.");
+          }
           term.leaderTask(AlarmTask.class).evaluateSoon(alarm, request.hasStateValue());
           var _ = edit(term, alarm, request, _ -> request.hasStateValue()).join();
         });

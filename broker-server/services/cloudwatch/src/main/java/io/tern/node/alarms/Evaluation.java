@@ -115,7 +115,13 @@ record Evaluation(MetricAlarm settings, int periodSeconds, long endSeconds, List
 
   /** Whether the data that was dropped in those minutes could have raised the alarm. */
   boolean dependsOn(Set<Long> droppedMinutes) {
-    long start = endSeconds - (long) periodSeconds * settings.getEvaluationPeriods();
+    // An earlier period counts if it would have stood in for a missing one.
+    long start =
+        missing() == 0
+            ? points.getLast().seconds()
+            : endSeconds
+                - (long) periodSeconds
+                    * (settings.getEvaluationPeriods() + extraPeriods(periodSeconds));
     Set<Long> doubtful = new HashSet<>();
     for (long minute : droppedMinutes) {
       long first = start + Math.max(0, minute - start) / periodSeconds * periodSeconds;

@@ -2,6 +2,7 @@ package io.tern.node.alarms;
 
 import io.tern.node.metricmath.Queries;
 import io.tern.node.targets.Event;
+import io.tern.node.targets.Targets;
 import io.tern.proto.cloudwatch.Metric;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.MetricDataQuery;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** One change of an alarm's state, as topics, functions, the bus and the history get it. */
 record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
-  static final String SOURCE = "aws.cloudwatch";
+  static final String SOURCE = Targets.ALARM_SOURCE;
   static final String DETAIL_TYPE = "CloudWatch Alarm State Change";
 
   /** Any other region is called by its code. */

@@ -106,13 +106,13 @@ final class MetricApi implements Tenant {
         MetricData.points(
             caller.region(), request, timers.nowMillis(), node.clock().real().wallMillis());
     if (own.isExclusive(request.getNamespace())) {
-      writer.drop(points.size(), "only Tern writes to the namespace " + request.getNamespace());
+      writer.ignore(points.size(), "only Tern writes to the namespace " + request.getNamespace());
       return CompletableFuture.completedFuture(null);
     }
     if (request.getMetricDataCount() + request.getEntityMetricDataCount() == 0) {
-      writer.drop(1, "a request had no data");
+      writer.ignore(1, "a request had no data");
     }
-    return writer.put(caller.account(), points, timers.nowMillis());
+    return writer.put(caller.account(), points);
   }
 
   private <Q extends Message, A extends Message> CompletableFuture<A> forward(

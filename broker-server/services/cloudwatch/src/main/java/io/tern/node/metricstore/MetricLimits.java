@@ -34,6 +34,12 @@ public final class MetricLimits {
   /** Minutes with dropped data, of all accounts, that a node remembers until it can store them. */
   public static final int DROP_MARKERS = 4_096;
 
+  /**
+   * The newest minutes of one command that get a marker, so that a backfill does not use up the
+   * reserve.
+   */
+  public static final int COMMAND_MARKERS = 60;
+
   /** A command takes no more points once it has these bytes. */
   public static final int COMMAND_BYTES = 256 << 10;
 

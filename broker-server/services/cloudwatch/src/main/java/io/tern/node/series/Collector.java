@@ -54,6 +54,7 @@ public final class Collector implements TimedWork, AutoCloseable {
           Thread.ofPlatform().daemon().name("metric-collector").factory());
   private final UnwrittenCounters watchedCounters;
   private final UnwrittenCounters otherCounters;
+  private final FirstFailures failures;
 
   /**
    * What alarms watched when the last minute ended, and the partitions whose part of that is
@@ -107,6 +108,7 @@ public final class Collector implements TimedWork, AutoCloseable {
     this.otherCounters = new UnwrittenCounters(store, /* isWatched= */ false);
     this.queues = queues;
     this.samples = node.metrics().resourceSamples();
+    this.failures = new FirstFailures(store, samples);
     this.minute = currentMinute();
     this.finishedMinute = minute;
   }
@@ -194,6 +196,7 @@ public final class Collector implements TimedWork, AutoCloseable {
     try {
       otherCounters.write();
       unsampled().forEach(term -> writeGauges(term, /* onlyWatched= */ false));
+      failures.write(minute, writer, timers.changes());
     } catch (TernException refusal) {
       unsampled()
           .filter(term -> !watched.isEmpty() && !sampledForAlarms.contains(term.partition()))
@@ -208,13 +211,7 @@ public final class Collector implements TimedWork, AutoCloseable {
   }
 
   private void writeForAlarms() {
-    List<PointWrite> markers = store.markers().unstored();
-    if (!markers.isEmpty()) {
-      store.commit(
-          MetricMachine.STORAGE.command(MetricCommand.newBuilder().addAllPoints(markers).build()),
-          /* isForAlarms= */ true);
-      store.markers().stored(markers);
-    }
+    store.commitMarkers();
     watchedCounters.write();
   }
 

@@ -14,6 +14,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
+import io.tern.proto.metrics.Aggregate;
 import io.tern.proto.metrics.CurrentQuestion;
 import io.tern.proto.metrics.IndexRow;
 import io.tern.proto.metrics.PointRow;
@@ -166,8 +167,17 @@ public final class MetricReader {
     Stream.concat(
             current.getOrDefault(series, List.of()).stream(),
             points(MetricMachine.OWN, series, from, to, budget))
-        .forEach(point -> newest.put(new Slot(point.getSeconds(), point.getWriter()), point));
+        .forEach(point ->
+            newest.merge(
+                new Slot(point.getSeconds(), point.getWriter()),
+                point,
+                (one, other) -> sampleCount(one) > sampleCount(other) ? one : other));
     return newest.values().stream().collect(Collectors.groupingBy(PointWrite::getSeconds));
+  }
+
+  /** Of two versions of a writer's counters, the newer has more samples. */
+  private static double sampleCount(PointWrite point) {
+    return point.getRow().getAggregatesList().stream().mapToDouble(Aggregate::getCount).sum();
   }
 
   /** The stored points of a range within one hour. */

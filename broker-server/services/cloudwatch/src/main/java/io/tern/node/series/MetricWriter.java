@@ -12,6 +12,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.proto.metrics.IndexRow;
 import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.PointWrite;
+import io.tern.protocols.TernException;
 import io.tern.state.Command;
 import io.tern.state.Logic;
 import io.tern.state.Rejections;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +37,16 @@ public final class MetricWriter {
           "cloudwatch_dropped_points",
           "Metric data that this node has accepted or collected and could not store");
 
+  private static final Metric NO_ROOM =
+      new Metric(
+          "cloudwatch_dropped_points_no_room",
+          "The part of that data which met a limit, or full disks or memory");
+
   public static final List<AlertRule> ALERTS =
       List.of(
           new AlertRule(
               "TernMetricsDropped",
-              DROPPED,
+              NO_ROOM,
               0,
               AlertRule.ON_INCREASE,
               "CloudWatch metrics",
@@ -50,6 +57,7 @@ public final class MetricWriter {
   private final WatchedSeries watched;
   private final Drops markers = new Drops();
   private final AtomicLong dropped = new AtomicLong();
+  private final AtomicLong withoutRoom = new AtomicLong();
   private final ConnectorHealth drops;
 
   public MetricWriter(NodeContext node, WatchedSeries watched) {
@@ -59,20 +67,20 @@ public final class MetricWriter {
         new ConnectorHealth(
             node.clock(), reason -> LOG.warn("CloudWatch metric data is dropped: {}", reason));
     node.metrics().counter(DROPPED, dropped, AtomicLong::doubleValue);
+    node.metrics().counter(NO_ROOM, withoutRoom, AtomicLong::doubleValue);
   }
 
   /**
    * Completes when custom points are committed or dropped. It fails only if the partition has no
    * leader.
    */
-  public CompletableFuture<Void> put(String account, List<PointWrite> points, long nowMillis) {
+  public CompletableFuture<Void> put(String account, List<PointWrite> points) {
     Set<WatchedSeries.Watch> watches = watched.all();
     List<CompletableFuture<Void>> sent = new ArrayList<>();
     PointPacker ofAlarms =
         new PointPacker(
-            account,
-            command -> sent.add(put(command.toBuilder().setWatched(true).build(), nowMillis)));
-    PointPacker others = new PointPacker(account, command -> sent.add(put(command, nowMillis)));
+            account, command -> sent.add(put(command.toBuilder().setWatched(true).build())));
+    PointPacker others = new PointPacker(account, command -> sent.add(put(command)));
     for (PointWrite point : points) {
       IndexRow index = point.getIndex();
       boolean isWatched =
@@ -86,26 +94,42 @@ public final class MetricWriter {
     return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new));
   }
 
-  private CompletableFuture<Void> put(MetricCommand command, long nowMillis) {
+  private CompletableFuture<Void> put(MetricCommand command) {
     return send(
             MetricMachine.STORAGE.command(command),
             command.getWatched() ? Reserve.CUSTOM_METRICS : null)
-        .thenAccept(reply -> {
+        .thenCompose(reply -> {
           int lost =
               reply instanceof Reply.Rejected
                   ? command.getPointsCount()
                   : MetricMachine.STORAGE.reply(reply, Replies::unexpected).getDropped();
-          if (lost > 0) {
-            markers.add(command.getAccount(), command.getWatched(), nowMillis / 1_000);
-            drop(
-                lost,
-                reply instanceof Reply.Rejected rejected
-                    ? rejected.detail()
-                    : "the account "
-                        + command.getAccount()
-                        + ", or the cluster, has reached a limit on custom series or their bytes");
+          if (lost == 0) {
+            return CompletableFuture.completedFuture(null);
           }
+          String reason =
+              reply instanceof Reply.Rejected rejected
+                  ? rejected.detail()
+                  : "the account "
+                      + command.getAccount()
+                      + ", or the cluster, has reached a limit on custom series or their bytes";
+          if (reply.equals(Rejections.belowLevel(Logic.METRICS))) {
+            ignore(lost, reason);
+          } else {
+            drop(lost, reason);
+          }
+          // If this fails, the collector tries again.
+          return store(markers.add(command)).exceptionally(_ -> null);
         });
+  }
+
+  private CompletableFuture<Void> store(List<PointWrite> some) {
+    if (some.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return apply(
+            MetricMachine.STORAGE.command(MetricCommand.newBuilder().addAllPoints(some).build()),
+            /* isForAlarms= */ true)
+        .thenRun(() -> markers.stored(some));
   }
 
   WatchedSeries watched() {
@@ -118,12 +142,26 @@ public final class MetricWriter {
 
   /** Blocks, and throws unless the command has been applied. One for alarms may use the reserve. */
   void commit(Command command, boolean isForAlarms) {
-    var _ =
-        MetricMachine.STORAGE.reply(
-            send(command, isForAlarms ? Reserve.OWN_METRICS : null)
-                .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
-                .join(),
-            Replies::unexpected);
+    await(apply(command, isForAlarms));
+  }
+
+  /** The same for all markers that are not stored yet. */
+  void commitMarkers() {
+    await(store(markers.unstored()));
+  }
+
+  private static void await(CompletableFuture<?> applied) {
+    try {
+      var _ = applied.join();
+    } catch (CompletionException failure) {
+      throw failure.getCause() instanceof TernException refusal ? refusal : failure;
+    }
+  }
+
+  private CompletableFuture<?> apply(Command command, boolean isForAlarms) {
+    return send(command, isForAlarms ? Reserve.OWN_METRICS : null)
+        .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApply(reply -> MetricMachine.STORAGE.reply(reply, Replies::unexpected));
   }
 
   /** A new cluster reaches the level in a moment, but an upgrade may stay below it for days. */
@@ -138,7 +176,14 @@ public final class MetricWriter {
             .send(MetricMachine.HOME, command);
   }
 
-  public void drop(long points, String reason) {
+  /** Counts data for which there was no room, and so raises the alert. */
+  void drop(long points, String reason) {
+    withoutRoom.addAndGet(points);
+    ignore(points, reason);
+  }
+
+  /** Counts data that no alarm could have read, as before an upgrade is finalized. */
+  public void ignore(long points, String reason) {
     if (points > 0) {
       dropped.addAndGet(points);
       warn(reason);

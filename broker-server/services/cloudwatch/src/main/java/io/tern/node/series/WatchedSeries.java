@@ -41,10 +41,12 @@ public final class WatchedSeries {
   }
 
   /** Those among Tern's own whose resources exist now. */
-  Set<SeriesId> own() {
+  Stream<OwnSeries.Found> found() {
     return all().stream()
-        .flatMap(each -> own.find(each.region(), each.account(), each.name()).stream())
-        .map(OwnSeries.Found::id)
-        .collect(Collectors.toSet());
+        .flatMap(each -> own.find(each.region(), each.account(), each.name()).stream());
+  }
+
+  Set<SeriesId> own() {
+    return found().map(OwnSeries.Found::id).collect(Collectors.toSet());
   }
 }

@@ -62,7 +62,10 @@ class EvaluationTest {
   @CsvSource({
     "000, 1, 1, true",
     "---, 1, 3, true",
-    "---, 1, 4, false",
+    "---, 1, 5, true",
+    "---, 1, 6, false",
+    "000, 1, 4, false",
+    "0-0-0, 1, 4, true",
     "000, 2, 1, false",
     "X00, 2, 1, true",
     "00X, 2, 1, false"

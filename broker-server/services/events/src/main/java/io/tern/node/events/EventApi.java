@@ -86,8 +86,8 @@ final class EventApi {
         PutEventsRequest.class,
         (caller, request) ->
             aside(caller, request, () -> put(caller, request))
-                .whenComplete(
-                    (result, _) -> EventsMetrics.countPut(node, caller, request, result)));
+                .whenComplete((result, failure) ->
+                    EventsMetrics.countPut(node, caller, request, result, failure)));
     table.add(
         "TestEventPattern",
         TestEventPatternRequest.class,

@@ -3,6 +3,7 @@ package io.tern.node.events;
 import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import io.tern.node.api.Replies;
+import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.Connector;
 import io.tern.node.secrets.EncryptedDefinitions;
 import io.tern.node.secrets.Keyring;
@@ -183,6 +184,12 @@ final class EventRule implements TimerOwner {
         EncryptedDefinitions.SERVICE_SECRET,
         keyring.definitions().encryptSecret(name.key(), Definition.encode(secret)));
     return attributes;
+  }
+
+  @Override
+  public List<Long> seriesIds() {
+    BusName bus = name.bus();
+    return List.of(id(), AwsMetric.idOf(bus.region(), bus.account(), bus.name()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.ResourceSamples;
+import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.timers.TargetCounts.Count;
@@ -11,6 +12,7 @@ import io.tern.node.timers.TargetCounts.Sum;
 import io.tern.proto.events.PutEventsRequest;
 import io.tern.proto.events.PutEventsResult;
 import io.tern.proto.metrics.SeriesKind;
+import io.tern.protocols.TernException;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +47,21 @@ final class EventsMetrics {
           new Sum(
               AwsMetric.failure(SeriesKind.RULE, 8, "InvocationsFailedToBeSentToDlq"),
               Count.DEAD_LETTER_FAILED),
-          new Sum(AwsMetric.failure(SeriesKind.RULE, 9, "ThrottledRules"), Count.REFUSED));
+          new Sum(AwsMetric.failure(SeriesKind.RULE, 9, "ThrottledRules"), Count.REFUSED),
+          new Sum(
+              AwsMetric.failure(SeriesKind.RULE, 12, "DeadLetterInvocations"), Count.LOOP_STOPPED));
   private static final AwsMetric ENTRIES =
       AwsMetric.count(SeriesKind.RULE, 10, "PutEventsEntriesCount");
   private static final AwsMetric FAILED_ENTRIES =
       AwsMetric.failure(SeriesKind.RULE, 11, "PutEventsFailedEntriesCount");
+  private static final AwsMetric CALLS =
+      AwsMetric.count(SeriesKind.RULE, 13, "PutEventsApproximateCallCount");
+  private static final AwsMetric FAILED_CALLS =
+      AwsMetric.failure(SeriesKind.RULE, 14, "PutEventsApproximateFailedCount");
+  private static final AwsMetric THROTTLED_CALLS =
+      AwsMetric.failure(SeriesKind.RULE, 15, "PutEventsApproximateThrottledCount");
+  private static final AwsMetric SUCCESSFUL_CALLS =
+      AwsMetric.count(SeriesKind.RULE, 16, "PutEventsApproximateSuccessCount");
 
   /**
    * As on AWS, the rules of the default bus are listed without their bus. They can be read with it
@@ -101,17 +113,55 @@ final class EventsMetrics {
             RuleName.TYPE,
             metrics,
             new RuleNames(rules, /* hasBus= */ true)),
+        new MetricSet(
+            NAMESPACE,
+            List.of("EventBusName"),
+            null,
+            metrics,
+            (region, account, after, most) ->
+                rules.list(region, account, "", Limits.RESOURCES).stream()
+                    .map(rule -> rule.name().bus().name())
+                    .filter(bus -> bus.compareTo(after) > 0)
+                    .distinct()
+                    .sorted()
+                    .limit(most)
+                    .map(bus -> new MetricSet.Entry(bus, AwsMetric.idOf(region, account, bus)))
+                    .toList()),
         MetricSet.total(
             NAMESPACE,
-            Stream.concat(metrics.stream(), Stream.of(ENTRIES, FAILED_ENTRIES)).toList(),
+            Stream.concat(
+                    metrics.stream(),
+                    Stream.of(
+                        ENTRIES,
+                        FAILED_ENTRIES,
+                        CALLS,
+                        FAILED_CALLS,
+                        THROTTLED_CALLS,
+                        SUCCESSFUL_CALLS))
+                .toList(),
             MetricSet.Directory.of(rules, RuleNames::entry)));
   }
 
   /** Counts a call of PutEvents. Without a result, all its entries have failed. */
   static void countPut(
-      NodeContext node, Caller caller, PutEventsRequest request, @Nullable Message result) {
+      NodeContext node,
+      Caller caller,
+      PutEventsRequest request,
+      @Nullable Message result,
+      @Nullable Throwable failure) {
     ResourceSamples samples = node.metrics().resourceSamples();
     long total = AwsMetric.totalOf(caller.region(), caller.account());
+    samples.add(CALLS, total, 1);
+    samples.add(SUCCESSFUL_CALLS, total, failure == null ? 1 : 0);
+    samples.add(FAILED_CALLS, total, failure == null ? 0 : 1);
+    samples.add(
+        THROTTLED_CALLS,
+        total,
+        failure != null
+                && RaftFailure.causeOf(failure) instanceof TernException error
+                && error.code().isThrottling()
+            ? 1
+            : 0);
     samples.add(ENTRIES, total, request.getEntriesCount());
     samples.add(
         FAILED_ENTRIES,

@@ -3,6 +3,7 @@ package io.tern.node.events;
 import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.memory.MemoryShare;
+import io.tern.node.targets.Targets;
 import io.tern.node.timers.TargetCounts;
 import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.TimerLimits;
@@ -69,6 +70,9 @@ final class FanOut {
     for (EventRule rule : event.rules()) {
       timers.counts().add(rule.id(), TargetCounts.Count.TRIGGERED, 1);
       for (RuleTarget target : rule.targets()) {
+        if (target.stopsLoop(arrival)) {
+          timers.counts().add(rule.id(), TargetCounts.Count.LOOP_STOPPED, 1);
+        }
         NewDelivery delivery = timers.targets().prepare(target.delivery(rule, arrival));
         Part part =
             parts.computeIfAbsent(
@@ -121,9 +125,12 @@ final class FanOut {
   }
 
   private void store() {
+    boolean isForAlarm =
+        events.stream().allMatch(each -> each.arrival().source().equals(Targets.ALARM_SOURCE));
     List<Runnable> waits = new ArrayList<>();
     parts.forEach((number, part) -> {
-      CompletableFuture<Void> stored = timers.append(new PartitionId(number), part.deliveries());
+      CompletableFuture<Void> stored =
+          timers.append(new PartitionId(number), part.deliveries(), isForAlarm);
       waits.add(() -> await(stored, part));
     });
     waits.forEach(Runnable::run);

@@ -7,6 +7,7 @@ import io.tern.node.targets.Members;
 import io.tern.node.targets.RawJson;
 import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.TargetKind;
+import io.tern.node.targets.Targets;
 import io.tern.proto.buses.StoredTarget;
 import io.tern.proto.events.Target;
 import io.tern.proto.timers.Delivery;
@@ -98,6 +99,10 @@ final class RuleTarget {
         + PIECE_BYTES * (steps + 2L * paths.size() + template.names().count());
   }
 
+  boolean stopsLoop(Arrival arrival) {
+    return kind == TargetKind.BUS && arrival.isForwarded();
+  }
+
   boolean getsWholeEvent() {
     return !settings.hasInputTransformer() && settings.getInput().isEmpty() && input.length() == 0;
   }
@@ -181,12 +186,14 @@ final class RuleTarget {
                   .map(RawJson::text)
                   .filter(key -> !key.isEmpty() && key.length() <= KEY_CHARACTERS)
                   .orElse(arrival.id()));
+    } else if (kind == TargetKind.TOPIC && arrival.source().equals(Targets.ALARM_SOURCE)) {
+      delivery.getRouteBuilder().setEventSource(arrival.source());
     } else if (kind == TargetKind.BUS) {
       delivery
           .getRouteBuilder()
           .setEventSource(arrival.source())
           .setDetailType(arrival.detailType());
-      if (arrival.isForwarded()) {
+      if (stopsLoop(arrival)) {
         return new TargetFailure(
                 "THIRD_ACCOUNT_HOP_DETECTED",
                 "An event that came from another bus is not forwarded again.",

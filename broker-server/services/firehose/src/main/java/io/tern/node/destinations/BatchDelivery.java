@@ -2,6 +2,7 @@ package io.tern.node.destinations;
 
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.outbound.Egress;
+import io.tern.node.outbound.FunctionResult;
 import io.tern.node.processing.Aggregates;
 import io.tern.node.processing.DataRecord;
 import io.tern.node.processing.Pipeline;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,8 @@ final class BatchDelivery implements RecordOutput {
   private final SourceOutcomes outcomes = new SourceOutcomes();
   private final Partitions objects;
   private final @Nullable EndpointDelivery toEndpoint;
+  private final ProcessingMetrics metrics;
+  private long objectRecords;
 
   BatchDelivery(
       DeliveryStream stream,
@@ -53,6 +57,7 @@ final class BatchDelivery implements RecordOutput {
     this.clients = clients;
     this.spool = spool;
     this.access = access;
+    this.metrics = new ProcessingMetrics(clients.samples(), stream.id());
     this.names = new ObjectNames(stream.name().name(), batch, plan.zone());
     this.errors = new ErrorOutput(spool, clients.clock(), outcomes);
     this.objects = new Partitions("records", plan.location(), names, spool, errors);
@@ -71,6 +76,7 @@ final class BatchDelivery implements RecordOutput {
       toEndpoint.send();
     }
     List<Upload> uploads = new ArrayList<>(objects.uploads(plan.format(), plan.extension()));
+    metrics.formatted(plan, objectRecords, errors);
     if (backup != null && backupTo != null) {
       uploads.addAll(backup.uploads(ObjectFormat.joined(false), backupTo.compression.extension));
     }
@@ -148,7 +154,9 @@ final class BatchDelivery implements RecordOutput {
   public void accept(DataRecord record) throws IOException {
     outcomes.accepted(record);
     if (toEndpoint == null) {
+      long failedBefore = errors.count();
       objects.add(record);
+      objectRecords += errors.count() == failedBefore ? 1 : 0;
     } else {
       toEndpoint.add(record);
     }
@@ -157,6 +165,17 @@ final class BatchDelivery implements RecordOutput {
   @Override
   public void fail(DataRecord record, RecordFailure failure) throws IOException {
     errors.add(record, failure);
+  }
+
+  @Override
+  public Consumer<FunctionResult> calling() {
+    long beganNanos = clients.clock().real().monotonicNanos();
+    return result -> metrics.called(result, clients.clock().real().monotonicNanos() - beganNanos);
+  }
+
+  @Override
+  public void transformed(List<DataRecord> records) {
+    metrics.transformed(records);
   }
 
   @Override

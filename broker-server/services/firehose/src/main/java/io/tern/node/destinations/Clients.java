@@ -2,6 +2,8 @@ package io.tern.node.destinations;
 
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.metrics.FunctionMetrics;
+import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.FunctionClient;
@@ -17,13 +19,13 @@ final class Clients implements AutoCloseable {
   private final Vertx vertx;
   private final DeliveryConfig config;
   private final WallClock clock;
-  private final FunctionClient.Listener calls;
+  private final ResourceSamples samples;
   private @Nullable Bucket store;
   private @Nullable Egress egress;
   private @Nullable FunctionClient functions;
 
-  Clients(Vertx vertx, DeliveryConfig config, WallClock clock, FunctionClient.Listener calls) {
-    this.calls = calls;
+  Clients(Vertx vertx, DeliveryConfig config, WallClock clock, ResourceSamples samples) {
+    this.samples = samples;
     this.vertx = vertx;
     this.config = config;
     this.clock = clock;
@@ -31,6 +33,10 @@ final class Clients implements AutoCloseable {
 
   WallClock clock() {
     return clock;
+  }
+
+  ResourceSamples samples() {
+    return samples;
   }
 
   /** The whole store: a name in it begins with its bucket. The operator chose its address. */
@@ -62,7 +68,7 @@ final class Clients implements AutoCloseable {
 
   synchronized FunctionClient functions() throws IOException {
     if (functions == null) {
-      functions = new FunctionClient(vertx, config, clock.real(), calls);
+      functions = new FunctionClient(vertx, config, clock.real(), new FunctionMetrics(samples));
     }
     return functions;
   }

@@ -4,7 +4,6 @@ import io.tern.node.api.Permission;
 import io.tern.node.config.DeliveryConfig;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.jq.JqQuery;
-import io.tern.node.metrics.FunctionMetrics;
 import io.tern.node.metrics.Metric;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.FunctionClient;
@@ -53,10 +52,7 @@ public final class Destinations implements AutoCloseable {
     this(
         node.config().delivery(),
         new Clients(
-            node.vertx(),
-            node.config().delivery(),
-            node.clock(),
-            new FunctionMetrics(node.metrics().resourceSamples())),
+            node.vertx(), node.config().delivery(), node.clock(), node.metrics().resourceSamples()),
         node.config().dataDirectory());
     node.metrics().counter(ERROR_RECORDS, errorRecords, LongAdder::doubleValue);
   }

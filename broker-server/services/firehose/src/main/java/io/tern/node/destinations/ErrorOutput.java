@@ -23,6 +23,7 @@ final class ErrorOutput {
   private final SourceOutcomes outcomes;
   private final Map<RecordFailure.Type, Spool.Sequence> lines =
       new EnumMap<>(RecordFailure.Type.class);
+  private final Map<RecordFailure.Type, Long> counts = new EnumMap<>(RecordFailure.Type.class);
   private long count;
   private String lastCode = "";
 
@@ -47,12 +48,17 @@ final class ErrorOutput {
     out.write(Json.write(line));
     out.write('\n');
     count++;
+    counts.merge(failure.type(), 1L, Long::sum);
     outcomes.failed(record);
     lastCode = failure.code();
   }
 
   long count() {
     return count;
+  }
+
+  long count(RecordFailure.Type type) {
+    return counts.getOrDefault(type, 0L);
   }
 
   /** Not the message, which may quote a record. */

@@ -50,7 +50,7 @@ public final class DeliveryStreams implements Tenant {
             (reader, stats) ->
                 directory
                     .known(new DeliveryStreamName(reader.region(), reader.account(), reader.name()))
-                    .ifPresent(known -> meters.sample(known.id(), stats)));
+                    .ifPresent(known -> meters.sample(known, stats)));
     this.buffers = new Buffers(streams, directory, meters);
   }
 

@@ -97,7 +97,8 @@ public final class FirehoseMeters {
   }
 
   /** Records that went to the error output, or were given up, make a delivery a failure. */
-  void sample(long id, ReaderStats stats) {
+  void sample(DeliveryStream stream, ReaderStats stats) {
+    long id = stream.id();
     long undelivered = stats.getFailedRecords() + stats.getAbandonedRecords();
     int deliveries = stats.getDeliveredRecords() > 0 ? 1 : 0;
     samples.add(
@@ -108,6 +109,12 @@ public final class FirehoseMeters {
     samples.add(FirehoseMetrics.DELIVERY_SUCCESS, id, undelivered == 0 ? 1 : 0, deliveries);
     samples.add(FirehoseMetrics.DELIVERY_SUCCESS, id, 0, stats.getFailedAttempts());
     samples.add(FirehoseMetrics.DATA_FRESHNESS, id, Math.floor(stats.getMillisBehind() / 1e3));
+    if (stream.sourceArn().isPresent()) {
+      samples.add(
+          FirehoseMetrics.SOURCE_LAG,
+          id,
+          (double) Math.max(0, stats.getMillisBehind() - stream.buffering().millis()));
+    }
   }
 
   private Reading reading(DeliveryStream stream, ReaderStats stats) {

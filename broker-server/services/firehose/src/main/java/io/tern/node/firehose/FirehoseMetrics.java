@@ -2,6 +2,7 @@ package io.tern.node.firehose;
 
 import io.tern.node.deliverystreams.DeliveryStreamDirectory;
 import io.tern.node.deliverystreams.DeliveryStreamName;
+import io.tern.node.destinations.ProcessingMetrics;
 import io.tern.node.metrics.AwsMetric;
 import io.tern.node.service.MetricSet;
 import io.tern.proto.metrics.SeriesKind;
@@ -24,6 +25,8 @@ public final class FirehoseMetrics {
       AwsMetric.failure(SeriesKind.DELIVERY_STREAM, 4, "DeliveryToS3.Success");
   static final AwsMetric DATA_FRESHNESS =
       AwsMetric.of(SeriesKind.DELIVERY_STREAM, 5, "DeliveryToS3.DataFreshness", "Seconds");
+  static final AwsMetric SOURCE_LAG =
+      AwsMetric.of(SeriesKind.DELIVERY_STREAM, 6, "KinesisMillisBehindLatest", "Milliseconds");
 
   /** Every destination has the names for S3, and the same data under its own. */
   private static final Map<String, List<AwsMetric>> BY_DESTINATION =
@@ -44,14 +47,23 @@ public final class FirehoseMetrics {
   private FirehoseMetrics() {}
 
   private static List<AwsMetric> named(String destination) {
-    return Stream.of(
-            PUT_RECORDS,
-            PUT_BYTES,
-            PUTS_THROTTLED,
-            DELIVERY_RECORDS,
-            DELIVERY_SUCCESS,
-            DATA_FRESHNESS)
-        .flatMap(each -> Stream.of(each, each.named(each.text().replace("S3", destination))))
+    // A batch is finished only with its backup.
+    Stream<AwsMetric> ofBackup =
+        Stream.of(
+            DELIVERY_SUCCESS.named("BackupToS3.Success"),
+            DATA_FRESHNESS.named("BackupToS3.DataFreshness"));
+    Stream<AwsMetric> ofDelivery =
+        Stream.of(
+                PUT_RECORDS,
+                PUT_BYTES,
+                PUTS_THROTTLED,
+                DELIVERY_RECORDS,
+                DELIVERY_SUCCESS,
+                DATA_FRESHNESS,
+                SOURCE_LAG)
+            .flatMap(each -> Stream.of(each, each.named(each.text().replace("S3", destination))));
+    return Stream.of(ofDelivery, ofBackup, ProcessingMetrics.ALL.stream())
+        .flatMap(each -> each)
         .distinct()
         .toList();
   }

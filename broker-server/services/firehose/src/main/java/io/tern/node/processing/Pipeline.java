@@ -74,7 +74,9 @@ public final class Pipeline {
   public void finish() throws IOException, DeliveryFailure, InterruptedException {
     if (transformation != null) {
       for (SpooledRecords request : transformation.requests()) {
-        for (DataRecord transformed : transformation.transform(request, output)) {
+        List<DataRecord> records = transformation.transform(request, output);
+        output.transformed(records);
+        for (DataRecord transformed : records) {
           extractKeys(transformed);
         }
       }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /** Gathers the records of one batch into calls of a function, one call at a time. */
 public final class Transformation {
@@ -67,7 +68,7 @@ public final class Transformation {
     int attempts = 1;
     while (true) {
       FunctionResponse response = new FunctionResponse(function.arn(), attempts, output);
-      switch (call(request.load())) {
+      switch (call(request.load(), output)) {
         case Returned(Bytes payload) -> {
           return response.apply(payload.array(), request.load());
         }
@@ -95,17 +96,21 @@ public final class Transformation {
     };
   }
 
-  private FunctionResult call(List<DataRecord> records) throws InterruptedException {
+  private FunctionResult call(List<DataRecord> records, RecordOutput output)
+      throws InterruptedException {
     String id = UUID.nameUUIDFromBytes(records.getFirst().id().getBytes(UTF_8)).toString();
     byte[] event = event(id, records);
     if (event.length > FunctionClient.PAYLOAD_BYTES) {
       return new Failed(
           Cause.FUNCTION_ERROR, 0, "", "the record is too large for a function's 6 MiB of input");
     }
+    Consumer<FunctionResult> ended = output.calling();
     CompletableFuture<FunctionResult> result =
         client.invoke(function.arn(), Bytes.of(event), id, TIMEOUT_MILLIS);
     try {
-      return result.get();
+      FunctionResult answer = result.get();
+      ended.accept(answer);
+      return answer;
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     } finally {

@@ -289,6 +289,9 @@ class BucketDeliveryTest extends DestinationCases {
                 "select concat(id, items[1]) from read_parquet(FILE)",
                 Files.write(folder.resolve("object.parquet"), object.body())))
         .containsExactly("1tea", "2");
+    assertThat(counted())
+        .containsEntry("SucceedConversion.Records", "1/1")
+        .containsEntry("FailedConversion.Records", "3/1");
     assertThat(errors("data/p/format-conversion-failed/2016/02/25/13/"))
         .containsExactly(
             "DataFormatConversion.MalformedData {\"id\":3}{\"id\":\"x\"}",

@@ -10,10 +10,11 @@ import io.tern.node.config.WallClock;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.jq.Json;
-import io.tern.node.metrics.FunctionMetrics;
 import io.tern.node.metrics.ResourceSamples;
 import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.proto.deliverystreams.Destination;
+import io.tern.proto.metrics.SeriesId;
+import io.tern.proto.metrics.SeriesKind;
 import io.tern.protocols.policy.Cidr;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -32,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +73,7 @@ abstract class DestinationCases {
   String allowed = "";
 
   private final Vertx vertx = Vertx.vertx();
+  final ResourceSamples samples = new ResourceSamples();
   final AtomicLong pausedMillis = new AtomicLong();
   private final WallClock clock =
       new WallClock() {
@@ -107,6 +111,7 @@ abstract class DestinationCases {
   void forget() {
     objects.clear();
     calls.clear();
+    samples.drain((_, _) -> {});
     store = _ -> new Reply(200, "");
     allowed = "127.0.0.1";
   }
@@ -128,11 +133,25 @@ abstract class DestinationCases {
     var _ = request.response().setStatusCode(reply.status()).end(reply.body());
   }
 
+  /** What has been counted for CloudWatch, as "sum/samples" by the metric's name. */
+  Map<String, String> counted() {
+    return samples
+        .peek(SeriesId.newBuilder().setKind(SeriesKind.DELIVERY_STREAM).build())
+        .getAggregatesList()
+        .stream()
+        .collect(
+            Collectors.toMap(
+                each ->
+                    ProcessingMetrics.ALL.stream()
+                        .filter(metric -> metric.number() == each.getMetric())
+                        .findFirst()
+                        .orElseThrow()
+                        .text(),
+                each -> (long) each.getSum() + "/" + (long) each.getCount()));
+  }
+
   Destinations destinations() {
-    return new Destinations(
-        config(),
-        new Clients(vertx, config(), clock, new FunctionMetrics(new ResourceSamples())),
-        folder);
+    return new Destinations(config(), new Clients(vertx, config(), clock, samples), folder);
   }
 
   DeliveryConfig config() {

@@ -82,6 +82,7 @@ class ProcessingTest extends DestinationCases {
         .startsWith("Decompression failed. plain")
         .endsWith("Decompression failed. " + new String(bomb, UTF_8));
     assertThat(object("data/decompression-failed/").text()).contains("larger than 6 MiB");
+    assertThat(counted()).containsEntry("OutputDecompressedRecords.Failed", "3/1");
   }
 
   @Test
@@ -137,6 +138,9 @@ class ProcessingTest extends DestinationCases {
         "b");
 
     assertThat(object(RECORDS).text()).isEqualTo("AB");
+    assertThat(counted())
+        .containsEntry("ExecuteProcessing.Success", "1/1")
+        .containsEntry("SucceedProcessing.Records", "2/1");
     assertThat(errors(FAILED))
         .containsExactly(
             "Lambda.ProcessingFailedStatus ProcessingFailed",
@@ -165,6 +169,7 @@ class ProcessingTest extends DestinationCases {
 
     assertThat(objects).hasSize(1);
     assertThat(errors(FAILED)).containsExactly(code + " a", code + " b");
+    assertThat(counted()).containsEntry("ExecuteProcessing.Success", attempts == 1 ? "1/1" : "0/4");
     assertThat(object(FAILED).text()).contains("\"attemptsMade\":" + attempts, reason);
     assertThat(calls).hasSize(attempts).map(Call::text).containsOnly(calls.getFirst().text());
   }

@@ -70,7 +70,14 @@ final class FanOutApi {
                   throw new TernException(KinesisError.DRY_RUN);
                 }
                 ShardFeed feed =
-                    new ShardFeed(streams, stream, shard, position, this::eventBytes, caller);
+                    new ShardFeed(
+                        streams,
+                        stream,
+                        shard,
+                        position,
+                        this::eventBytes,
+                        consumer.name(),
+                        caller);
                 return begin(
                     new ShardSubscription(
                         feed,

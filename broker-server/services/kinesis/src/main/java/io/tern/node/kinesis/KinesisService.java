@@ -116,7 +116,8 @@ public final class KinesisService implements Service {
             StreamName.TYPE,
             KinesisMetrics.ALL,
             MetricSet.Directory.of(
-                streams.directory(), each -> new MetricSet.Entry(each.displayName(), each.id()))));
+                streams.directory(), each -> new MetricSet.Entry(each.displayName(), each.id()))),
+        ConsumerMetrics.declare(streams));
   }
 
   @Override

@@ -24,6 +24,7 @@ final class ShardFeed {
   private final ShardDefinition shard;
   private final IntSupplier eventBytes;
   private final Executor home;
+  private final ConsumerMetrics metrics;
   private Position position;
 
   ShardFeed(
@@ -32,7 +33,9 @@ final class ShardFeed {
       ShardDefinition shard,
       Position position,
       IntSupplier eventBytes,
+      String consumer,
       Caller caller) {
+    this.metrics = ConsumerMetrics.of(streams, subscribed, consumer);
     this.streams = streams;
     this.subscribed = subscribed;
     this.shard = shard;
@@ -77,6 +80,7 @@ final class ShardFeed {
   private SubscribeToShardEvent event(KinesisStream stream, RecordPage page) {
     long nowMillis = streams.node().clock().wallMillis();
     streams.meters().of(stream).read(page, nowMillis);
+    metrics.sent(page, nowMillis);
     SubscribeToShardEvent.Builder event =
         SubscribeToShardEvent.newBuilder()
             .addAllRecords(ApiShapes.records(stream, shard, page))

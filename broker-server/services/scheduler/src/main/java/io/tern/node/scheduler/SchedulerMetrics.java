@@ -34,7 +34,10 @@ record SchedulerMetrics(Groups groups) implements MetricSet.Directory {
           new Sum(
               AwsMetric.failure(
                   SeriesKind.SCHEDULE_GROUP, 5, "InvocationsFailedToBeSentToDeadLetterCount"),
-              Count.DEAD_LETTER_FAILED));
+              Count.DEAD_LETTER_FAILED),
+          new Sum(
+              AwsMetric.failure(SeriesKind.SCHEDULE_GROUP, 6, "InvocationThrottleCount"),
+              Count.REFUSED));
 
   List<MetricSet> declare() {
     List<AwsMetric> metrics = SUMS.stream().map(Sum::metric).toList();

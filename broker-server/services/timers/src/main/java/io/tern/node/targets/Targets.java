@@ -50,6 +50,9 @@ public final class Targets implements AutoCloseable {
   /** This cluster has no room or no leader for it at the moment. That uses up no retry. */
   public record Waiting(String reason) implements Result {}
 
+  /** The source of the events of alarms, which may use their reserve. No client can name it. */
+  public static final String ALARM_SOURCE = "aws.cloudwatch";
+
   private static final long QUEUE_PAUSE_MILLIS = 1_000;
   private static final long LONGEST_QUEUE_PAUSE_MILLIS = 30_000;
 
@@ -262,7 +265,11 @@ public final class Targets implements AutoCloseable {
 
   private static Caller caller(Delivery delivery) {
     Arn target = Arn.split(destination(delivery).getArn()).orElseThrow();
-    String service = Arn.split(delivery.getRoute().getSourceArn()).orElseThrow().service();
+    // Permissions have been checked. A topic gives its reserve to what CloudWatch publishes.
+    String service =
+        !delivery.getGivenUp() && delivery.getRoute().getEventSource().equals(ALARM_SOURCE)
+            ? "cloudwatch"
+            : Arn.split(delivery.getRoute().getSourceArn()).orElseThrow().service();
     return new Caller(
         ServiceIdentities.of(service + ".amazonaws.com", target.account(), target.region()),
         "",

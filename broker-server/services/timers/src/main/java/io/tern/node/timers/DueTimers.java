@@ -82,6 +82,7 @@ final class DueTimers {
       Timer timer = batch.find(TimerKeys.timerOf(keys.get(count++))).orElse(null);
       if (timer != null && mustWait(timer)) {
         leavesAny = true;
+        timers.counts().add(timer.getOwner(), TargetCounts.Count.REFUSED, 1);
       } else if (timer != null) {
         fireOne(timer, batch);
       }

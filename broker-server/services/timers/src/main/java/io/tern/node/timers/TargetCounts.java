@@ -7,6 +7,7 @@ import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.Targets;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Usage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,8 +24,10 @@ public final class TargetCounts {
   public enum Count {
     /** A rule has matched an event, or its schedule has fired. */
     TRIGGERED,
-    /** An event was refused, because there was no room for its deliveries. */
+    /** An event was refused, or a delivery put off, because there was no room for it. */
     REFUSED,
+    /** An event that came from another bus was not forwarded. */
+    LOOP_STOPPED,
     DELIVERED,
     RETRIED,
     ATTEMPT_FAILED,
@@ -85,6 +88,7 @@ public final class TargetCounts {
     }
     if (result instanceof Targets.Waiting) {
       add(owner, Count.ATTEMPT_THROTTLED, 1);
+      add(owner, Count.REFUSED, 1);
       return;
     }
     add(owner, Count.RETRIED, Math.min(1, delivery.getRetries()));
@@ -113,11 +117,11 @@ public final class TargetCounts {
       if (owner == null) {
         continue;
       }
-      long total = AwsMetric.totalOf(owner.connector().region(), owner.connector().account());
+      List<Long> ids = new ArrayList<>(owner.seriesIds());
+      ids.add(AwsMetric.totalOf(owner.connector().region(), owner.connector().account()));
       for (Sum sum : sums.getOrDefault(owner.getClass(), List.of())) {
         if (sum.parts().contains(key.count())) {
-          samples.add(sum.metric(), owner.id(), 1, times);
-          samples.add(sum.metric(), total, 1, times);
+          ids.forEach(id -> samples.add(sum.metric(), id, 1, times));
         }
       }
     }

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The edits of one commit. Its reads see its own writes, and block. One thread uses it. */
@@ -38,21 +37,15 @@ public final class TimerBatch {
   private final Set<Bytes> settled = new HashSet<>();
   private final Map<Long, String> discardReasons = new HashMap<>();
   private final List<Long> triggered = new ArrayList<>();
-  private final LongFunction<Usage> storedUsage;
+
   private Usage total;
   private long bytes;
   private boolean setsDueTimes;
 
   private record StoredTimer(Timer timer, int bytes) {}
 
-  TimerBatch(
-      ServiceRows rows,
-      Targets targets,
-      long revision,
-      Usage total,
-      LongFunction<Usage> storedUsage,
-      long nowMillis) {
-    this.storedUsage = storedUsage;
+  TimerBatch(ServiceRows rows, Targets targets, long revision, Usage total, long nowMillis) {
+
     this.rows = rows;
     this.targets = targets;
     this.total = total;
@@ -69,12 +62,6 @@ public final class TimerBatch {
   public boolean hasRoom() {
     return total.getTimers() < TimerLimits.TIMERS
         && total.getTimerBytes() < TimerLimits.TIMER_BYTES;
-  }
-
-  /** Whether an alarm may add deliveries. A few fit whatever other owners hold. */
-  public boolean hasRoomForDeliveries(long owner) {
-    Usage own = storedUsage.apply(owner);
-    return own.getPending() < TimerLimits.LANE_ROWS || TimerLimits.hasRoom(own, total);
   }
 
   public Optional<Timer> find(long owner, String name) {

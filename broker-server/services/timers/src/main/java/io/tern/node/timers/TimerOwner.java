@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 public interface TimerOwner extends Definition {
   Connector connector();
 
+  /** The CloudWatch series that count its deliveries, besides its account's total. */
+  default List<Long> seriesIds() {
+    return List.of(id());
+  }
+
   /**
    * Handles a timer that is due, and must move or remove it. It may run again if the commit fails.
    */

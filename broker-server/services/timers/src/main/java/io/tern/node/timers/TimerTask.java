@@ -247,7 +247,6 @@ final class TimerTask implements LeaderTask {
         timers.targets(),
         read(TimerMachine::revision),
         read(TimerMachine::total),
-        owner -> read(now -> now.usage(owner)),
         timers.nowMillis());
   }
 

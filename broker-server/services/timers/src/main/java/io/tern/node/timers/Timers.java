@@ -11,6 +11,7 @@ import io.tern.node.outbound.CallSlots;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTerm;
+import io.tern.node.partition.Reserve;
 import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
@@ -22,6 +23,7 @@ import io.tern.node.service.LevelSender;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.targets.Targets;
+import io.tern.node.timerstore.TimerLimits;
 import io.tern.node.timerstore.TimerMachine;
 import io.tern.proto.timers.NewDelivery;
 import io.tern.proto.timers.OwnerAnswer;
@@ -104,6 +106,13 @@ public final class Timers implements Service, Tenant {
     return term.leaderTask(TimerTask.class).submit(edit, owner.reserve());
   }
 
+  /** Whether the owner may add deliveries at this leader. A few fit whatever others hold. */
+  public static boolean hasRoom(LeaderTerm term, TimerOwner owner) {
+    return term.leaderTask(TimerTask.class)
+        .read(now ->
+            now.usage(owner.id()).getPending() < TimerLimits.LANE_ROWS || now.hasRoom(owner.id()));
+  }
+
   /** Reads rows at the leader, with every edit that was acknowledged before. */
   public <T> CompletableFuture<T> readRows(LeaderTerm term, Function<ServiceRows, T> reader) {
     return node.partitionBarrier()
@@ -113,8 +122,12 @@ public final class Timers implements Service, Tenant {
   }
 
   /** Stores deliveries in a partition: that of their queue, if they have one. */
-  public CompletableFuture<Void> append(PartitionId partition, List<NewDelivery> deliveries) {
-    return new LevelSender(Logic.TIMERS, node.mirror(), node.router())
+  public CompletableFuture<Void> append(
+      PartitionId partition, List<NewDelivery> deliveries, boolean isForAlarm) {
+    return new LevelSender(
+            Logic.TIMERS,
+            node.mirror(),
+            isForAlarm ? Reserve.NOTIFICATIONS.through(node.router()) : node.router())
         .send(
             partition,
             TimerMachine.STORAGE.command(
