@@ -26,7 +26,7 @@ final class ApiMembers {
   /** A timestamp of YAML 1.1: the date, the time, and the hours and minutes of the offset. */
   private static final Pattern TIMESTAMP =
       Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)(?:(?:[Tt]|\\s++)(\\d\\d?:[\\d:.]++)\\s*+(?:[Zz]|([+-])(\\d\\d?):?(\\d\\d)?)?)?");
+          "(\\d{4}-\\d\\d?-\\d\\d?)(?:(?:[Tt]|\\s++)(\\d\\d?:[\\d:.]++)\\s*+(?:[Zz]|([+-])(\\d\\d?):?(\\d\\d)?)?)?");
 
   private ApiMembers() {}
 
@@ -99,10 +99,16 @@ final class ApiMembers {
       case LONG -> Long.valueOf(isDate(field) ? millis(value) : number(value, Long.MAX_VALUE));
       case DOUBLE -> Double.valueOf(decimal(value));
       case BOOLEAN -> value.isTrue();
-      default ->
-          List.of("EventPattern", "Input").contains(field.getJsonName())
-              ? MappingEntry.pattern(value)
-              : value.text();
+      default -> text(field.getJsonName(), value);
+    };
+  }
+
+  private static String text(String member, Element value) {
+    return switch (member) {
+      case "EventPattern", "Input" -> MappingEntry.pattern(value);
+      // YAML 1.1 reads OFF without quotes as false.
+      case "Mode", "Level" -> value.text().equals("false") ? "OFF" : value.text();
+      default -> value.text();
     };
   }
 
@@ -127,7 +133,8 @@ final class ApiMembers {
                   + Strings.padStart(parts.group(4), 2, '0')
                   + ":"
                   + Objects.requireNonNullElse(parts.group(5), "00");
-      return OffsetDateTime.parse(parts.group(1) + "T" + time + offset).toInstant().toEpochMilli();
+      String date = parts.group(1).replaceAll("-(\\d)\\b", "-0$1");
+      return OffsetDateTime.parse(date + "T" + time + offset).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException invalid) {
       throw value.mistake(value.name() + " must be a time such as 2027-01-31T09:00:00Z");
     }

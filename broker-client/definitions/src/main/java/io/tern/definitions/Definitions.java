@@ -1,11 +1,13 @@
 package io.tern.definitions;
 
 import io.grpc.Channel;
+import io.tern.definitions.setup.Setup;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -51,16 +53,24 @@ public final class Definitions {
             plan.streams().size());
   }
 
+  /** Whether it is a template with a connector of this kind, which older releases have skipped. */
+  public boolean hasOptional(Setup.Kind kind) {
+    return plan.format().equals(TemplateFile.FORMAT)
+        && plan.setups().stream().anyMatch(each -> each.kind() == kind);
+  }
+
   /**
    * Does what {@code tern import} does, and blocks until then. It may be repeated.
    *
+   * @param postponed the kinds that are skipped, because the cluster cannot store them yet
    * @return a sentence for each connector of a template that the node refused, and for each alarm
    *     with a problem
    * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
    */
-  public List<String> apply(Channel node, BooleanSupplier isClosed) {
+  public List<String> apply(Channel node, BooleanSupplier isClosed, Set<Setup.Kind> postponed) {
     plan.requireDenies(isClosed);
     Importing importing = new Importing(Session.inProcess(node), plan, false, (_, _, _) -> {});
+    importing.postpone(postponed);
     var _ = importing.run();
     return importing.notes();
   }

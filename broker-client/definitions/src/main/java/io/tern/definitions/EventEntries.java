@@ -43,7 +43,7 @@ final class EventEntries {
 
   private EventEntries() {}
 
-  static Setup bus(String name, Element bus) {
+  static BusSetup bus(String name, Element bus) {
     bus.allowOnly(ExportedEntry.title("bus", name), BUS_MEMBERS, "Policy", "tags");
     UpdateEventBusRequest.Builder settings = UpdateEventBusRequest.newBuilder().setName(name);
     ApiMembers.setAll(settings, bus, BUS_MEMBERS);

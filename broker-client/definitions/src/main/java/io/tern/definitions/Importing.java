@@ -98,6 +98,7 @@ public final class Importing {
    */
   public List<Step> run() {
     findOutside();
+    skipping.requireBusesOfDenies();
     concurrently.expect(plan.size());
     List<List<Plan.Queue>> queues = plan.queuesInStages();
     int subscribing = plan.stageOfSubscriptions(queues);
@@ -124,6 +125,11 @@ public final class Importing {
         .forEach(this::setUp);
     steps.sort(Comparator.comparingInt(step -> KINDS.indexOf(step.kind())));
     return steps;
+  }
+
+  /** Skips the resources of kinds that the cluster cannot store yet. */
+  void postpone(Set<Setup.Kind> kinds) {
+    skipping.postpone(kinds);
   }
 
   /** A sentence for each resource that was skipped, and for each alarm that has a problem. */

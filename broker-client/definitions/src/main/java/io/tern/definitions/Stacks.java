@@ -70,7 +70,7 @@ record Stacks(List<Element> templates, ReadOptions options, List<String> notes)
     for (Stack stack : stacks) {
       stack.resources().forEach(each -> stack.connectors().read(each, stack.references()));
     }
-    busPolicies.skipRemaining();
+    busPolicies.planRemaining();
     stacks.forEach(stack -> stack.resources().forEach(stack.file()::read));
     stacks.forEach(stack -> stack.file().attachAll());
     stacks.forEach(stack -> stack.file().planAll());

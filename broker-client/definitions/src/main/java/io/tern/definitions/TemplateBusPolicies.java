@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Joins a bus's own policy and the EventBusPolicy resources that name it. For {@link
@@ -26,12 +28,18 @@ final class TemplateBusPolicies {
 
   /** Reads an EventBusPolicy. This must precede the reading of its bus. */
   void add(Element resource, String bus, Element properties) {
+    if (Account.of(bus).isPresent()) {
+      throw new UnknownValue(resource.place(), bus + " is not a bus of this account and region");
+    }
     Element given =
         properties.has("Statement")
             ? YamlDocument.embedded(properties.get("Statement"))
             : permission(bus, properties);
     Map<String, Element> statement = new LinkedHashMap<>(given.fields());
-    statement.put("Sid", properties.require("StatementId", resource.name()));
+    statement.put(
+        "Sid",
+        Element.of(
+            "Sid", resource.place(), properties.require("StatementId", resource.name()).text()));
     additions.add(new Addition(resource, bus, given.with(new Element.Fields(statement))));
   }
 
@@ -70,7 +78,8 @@ final class TemplateBusPolicies {
     return properties.with(new Element.Fields(joined));
   }
 
-  private static Element extended(Element own, List<Element> added) {
+  /** The policy with further statements, which replace those of its own that have the same Sid. */
+  static Element extended(Element own, List<Element> added) {
     Element policy =
         own.isPresent()
             ? YamlDocument.embedded(own)
@@ -78,6 +87,9 @@ final class TemplateBusPolicies {
     Element given = policy.get("Statement");
     List<Element> statements =
         new ArrayList<>(given.content() instanceof Element.Fields ? List.of(given) : given.items());
+    Set<Element.Content> ids =
+        added.stream().map(each -> each.get("Sid").content()).collect(Collectors.toSet());
+    statements.removeIf(each -> each.has("Sid") && ids.contains(each.get("Sid").content()));
     statements.addAll(added);
     Map<String, Element> fields = new LinkedHashMap<>(policy.fields());
     fields.put(given.name(), given.with(new Element.Items(statements)));
@@ -89,13 +101,18 @@ final class TemplateBusPolicies {
     additions.removeIf(each -> each.bus().equals(bus));
   }
 
-  /** Reports the statements whose bus is not in the plan. */
-  void skipRemaining() {
-    for (Addition each : additions) {
-      Element resource = each.resource();
-      String reason = "the bus " + each.bus() + " is not in the template, or is skipped";
-      policies.draft().skipped(resource, resource.name(), reason);
-      policies.skipped(resource, new UnknownValue(resource.place(), reason));
+  /** Plans the statements for buses outside the template, such as the default bus. */
+  void planRemaining() {
+    while (!additions.isEmpty()) {
+      Element resource = additions.getFirst().resource();
+      String bus = additions.getFirst().bus();
+      Element properties = join(resource.name(), bus, Element.of(bus, resource.place(), Map.of()));
+      policies
+          .draft()
+          .setup(
+              resource,
+              new BusStatements(EventEntries.bus(bus, properties), /* mustExist= */ true));
+      planned(bus);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.definitions;
 
 import io.tern.definitions.Element.UnknownValue;
+import io.tern.definitions.setup.BusSetup;
 import io.tern.definitions.setup.DeliveryStreamSetup;
 import io.tern.definitions.setup.MappingSettings;
 import io.tern.definitions.setup.MappingSetup;
@@ -146,7 +147,8 @@ final class TemplateConnectors {
           TemplateEvents.GROUP,
           TemplateEvents.SCHEDULE,
           TemplateEvents.ALARM ->
-          orSkip(resource, id, () -> addEvents(resource, properties(resource, resource)));
+          orSkip(
+              resource, id, () -> add(resource, setup(resource, properties(resource, resource))));
       default -> {}
     }
   }
@@ -154,18 +156,21 @@ final class TemplateConnectors {
   private void addBus(Element resource) {
     Element given = properties(resource, resource);
     String name = events.name(resource).name();
-    addEvents(resource, busPolicies.join(resource.name(), name, given));
+    BusSetup bus = (BusSetup) setup(resource, busPolicies.join(resource.name(), name, given));
+    add(
+        resource,
+        given.has("Policy") || bus.policy().isEmpty()
+            ? bus
+            : new BusStatements(bus, /* mustExist= */ false));
     busPolicies.planned(name);
   }
 
-  private void addEvents(Element resource, Element given) {
-    add(
+  private Setup setup(Element resource, Element given) {
+    return events.read(
         resource,
-        events.read(
-            resource,
-            given,
-            tags(resource.name(), given.get("Tags")),
-            new TemplateParts(resource.name(), account, draft)));
+        given,
+        tags(resource.name(), given.get("Tags")),
+        new TemplateParts(resource.name(), account, draft));
   }
 
   private void event(Element function, Element event) {

@@ -1,5 +1,7 @@
 package io.tern.definitions;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.tern.definitions.Element.UnknownValue;
 import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.ShortArns;
@@ -100,7 +102,7 @@ record TemplateParts(String id, Account account, PlanDraft draft) {
     if (shortened.matches("(arn|role):.*|topic:.*\\.fifo")) {
       throw given.mistake("a rule in Tern cannot deliver to " + arn);
     }
-    Element target = withoutUnknown(given);
+    Element target = only(given, members(Target.getDescriptor()));
     var _ = ApiMembers.read(target, Target.newBuilder());
     return target;
   }
@@ -109,7 +111,14 @@ record TemplateParts(String id, Account account, PlanDraft draft) {
     return EventEntries.schedule(
         path,
         only(properties, EventEntries.SCHEDULE_MEMBERS)
-            .mapped(each -> each.name().equalsIgnoreCase("Target") ? withoutUnknown(each) : each));
+            .mapped(each ->
+                each.name().equalsIgnoreCase("Target")
+                    ? only(each, members(io.tern.proto.scheduler.Target.getDescriptor()))
+                    : each));
+  }
+
+  private static List<String> members(Descriptor shape) {
+    return shape.getFields().stream().map(FieldDescriptor::getJsonName).toList();
   }
 
   /** The further properties make it a kind of alarm that Tern refuses. */

@@ -39,9 +39,9 @@ class TemplateBusPoliciesTest {
       delimiter = '|',
       textBlock =
           """
-          1 | EventBusPolicy | StatementId: s, Statement: {Effect: Deny}
-          0 | EventBusPolicy | StatementId: s, Statement: {Effect: Allow}
-          0 | EventBusPolicy | StatementId: s, Principal: "*", Action: "events:PutEvents"
+          1 | EventBusPolicy | StatementId: s, EventBusName: "arn:aws:events:us-west-2:999999999999:event-bus/b", Statement: {Effect: Deny}
+          0 | EventBusPolicy | StatementId: s, EventBusName: !ImportValue x, Statement: {Effect: Allow}
+          0 | EventBusPolicy | StatementId: s, EventBusName: !ImportValue x, Principal: "*", Action: "events:PutEvents"
           1 | EventBusPolicy | StatementId: s, EventBusName: !ImportValue x, Statement: {Effect: Deny}
           1 | EventBusPolicy | StatementId: s, EventBusName: Bus, Statement: {Effect: Deny, Principal: !ImportValue x}
           1 | EventBusPolicy | EventBusName: Bus, Statement: {Effect: Deny}

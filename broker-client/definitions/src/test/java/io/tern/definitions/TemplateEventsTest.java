@@ -63,6 +63,25 @@ class TemplateEventsTest {
   }
 
   @Test
+  void anUnquotedOffAShortDateOrAnUnknownSettingOfATargetCostsNoResource() {
+    Plan plan =
+        Plans.of(
+            """
+            Resources:
+              B: {Type: AWS::Events::EventBus, Properties: {LogConfig: {Level: OFF}}}
+              R: {Type: AWS::Events::Rule, Properties: {Targets: [{Id: a, Arn: !GetAtt B.Arn, New: 1}]}}
+              S:
+                Type: AWS::Scheduler::Schedule
+                Properties: {ScheduleExpression: x, EndDate: 2030-1-2 3:00:00, FlexibleTimeWindow: {Mode: OFF}, Target: {Arn: x, New: 1}}
+            """);
+
+    assertThat(plan.notes()).hasSize(2).allMatch(note -> note.contains("New of"));
+    assertThat(first(plan, BusSetup.class).settings().getLogConfig().getLevel()).isEqualTo("OFF");
+    assertThat(first(plan, ScheduleSetup.class).schedule().getFlexibleTimeWindow().getMode())
+        .isEqualTo("OFF");
+  }
+
+  @Test
   void theEventsOfASamFunctionBecomeWhatSamGenerates() {
     Plan plan =
         Plans.of(

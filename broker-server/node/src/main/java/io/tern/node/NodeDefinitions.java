@@ -4,14 +4,21 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.tern.definitions.Definitions;
 import io.tern.definitions.setup.Changes;
+import io.tern.definitions.setup.Setup;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.grpc.LocalChannel;
+import io.tern.state.Logic;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import io.tern.support.Pause;
 import io.tern.support.Printable;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +37,29 @@ final class NodeDefinitions {
 
   private static final Backoff BACKOFF = new Backoff(5, 1_000);
 
+  /** When the last node of an upgrade starts, the level rises within this time. */
+  private static final long LEVEL_SECONDS = 10;
+
+  /** The kinds that a release has skipped in templates, and the levels that they need. */
+  private static final Map<Setup.Kind, Logic> LEVELS =
+      Map.of(
+          Setup.Kind.DELIVERY_STREAM,
+          Logic.FIREHOSE,
+          Setup.Kind.MAPPING,
+          Logic.MAPPINGS,
+          Setup.Kind.BUS,
+          Logic.TIMERS,
+          Setup.Kind.RULE,
+          Logic.TIMERS,
+          Setup.Kind.SCHEDULE_GROUP,
+          Logic.TIMERS,
+          Setup.Kind.SCHEDULE,
+          Logic.TIMERS,
+          Setup.Kind.ALARM,
+          Logic.METRICS);
+
   private final @Nullable Definitions definitions;
+  private final CatalogueMirror mirror;
   private final Channel node;
   private final BooleanSupplier isClosed;
   private final Supplier<CompletableFuture<Void>> barrier;
@@ -43,7 +72,9 @@ final class NodeDefinitions {
       @Nullable Definitions definitions,
       GrpcEndpoint.Apis apis,
       Supplier<CompletableFuture<Void>> barrier,
+      CatalogueMirror mirror,
       WallClock clock) {
+    this.mirror = mirror;
     this.definitions = definitions;
     this.node = new LocalChannel(apis);
     this.isClosed = apis.authorizer()::isClosed;
@@ -75,7 +106,7 @@ final class NodeDefinitions {
       try {
         barrier.get().join();
         definitions
-            .apply(node, isClosed)
+            .apply(node, isClosed, postponed(definitions))
             .forEach(note -> LOG.warn("definitions: {}", Printable.cell(note)));
         return;
       } catch (CommandFailure | StatusRuntimeException | CompletionException failure) {
@@ -88,6 +119,23 @@ final class NodeDefinitions {
         }
       }
       Pause.forMillis(pause);
+    }
+  }
+
+  /**
+   * A node that waited for the end of a rolling upgrade would prevent it. Level 0 is a new cluster.
+   */
+  private Set<Setup.Kind> postponed(Definitions file) {
+    Set<Setup.Kind> kinds = new HashSet<>(LEVELS.keySet());
+    kinds.removeIf(kind -> !file.hasOptional(kind));
+    long deadline = clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(LEVEL_SECONDS);
+    for (int attempt = 1; ; attempt++) {
+      int level = mirror.cluster().logic();
+      kinds.removeIf(kind -> level == 0 || Objects.requireNonNull(LEVELS.get(kind)).in(level));
+      if (kinds.isEmpty() || clock.monotonicNanos() - deadline >= 0) {
+        return kinds;
+      }
+      Pause.forMillis(BACKOFF.millis(attempt));
     }
   }
 

@@ -257,7 +257,7 @@ public final class TernNode {
     apis.operations().and(NodeConsole.operations(services, members, readings, apis));
     readings.start(raft, tenants, services);
     nodeHealth.joined();
-    NodeDefinitions definitions = new NodeDefinitions(file, apis, this::caughtUp, clock);
+    NodeDefinitions definitions = new NodeDefinitions(file, apis, this::caughtUp, mirror, clock);
     definitions.applyAtStart();
     ports.openAws(services, apis, testMode.control(services, apis, definitions::apply));
     ports.openGrpc(EventLoops.count(), connections.grpc(), apis);

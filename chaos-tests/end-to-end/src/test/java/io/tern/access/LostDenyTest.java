@@ -78,6 +78,10 @@ class LostDenyTest {
         .contains("Payments", "Unknown")
         .doesNotContain("skipped");
     node.owner.grpc(EventsGrpc.getDeleteEventBusMethod(), "name: 'Payments'").done();
+
+    Files.writeString(file, template.replace("!Ref Payments", "absent"));
+    assertThat(node.tern("import", file.toString())).contains("absent", "Deny");
+    assertThat(node.tern("bus", "list")).doesNotContain("Payments");
   }
 
   @Test

@@ -12,6 +12,9 @@ import io.tern.events.AlarmClients;
 import io.tern.example.NewCheckpoints;
 import io.tern.setup.Release;
 import io.tern.state.Logic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.cloudwatch.model.MetricDatum;
 
 /** With {@code --manual-finalize}, all nodes can run the new version and still go back. */
@@ -72,6 +76,36 @@ class FinalizeTest {
       assertThat(tern.run("cluster", "finalize").done().out()).contains("rose from " + OLD_LEVEL);
       assertThat(status(tern).get("pendingFeatures")).isEmpty();
       assertThat(status(tern).get("logic").asInt()).isEqualTo(Logic.newest());
+    }
+  }
+
+  @Test
+  void aTemplatesRulesWaitForTheLevelAndTheNodeStarts(@TempDir Path folder) throws IOException {
+    Path template =
+        Files.writeString(
+            folder.resolve("template.yaml"),
+            """
+            Resources:
+              Jobs: {Type: AWS::SQS::Queue}
+              Nightly: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 day)}}
+            """);
+    ClusterSpec spec =
+        ClusterSpec.ofNodes("finalize-template", 1)
+            .partitions(1)
+            .leavesAtOnce()
+            .withFlags("--definitions=" + template);
+    try (TernCluster cluster =
+        TernCluster.startAfter(
+            spec, all -> choose(all.node(0), Release.THIRD::insteadOfTheBuild))) {
+      Tern tern = Tern.inProcess(cluster.grpcTargets().getFirst());
+      await().atMost(WITHIN).until(() -> status(tern).get("logic").asInt() == OLD_LEVEL);
+
+      restart(cluster.nodes(), line -> line);
+      awaitPending(tern);
+      tern.run("cluster", "finalize").done();
+      restart(cluster.nodes(), line -> line);
+
+      assertThat(tern.run("export").done().out()).contains("Jobs", "Nightly");
     }
   }
 

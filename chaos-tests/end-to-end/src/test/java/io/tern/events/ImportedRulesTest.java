@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -91,6 +92,29 @@ class ImportedRulesTest {
 
     load(RULE.formatted("till", "{Id: c, Arn: !GetAtt B.Arn}"));
     assertThat(node.tern("export")).contains("queue:B").doesNotContain("queue:A");
+  }
+
+  @Test
+  void aTemplateAddsItsStatementsToThoseThatABusHas() throws IOException {
+    String template =
+        """
+        Resources:
+          shop: {Type: AWS::Events::EventBus}
+          P:
+            Type: AWS::Events::EventBusPolicy
+            Properties: {EventBusName: %s, StatementId: %s, Statement: {Effect: %s, Principal: "*", Action: "events:PutEvents", Resource: "*"}}
+        """;
+    for (String bus : List.of("default", "shop")) {
+      load(template.formatted(bus, "first", "Allow"));
+      load(template.formatted(bus, "second", "Deny"));
+      assertThat(load(template.formatted(bus, "first", "Allow"))).doesNotContain("changed");
+      load(template.formatted(bus, "first", "Deny"));
+      assertThat(aws.events().describeEventBus(r -> r.name(bus)).policy())
+          .contains("first", "second")
+          .doesNotContain("Allow");
+    }
+    assertThat(load(template.formatted("absent", "first", "Deny")))
+        .containsPattern("absent +skipped");
   }
 
   @Test
