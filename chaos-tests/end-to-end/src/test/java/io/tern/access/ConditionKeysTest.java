@@ -144,7 +144,7 @@ class ConditionKeysTest {
   }
 
   @Test
-  void theClaimsOfATokenCountForTrustAndAreUnknownInItsSession(ClosedNode node) {
+  void theClaimsOfATokenCountForTrustAndItsSubjectInItsSession(ClosedNode node) {
     String issuer = node.issuer.url().substring("http://".length());
     String role =
         node.role(
@@ -156,6 +156,10 @@ class ConditionKeysTest {
             ",",
             statement("Allow", "*", "*"),
             DENY.formatted("sqs:ListQueues", "StringEquals", issuer + ":sub", "pod"),
+            DENY.formatted("*", "StringNotEquals", issuer + ":sub", "pod"),
+            DENY.formatted("*", "StringNotEquals", issuer + ":aud", "tern"),
+            DENY.formatted("*", "ForAnyValue:StringEquals", issuer + ":amr", "unauthenticated"),
+            DENY.formatted("iam:ListUsers", "StringEquals", issuer + ":ref", "other"),
             DENY.formatted("sns:ListTopics", "StringLike", "aws:FederatedProvider", "*/" + issuer),
             statement("Deny", "sqs:CreateQueue", "arn:aws:sqs:*:*:${" + issuer + ":sub}"));
     Function<String, Told> signIn =
@@ -173,6 +177,7 @@ class ConditionKeysTest {
     Visitor session = node.nobody.in(signIn.apply("main"));
     session.call("sqs ListQueues").refused();
     session.call("sns ListTopics").refused();
+    session.call("iam ListUsers").refused();
     session.call("sqs CreateQueue", "QueueName=pod").refused();
     session.call("sns ListSubscriptions").done();
   }

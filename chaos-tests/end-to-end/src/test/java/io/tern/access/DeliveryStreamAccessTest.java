@@ -161,6 +161,30 @@ class DeliveryStreamAccessTest {
     create(user, "team", stream, PLACEHOLDER, "mine/");
   }
 
+  @Test
+  void theUsualHardeningOfABucketAdmitsUploadsUnlessTheyLackEncryption() {
+    String stream = owner.stream("hose_hardened");
+    String deny =
+        "{'Effect':'Deny','Action':'s3:*','Resource':'arn:aws:s3:::lake/%s','Condition':{'%s':{'s3:%s':'%s'}}}";
+    Visitor user =
+        node.userWith(
+            "hose_hardened",
+            statement("Allow", "*", "*"),
+            deny.formatted("*", "NumericLessThan", "TlsVersion", "1.2"),
+            deny.formatted("*", "NumericGreaterThan", "signatureAge", "600000"),
+            deny.formatted("*", "StringNotEquals", "signatureversion", "AWS4-HMAC-SHA256"),
+            deny.formatted("*", "StringNotEquals", "authType", "REST-HEADER"),
+            deny.formatted("*", "StringEquals", "x-amz-content-sha256", "UNSIGNED-PAYLOAD"),
+            deny.formatted(
+                "secret/*", "StringNotEquals", "x-amz-server-side-encryption", "aws:kms"));
+
+    assertThatThrownBy(() -> create(user, "hardened", stream, PLACEHOLDER, "secret/"))
+        .hasMessageContaining("s3:PutObject");
+    create(user, "hardened", stream, PLACEHOLDER, "hardened/");
+    owner.put(stream, "tea");
+    awaitObject("hardened/", "tea");
+  }
+
   private String role(String action, String trusted) {
     node.declare(
         "policies { name: 'hose' document: '{\"Statement\":%s}' } roles { name: 'hose' policies: 'hose' trust: '%s' }"

@@ -8,6 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.tern.proto.cloudwatch.CloudWatchGrpc;
 import io.tern.proto.events.EventsGrpc;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,28 @@ class EventConditionsTest {
       assertThat(passes(user, method, put)).isEqualTo(denied.equals("RemoveTargets"));
       assertThat(passes(user, method, remove)).isEqualTo(denied.equals("PutTargets"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sqs, wages, aws:sqs:eu-west-1:000000000000:wages, false",
+    "sqs, wages*, aws-cn:sqs:cn-north-1:000000000000:wages, false",
+    "sqs, wages, aws:sqs:us-east-1:999999999999:wages, true",
+    "sqs, wages, aws:sqs:eu-west-1:000000000000:other, true",
+    "sns, wages, aws:sns:eu-west-1:000000000000:wages, true",
+    "lambda, function:pay, aws:lambda:eu-west-1:999999999999:function:pay, false",
+    "lambda, *, aws:lambda:us-east-1:999999999999:function:pay, true"
+  })
+  void aTargetIsExcludedUnderEachOfItsArns(
+      String service, String excluded, String target, boolean isAllowed) {
+    String request = "rule: 'absent' targets { id: '1' arn: 'arn:" + target + "' }";
+    Map.of("Deny", "ForAnyValue:ArnLike", "Allow", "ForAllValues:StringNotLike")
+        .forEach((effect, operator) -> {
+          Visitor user = user(effect, operator, "events:TargetArn", arn(service, excluded));
+          assertThat(passes(user, EventsGrpc.getPutTargetsMethod(), request))
+              .as(effect)
+              .isEqualTo(isAllowed);
+        });
   }
 
   @Test

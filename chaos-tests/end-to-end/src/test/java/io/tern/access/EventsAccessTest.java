@@ -208,6 +208,27 @@ class EventsAccessTest {
     }
   }
 
+  @ParameterizedTest
+  @Tag("security")
+  @CsvSource({"invoked, events:eventBusInvocation, true", "sourced, aws:SourceArn, *:rule/sourced"})
+  void aBusPolicySeesThatARuleForwardsAnEvent(String name, String key, String value) {
+    String bus = owner.events().createEventBus(r -> r.name(name)).eventBusArn();
+    String letters = owner.queue(name);
+    try (EventClients author = clients(node.user(A, "forwarder", "*", List.of("*")))) {
+      author.rule(name, t -> t.arn(bus).deadLetterConfig(d -> d.arn(letters)));
+    }
+    String deny =
+        ClosedNode.policy(
+            "Deny",
+            "events:PutEvents",
+            "'*','Condition':{'StringLike':{'%s':'%s'}}".formatted(key, value));
+    owner.events().putPermission(r -> r.eventBusName(name).policy(deny));
+    awaitAllNodes();
+    owner.put(name, "{}");
+
+    assertThat(attributes(owner.next(name))).containsEntry("ERROR_CODE", "NO_PERMISSIONS");
+  }
+
   @Test
   void everyOperationNeedsAPermission() {
     Visitor idle = node.user(A, "idle", "*", List.of());
@@ -273,6 +294,10 @@ class EventsAccessTest {
         .setQueueAttributes(r ->
             r.queueUrl("http://localhost/" + A + "/" + queue)
                 .attributesWithStrings(Map.of("Policy", policy)));
+    awaitAllNodes();
+  }
+
+  private void awaitAllNodes() {
     for (NodeProcess each : node.nodes()) {
       try (EventClients there =
           EventClients.of(each.address().endpoint(), node.owner.credentials())) {

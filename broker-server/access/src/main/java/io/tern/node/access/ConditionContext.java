@@ -49,17 +49,27 @@ record ConditionContext(
   }
 
   private List<String> notSupplied(String key) {
-    if (issuer().filter(issuer -> key.startsWith(WebIdentities.keyPrefix(issuer))).isPresent()) {
-      // A session does not keep the claims of its token.
-      return key.endsWith(":sub") || key.endsWith(":aud")
-          ? UnknownFact.PRESENT
-          : UnknownFact.UNSUPPORTED;
+    SessionClaims claims = proof.claims();
+    String prefix = issuer().map(WebIdentities::keyPrefix).filter(key::startsWith).orElse("");
+    if (claims != null && !prefix.isEmpty()) {
+      String name = key.substring(prefix.length());
+      return claims
+          .session()
+          .claims()
+          .getOrDefault(
+              name,
+              name.equals("sub") || name.equals("aud")
+                  ? UnknownFact.PRESENT
+                  : UnknownFact.UNSUPPORTED);
     }
-    boolean isOfOtherIssuer = key.lastIndexOf('.', key.indexOf(':')) >= 0;
+    if (key.lastIndexOf('.', key.indexOf(':')) >= 0) {
+      // The claims of a connector's author were checked earlier, like the provider. Other callers
+      // have none of this issuer.
+      return accessRequest.facts().getOrDefault("aws:federatedprovider", List.of());
+    }
     boolean lacksOrganization =
         key.endsWith("orgpaths") && value(key.replace("orgpaths", "orgid")).isEmpty();
-    return !isOfOtherIssuer
-            && !lacksOrganization
+    return !lacksOrganization
             && ConditionKeys.support(accessRequest.action(), key)
                 == ConditionKeys.Support.UNSUPPORTED
         ? UnknownFact.UNSUPPORTED

@@ -6,6 +6,7 @@ import io.tern.state.Arn;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,16 +18,23 @@ import java.util.regex.Pattern;
  * @param name of the session
  * @param sources what the session depends on, its own role first; empty before {@link
  *     SessionSources} has added them, and in tokens of releases that did not
+ * @param claims those of its web identity token that policies can compare, by name; empty in other
+ *     sessions, and in tokens of older releases
  */
 public record RoleSession(
-    String account, String path, String role, String name, List<SessionSource> sources) {
+    String account,
+    String path,
+    String role,
+    String name,
+    List<SessionSource> sources,
+    Map<String, List<String>> claims) {
   private static final Pattern ROLE =
       Pattern.compile("role(/(?:[!-~]{1,511}/)?)([\\w+=,.@-]{1,64})");
   private static final int ID_DIGITS = 17;
 
   /** A session that names its role only. */
   public RoleSession(String account, String path, String role, String name) {
-    this(account, path, role, name, List.of());
+    this(account, path, role, name, List.of(), Map.of());
   }
 
   /**
@@ -34,7 +42,7 @@ public record RoleSession(
    * Releases without that operation find no role for it, and refuse it.
    */
   static RoleSession ofKey(String account, String accessKey, List<SessionSource> sources) {
-    return new RoleSession(account, "/", "", accessKey, sources);
+    return new RoleSession(account, "/", "", accessKey, sources, Map.of());
   }
 
   boolean isOfKey() {

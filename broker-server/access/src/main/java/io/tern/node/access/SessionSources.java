@@ -1,10 +1,13 @@
 package io.tern.node.access;
 
+import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.AccessLimits;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +22,9 @@ public final class SessionSources {
       RoleSession session, Identity caller, AccessDirectory directory) {
     SessionClaims parent = caller.proof().claims();
     if (parent != null) {
-      return with(session, ofParent(parent.session(), directory), directory);
+      return with(session, ofParent(parent.session(), directory), Map.of(), directory);
     }
-    return with(session, ofKey(caller.accessKey(), directory), directory);
+    return with(session, ofKey(caller.accessKey(), directory), Map.of(), directory);
   }
 
   /** A key from a node's options is not in the catalogue, and other nodes may not have it. */
@@ -32,14 +35,29 @@ public final class SessionSources {
             SessionSource.of(AccessNames.global(ResourceKind.ACCESS_KEY, accessKey), directory));
   }
 
-  /** The session as a caller with a web identity token of that issuer gets it. */
-  public static RoleSession ofIssuer(
-      RoleSession session, String issuer, AccessDirectory directory) {
-    String name = directory.provider(issuer).map(found -> found.key().name()).orElse("");
+  /** The session as a caller with that web identity token gets it. */
+  public static RoleSession ofToken(
+      RoleSession session, WebToken token, AccessDirectory directory) {
+    Optional<ResourceDefinition> provider = directory.provider(token.issuer());
+    String name = provider.map(found -> found.key().name()).orElse("");
+    Map<String, List<String>> claims =
+        new TreeMap<>(
+            Map.of(
+                "sub",
+                List.of(token.subject()),
+                "aud",
+                provider.map(token::audiencesOf).orElse(List.of()),
+                "amr",
+                token.claims().getOrDefault("amr", List.of())));
+    claims
+        .values()
+        .removeIf(
+            values -> String.join(" ", values).length() > AccessLimits.SESSION_CLAIM_CHARACTERS);
     return with(
         session,
         Stream.of(
             SessionSource.of(AccessNames.global(ResourceKind.IDENTITY_PROVIDER, name), directory)),
+        claims,
         directory);
   }
 
@@ -65,7 +83,10 @@ public final class SessionSources {
   }
 
   private static RoleSession with(
-      RoleSession session, Stream<SessionSource> credentials, AccessDirectory directory) {
+      RoleSession session,
+      Stream<SessionSource> credentials,
+      Map<String, List<String>> claims,
+      AccessDirectory directory) {
     return new RoleSession(
         session.account(),
         session.path(),
@@ -74,7 +95,8 @@ public final class SessionSources {
         Stream.concat(Stream.of(role(session, directory)), credentials)
             .distinct()
             .limit(AccessLimits.SESSION_SOURCES)
-            .toList());
+            .toList(),
+        claims);
   }
 
   private static SessionSource role(RoleSession session, AccessDirectory directory) {

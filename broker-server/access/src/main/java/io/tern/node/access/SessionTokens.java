@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.signature.SigningKey;
 import io.tern.state.Bytes;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +28,10 @@ public final class SessionTokens {
   private static final String VERSION = "v2.";
   private static final String BETWEEN = "\n";
 
-  /** Names of policies may follow them, and then the sources. Readers ignore further parts. */
+  /**
+   * Names of policies may follow them, then the sources, then the claims. Readers ignore further
+   * parts.
+   */
   private static final int PARTS = 9;
 
   /** With a master key: then follows the generation of the data key. */
@@ -72,7 +78,8 @@ public final class SessionTokens {
                 claims.sourceIdentity(),
                 Base64.getEncoder().encodeToString(claims.policy().getBytes(UTF_8)),
                 AccessNames.text(claims.policyNames()),
-                String.join(" ", session.sources().stream().map(SessionSource::text).toList())));
+                String.join(" ", session.sources().stream().map(SessionSource::text).toList()),
+                claimsText(session.claims())));
     int generation = keyring.generation();
     return head(generation)
         + Base64.getUrlEncoder()
@@ -123,12 +130,43 @@ public final class SessionTokens {
     return head.group(1) == null ? 0 : Integer.parseInt(head.group(1));
   }
 
+  /** Spaces separate the claims, and commas the name and the values of each. */
+  private static String claimsText(Map<String, List<String>> claims) {
+    return claims.entrySet().stream()
+        .map(claim ->
+            claim.getValue().stream()
+                .map(value -> "," + URLEncoder.encode(value, UTF_8))
+                .collect(Collectors.joining("", claim.getKey(), "")))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Map<String, List<String>> parseClaims(String text) {
+    return Stream.of(text.split(" ", -1))
+        .filter(claim -> !claim.isEmpty())
+        .map(claim -> claim.split(",", -1))
+        .collect(
+            Collectors.toUnmodifiableMap(
+                words -> words[0],
+                words ->
+                    Stream.of(words)
+                        .skip(1)
+                        .map(value -> URLDecoder.decode(value, UTF_8))
+                        .toList()));
+  }
+
   private static SessionClaims claims(String[] parts) {
     List<SessionSource> sources =
         parts.length <= PARTS + 1 || parts[PARTS + 1].isEmpty()
             ? List.of()
             : Stream.of(parts[PARTS + 1].split(" ", -1)).map(SessionSource::parse).toList();
-    RoleSession session = new RoleSession(parts[0], parts[1], parts[2], parts[3], sources);
+    RoleSession session =
+        new RoleSession(
+            parts[0],
+            parts[1],
+            parts[2],
+            parts[3],
+            sources,
+            parseClaims(parts.length > PARTS + 2 ? parts[PARTS + 2] : ""));
     return parts.length < PARTS
         ? new SessionClaims(session, "", 0, 0, "", "", List.of())
         : new SessionClaims(

@@ -89,9 +89,7 @@ public final class WebIdentities {
     if (token.notBeforeSeconds() > now + AccessLimits.TOKEN_SKEW_SECONDS) {
       throw refused("The token is not valid yet (see its nbf claim). Issuer: ", token);
     }
-    List<String> ours =
-        AccessNames.list(provider.attributes().getOrDefault(AccessNames.AUDIENCES, ""));
-    List<String> audiences = ours.stream().filter(token.audiences()::contains).toList();
+    List<String> audiences = token.audiencesOf(provider);
     if (audiences.isEmpty()) {
       throw refused("Incorrect token audience of ", token);
     }

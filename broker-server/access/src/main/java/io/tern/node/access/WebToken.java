@@ -6,6 +6,7 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimNames;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.tern.protocols.TernException;
+import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -88,6 +89,13 @@ public record WebToken(
     texts
         .computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
         .addAll(values.map(Objects::toString).toList());
+  }
+
+  /** Those of its audiences that the provider lists. */
+  List<String> audiencesOf(ResourceDefinition provider) {
+    return AccessNames.list(provider.attributes().getOrDefault(AccessNames.AUDIENCES, "")).stream()
+        .filter(audiences::contains)
+        .toList();
   }
 
   /** The first audience; empty when there is none. */

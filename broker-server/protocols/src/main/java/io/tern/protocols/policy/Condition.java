@@ -1,9 +1,11 @@
 package io.tern.protocols.policy;
 
+import io.tern.state.Arn;
 import io.tern.state.limits.AccessLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One key that a statement compares. All conditions of a statement must hold, of the values of one
@@ -27,6 +29,10 @@ record Condition(
     List<PolicyText> values,
     ValueTest test) {
   private static final String IF_EXISTS = "ifexists";
+
+  /** The keys whose values are destinations, as the caller has written them. */
+  private static final Set<String> DESTINATIONS =
+      Set.of("events:targetarn", "cloudwatch:alarmactions", "sns:endpoint");
 
   /** How many of a key's values must fit. */
   enum Each {
@@ -106,7 +112,8 @@ record Condition(
       if (value.length() > AccessLimits.COMPARED_CHARACTERS) {
         return otherwise;
       }
-      boolean fits = test.fits(value, asked);
+      boolean fits =
+          test.fits(value, asked) || (otherwise != negated && fitsByAnotherArn(value, asked));
       if (!fits && values.stream().anyMatch(text -> text.isUnknown(asked))) {
         return otherwise;
       }
@@ -115,5 +122,31 @@ record Condition(
       }
     }
     return ofAll;
+  }
+
+  /**
+   * A queue is the same in every region, and a function can be the same in every account too. So a
+   * condition that excludes one must do so under each of its ARNs.
+   */
+  private boolean fitsByAnotherArn(String value, Asked asked) {
+    Arn given = DESTINATIONS.contains(key) ? Arn.split(value).orElse(null) : null;
+    if (given == null || !given.service().matches("sqs|lambda")) {
+      return false;
+    }
+    return values.stream()
+        .flatMap(text -> Arn.split(text.source()).stream())
+        // Such a pattern excludes a whole region or account, and must not exclude the others.
+        .filter(named -> !named.resource().matches("(function:)?\\*"))
+        .map(named ->
+            String.join(
+                ":",
+                "arn",
+                named.partition(),
+                given.service(),
+                named.region(),
+                given.service().equals("sqs") ? given.account() : named.account(),
+                given.resource()))
+        .distinct()
+        .anyMatch(other -> test.fits(other, asked));
   }
 }

@@ -125,6 +125,9 @@ public final class AccessLimits {
   /** Roles, and the key or provider before them, whose withdrawal ends a chained session. */
   public static final int SESSION_SOURCES = 10;
 
+  /** The longest claim of a web identity token that its session keeps. */
+  public static final int SESSION_CLAIM_CHARACTERS = 255;
+
   /** Requests with unknown credentials that may wait for the node to catch up; more get 503. */
   public static final int CREDENTIAL_WAITERS = 256;
 

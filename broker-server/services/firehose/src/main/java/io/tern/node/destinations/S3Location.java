@@ -8,6 +8,7 @@ import io.tern.node.processing.RecordFailure;
 import io.tern.proto.firehose.S3DestinationConfiguration;
 import io.tern.state.Arn;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,25 @@ import java.util.stream.Stream;
 
 /** A valid S3 configuration: a bucket, the prefixes in it, and how objects are stored there. */
 final class S3Location {
+  /**
+   * The condition keys of every upload. TLS 1.2 is the oldest version that a node uses. The content
+   * is always signed, but its digest is not known yet.
+   */
+  private static final Map<String, List<String>> UPLOAD_KEYS =
+      Map.of(
+          "s3:authtype",
+          List.of("REST-HEADER"),
+          "s3:signatureversion",
+          List.of("AWS4-HMAC-SHA256"),
+          "s3:signatureage",
+          List.of("0"),
+          "s3:tlsversion",
+          List.of("1.2"),
+          "s3:x-amz-content-sha256",
+          List.of("0".repeat(64)),
+          "s3:objectcreationoperation",
+          List.of("true"));
+
   final String bucket;
   final Prefix prefix;
   final Compression compression;
@@ -75,14 +95,11 @@ final class S3Location {
   /** Some stores take a backslash for a slash, and ignore empty folder names. */
   Permission writing(String key) {
     String path = (bucket + "/" + key).replaceAll("[/\\\\]+", "/");
-    Map<String, List<String>> keys =
-        kmsKey.isEmpty()
-            ? Map.of()
-            : Map.of(
-                "s3:x-amz-server-side-encryption",
-                List.of("aws:kms"),
-                "s3:x-amz-server-side-encryption-aws-kms-key-id",
-                List.of(kmsKey));
+    Map<String, List<String>> keys = new HashMap<>(UPLOAD_KEYS);
+    if (!kmsKey.isEmpty()) {
+      keys.put("s3:x-amz-server-side-encryption", List.of("aws:kms"));
+      keys.put("s3:x-amz-server-side-encryption-aws-kms-key-id", List.of(kmsKey));
+    }
     return new Permission(
         Permission.PUT_OBJECT,
         "arn:" + partition + ":s3:::" + path,

@@ -71,6 +71,8 @@ class IamPermissionsTest {
     "AmazonEventBridgeSchedulerFullAccess, scheduler:DeleteSchedule, events:PutRule",
     "AmazonEventBridgeSchedulerReadOnlyAccess, scheduler:ListSchedules, scheduler:UpdateSchedule",
     "CloudWatchFullAccessV2, cloudwatch:PutMetricAlarm sns:Subscribe, sns:Publish",
+    "SecurityAudit, events:DescribeRule iam:GetRole sqs:GetQueueAttributes, sqs:ReceiveMessage",
+    "job-function/ViewOnlyAccess, events:ListRules kinesis:ListStreams, kinesis:GetRecords",
     "AmazonDynamoDBReadOnlyAccess, dynamodb:Scan, dynamodb:PutItem",
     "ReadOnlyAccess, events:ListRules scheduler:GetSchedule cloudwatch:DescribeAlarms, events:PutRule"
   })

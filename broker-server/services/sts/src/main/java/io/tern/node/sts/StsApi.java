@@ -192,7 +192,7 @@ public final class StsApi {
           "Member must have length less than or equal to " + AccessLimits.WEB_TOKEN_CHARACTERS);
     }
     WebToken token = WebToken.read(request.getWebIdentityToken());
-    RoleSession session = SessionSources.ofIssuer(named, token.issuer(), directory);
+    RoleSession session = SessionSources.ofToken(named, token, directory);
     SessionTerms terms =
         new SessionTerms(seconds, "", request.getPolicy(), request.getPolicyArnsList(), false);
     return caller

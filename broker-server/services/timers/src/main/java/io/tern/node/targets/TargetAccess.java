@@ -29,16 +29,6 @@ public record TargetAccess(NodeContext node) {
   /** An account that no policy names. */
   private static final String STRANGER = "unknown";
 
-  /** The condition keys of whatever a rule forwards to a bus. */
-  private static final Map<String, List<String>> FORWARDED =
-      Map.of(
-          "events:source",
-          UnknownFact.PRESENT,
-          "events:detail-type",
-          UnknownFact.PRESENT,
-          "events:eventbusinvocation",
-          List.of("true"));
-
   /**
    * Returns the route as it is to be stored. The mirror must be up to date.
    *
@@ -185,11 +175,27 @@ public record TargetAccess(NodeContext node) {
         destination.getArn(),
         destination.getRoleArn(),
         /* isImplied= */ false,
-        TargetKind.of(destination.getArn()) != TargetKind.BUS
-            ? Map.of()
-            : route.getEventSource().isEmpty()
-                ? FORWARDED
-                : conditionKeys(route.getEventSource(), route.getDetailType()));
+        TargetKind.of(destination.getArn()) != TargetKind.BUS ? Map.of() : busKeys(route));
+  }
+
+  /** The route of a rule has a source and a detail type only while it delivers an event. */
+  private static Map<String, List<String>> busKeys(Route route) {
+    Arn sender = Arn.split(route.getSourceArn()).orElseThrow();
+    if (!sender.service().equals("events")) {
+      return conditionKeys(route.getEventSource(), route.getDetailType());
+    }
+    boolean isAnyEvent = route.getEventSource().isEmpty();
+    return Map.of(
+        "events:source",
+        isAnyEvent ? UnknownFact.PRESENT : List.of(route.getEventSource()),
+        "events:detail-type",
+        isAnyEvent ? UnknownFact.PRESENT : List.of(route.getDetailType()),
+        "events:eventbusinvocation",
+        List.of("true"),
+        "aws:sourcearn",
+        List.of(sender.text()),
+        "aws:sourceaccount",
+        List.of(sender.account()));
   }
 
   private static ConnectorNeeds needs(Route route, List<Permission> permissions) {
