@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -126,31 +127,27 @@ class BacklogTest {
   }
 
   @Test
+  @Tag("connectors")
   void anAlarmWithAFullBacklogStillSendsWhatItsEvaluationFinds() {
-    CompletableFuture<Void> released = node.hold("pager");
-    List<String> slow =
-        IntStream.range(0, 5).mapToObj(i -> arn("lambda", "function:pager" + i)).toList();
-    try {
-      node.watch
-          .cloudWatch()
-          .putMetricAlarm(
-              AlarmClients.onQueue("absent")
-                  .period(10)
-                  .alarmDescription("x".repeat(1_000))
-                  .alarmActions(slow)
-                  .okActions(slow)
-                  .insufficientDataActions(node.watch.topicFor(aws.queue("inbox")))
-                  .build());
+    List<String> dead = IntStream.range(0, 5).mapToObj(i -> DEAD + i).toList();
+    node.watch
+        .cloudWatch()
+        .putMetricAlarm(
+            AlarmClients.onQueue("absent")
+                .period(10)
+                .alarmDescription("x".repeat(1_000))
+                .alarmActions(dead)
+                .okActions(dead)
+                .insufficientDataActions(node.watch.topicFor(aws.queue("inbox")))
+                .build());
 
-      assertThatThrownBy(() ->
-              IntStream.range(0, 200)
-                  .forEach(i -> node.watch.setState("absent", i % 2 == 0 ? "ALARM" : "OK")))
-          .hasMessageContaining("Too many messages of this alarm");
+    assertThatThrownBy(() ->
+            IntStream.range(0, 200)
+                .forEach(i -> node.watch.setState("absent", i % 2 == 0 ? "ALARM" : "OK")))
+        .hasMessageContaining("Too many messages of this alarm");
 
-      assertThat(aws.next("inbox").body()).contains("INSUFFICIENT_DATA: ");
-    } finally {
-      released.complete(null);
-    }
+    node.advance(Duration.ofSeconds(10));
+    assertThat(aws.next("inbox").body()).contains("INSUFFICIENT_DATA: ");
   }
 
   @Test
