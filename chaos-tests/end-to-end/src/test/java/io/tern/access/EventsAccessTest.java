@@ -31,6 +31,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.eventbridge.model.PutEventsRequestEntry;
+import software.amazon.awssdk.services.eventbridge.model.PutRuleRequest;
+import software.amazon.awssdk.services.eventbridge.model.Target;
 
 /** Schedules and rules on three nodes that require authentication and encrypt their data. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -93,6 +95,25 @@ class EventsAccessTest {
       assertThat(owner.next("by-role").body()).isEqualTo("the-secret-of-a-schedule");
     }
     assertNotStored("the-secret-of-a-schedule");
+  }
+
+  @Test
+  void aWaitingDeliveryGetsTheCorrectedRoleOfItsRule() throws IOException {
+    String queue = owner.queue("corrected");
+    String wrong = node.role("wrong", "{'Service':'events.amazonaws.com'}");
+    String right = node.role("right", "{'Service':'events.amazonaws.com'}");
+    setPolicy("corrected", ClosedNode.policy("Deny", "sqs:SendMessage", "{'AWS':'" + wrong + "'}"));
+    var rule =
+        PutRuleRequest.builder().name("corrected").eventPattern("{\"source\":[\"corrected\"]}");
+    owner.events().putRule(rule.roleArn(wrong).build());
+    owner
+        .events()
+        .putTargets(r ->
+            r.rule("corrected").targets(Target.builder().id("t").arn(queue).input("1").build()));
+    owner.put("corrected", "{}");
+    assertThat(owner.take("corrected")).isEmpty();
+    owner.events().putRule(rule.roleArn(right).build());
+    assertThat(owner.next("corrected").body()).isEqualTo("1");
   }
 
   @Test

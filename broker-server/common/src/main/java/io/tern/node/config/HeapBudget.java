@@ -52,6 +52,11 @@ public record HeapBudget(long heapBytes) {
     return heapBytes / 8;
   }
 
+  /** The notifications that are on their way to endpoints. */
+  public long notificationBytes() {
+    return heapBytes / 8;
+  }
+
   /** The parsed patterns and targets of all rules. */
   public long ruleBytes() {
     return heapBytes / 8;

@@ -10,15 +10,16 @@ import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.NewDelivery;
 import io.tern.protocols.TernException;
 import io.tern.state.PartitionId;
+import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +34,11 @@ final class FanOut {
   private final List<Matched> events = new ArrayList<>();
   private final Timers timers;
   private final Rules rules;
-  private final Map<Integer, Part> parts = new HashMap<>();
+  private final List<Copy> unstored = new ArrayList<>();
   private final Map<String, TernException> failures = new HashMap<>();
   private long bytes;
 
-  /** What goes to one partition, and the IDs of the events that depend on it. */
-  private record Part(List<NewDelivery> deliveries, Set<String> events) {}
+  private record Copy(String eventId, NewDelivery delivery) {}
 
   private record Matched(Arrival arrival, List<EventRule> rules) {
     Stream<RuleTarget> targets() {
@@ -64,34 +64,23 @@ final class FanOut {
     events.add(matched);
   }
 
-  private void deliver(Matched event) {
+  private void deliver(Matched event, boolean toQueues) {
     Arrival arrival = event.arrival();
-    String id = arrival.id();
     for (EventRule rule : event.rules()) {
-      timers.counts().add(rule.id(), TargetCounts.Count.TRIGGERED, 1);
       for (RuleTarget target : rule.targets()) {
-        if (target.stopsLoop(arrival)) {
-          timers.counts().add(rule.id(), TargetCounts.Count.LOOP_STOPPED, 1);
-        }
-        NewDelivery delivery = timers.targets().prepare(target.delivery(rule, arrival));
-        Part part =
-            parts.computeIfAbsent(
-                delivery.hasMessage() ? delivery.getPartition() : anyPartition(id),
-                _ -> new Part(new ArrayList<>(), new HashSet<>()));
-        part.deliveries().add(delivery);
-        part.events().add(id);
-        bytes += delivery.getSerializedSize();
-        if (bytes >= TimerLimits.COMMIT_BYTES) {
-          store();
+        if (target.isQueue() == toQueues && !failures.containsKey(arrival.id())) {
+          if (target.stopsLoop(arrival)) {
+            timers.counts().add(rule.id(), TargetCounts.Count.LOOP_STOPPED, 1);
+          }
+          NewDelivery delivery = timers.targets().prepare(target.delivery(rule, arrival));
+          unstored.add(new Copy(arrival.id(), delivery));
+          bytes += delivery.getSerializedSize();
+          if (bytes >= TimerLimits.COMMIT_BYTES) {
+            store();
+          }
         }
       }
     }
-  }
-
-  private int anyPartition(String eventId) {
-    return parts.isEmpty()
-        ? 1 + Math.floorMod(eventId.hashCode(), timers.partitions().size())
-        : parts.keySet().iterator().next();
   }
 
   /**
@@ -119,33 +108,90 @@ final class FanOut {
   }
 
   private Map<String, TernException> deliverAll() {
-    events.forEach(this::deliver);
+    for (Matched event : events) {
+      event
+          .rules()
+          .forEach(rule -> timers.counts().add(rule.id(), TargetCounts.Count.TRIGGERED, 1));
+      deliver(event, /* toQueues= */ false);
+      deliver(event, /* toQueues= */ true);
+    }
     store();
     return failures;
   }
 
+  /**
+   * Deliveries that join a backlog go first, with those for one partition's queues. If a full
+   * backlog refuses them, the other queues do not get the event again with each retry.
+   */
   private void store() {
-    boolean isForAlarm =
-        events.stream().allMatch(each -> each.arrival().source().equals(Targets.ALARM_SOURCE));
+    List<Copy> forQueues = unstored.stream().filter(copy -> copy.delivery().hasMessage()).toList();
+    Map<Integer, List<Copy>> parts =
+        forQueues.stream()
+            .collect(
+                Collectors.groupingBy(
+                    copy -> copy.delivery().getPartition(), HashMap::new, Collectors.toList()));
+    if (forQueues.size() < unstored.size()) {
+      int spread =
+          Math.floorMod(unstored.getFirst().eventId().hashCode(), timers.partitions().size());
+      int first = forQueues.isEmpty() ? 1 + spread : forQueues.getFirst().delivery().getPartition();
+      parts.remove(first);
+      append(
+              first,
+              unstored.stream()
+                  .filter(copy ->
+                      !copy.delivery().hasMessage() || copy.delivery().getPartition() == first)
+                  .toList())
+          .run();
+    }
     List<Runnable> waits = new ArrayList<>();
-    parts.forEach((number, part) -> {
-      CompletableFuture<Void> stored =
-          timers.append(new PartitionId(number), part.deliveries(), isForAlarm);
-      waits.add(() -> await(stored, part));
-    });
+    parts.forEach((partition, copies) -> waits.add(append(partition, copies)));
     waits.forEach(Runnable::run);
-    parts.clear();
+    unstored.clear();
     bytes = 0;
   }
 
-  private void await(CompletableFuture<Void> stored, Part part) {
-    try {
-      stored.join();
-    } catch (CompletionException failure) {
-      TernException error = Failures.told(failure);
-      part.events().forEach(id -> failures.put(id, error));
-      part.deliveries()
-          .forEach(each -> timers.counts().add(each.getOwner(), TargetCounts.Count.REFUSED, 1));
+  /** Sends one command, and returns what waits for it. */
+  private Runnable append(int partition, List<Copy> all) {
+    List<Copy> copies = all.stream().filter(copy -> !failures.containsKey(copy.eventId())).toList();
+    if (copies.isEmpty()) {
+      return () -> {};
+    }
+    boolean isForAlarm =
+        events.stream().allMatch(each -> each.arrival().source().equals(Targets.ALARM_SOURCE));
+    CompletableFuture<Boolean> stored =
+        timers.append(
+            new PartitionId(partition), copies.stream().map(Copy::delivery).toList(), isForAlarm);
+    return () -> {
+      try {
+        if (!stored.join()) {
+          separate(partition, copies);
+        }
+      } catch (CompletionException failure) {
+        fail(copies, Failures.told(failure));
+      }
+    };
+  }
+
+  /** A full backlog refuses a whole command, but must throttle only the events of its rule. */
+  private void separate(int partition, List<Copy> refused) {
+    Map<String, List<Copy>> byEvent =
+        refused.stream()
+            .collect(Collectors.groupingBy(Copy::eventId, LinkedHashMap::new, Collectors.toList()));
+    if (byEvent.size() > 1) {
+      byEvent.values().forEach(copies -> append(partition, copies).run());
+    } else {
+      fail(
+          refused,
+          new TernException(
+              ErrorCode.REQUEST_THROTTLED,
+              "Too many deliveries are waiting for the target of a rule. Repair or remove that target, or give it a dead-letter queue."));
+    }
+  }
+
+  private void fail(List<Copy> copies, TernException error) {
+    for (Copy copy : copies) {
+      failures.put(copy.eventId(), error);
+      timers.counts().add(copy.delivery().getOwner(), TargetCounts.Count.REFUSED, 1);
     }
   }
 }

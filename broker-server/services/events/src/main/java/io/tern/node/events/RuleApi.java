@@ -130,15 +130,31 @@ record RuleApi(NodeContext node, Buses buses, Rules rules, RequestAuthorizer aut
               return rules
                   .stored(name.key())
                   .map(old ->
-                      rules.update(
-                          old,
-                          withTargets(caller, request, old.definition().with(settings, nowMillis))))
+                      rules.update(old, changed(caller, request, old.definition(), settings)))
                   .orElseGet(() ->
                       rules.creation(
                           name.key(),
                           withTargets(caller, request, new EventRule(created, List::of))));
             })
         .thenApply(_ -> new TargetChanges(request).result(name.arn()));
+  }
+
+  /** When the role of a rule is replaced, the targets without one of their own follow. */
+  private EventRule changed(
+      Caller caller, PutRuleRequest request, EventRule old, DescribeRuleResult settings) {
+    EventRule rule = withTargets(caller, request, old.with(settings, node.clock().wallMillis()));
+    String oldRole = old.settings().getRoleArn();
+    if (oldRole.isEmpty() || !request.hasRoleArn() || oldRole.equals(request.getRoleArn())) {
+      return rule;
+    }
+    List<RuleTarget> targets =
+        rule.targets().stream()
+            .map(each ->
+                each.settings().hasRoleArn()
+                    ? each
+                    : checked(caller, request, rule, each.settings()))
+            .toList();
+    return new EventRule(rule.stored(), () -> targets);
   }
 
   private EventRule withTargets(Caller caller, PutRuleRequest request, EventRule rule) {

@@ -103,6 +103,10 @@ final class RuleTarget {
     return kind == TargetKind.BUS && arrival.isForwarded();
   }
 
+  boolean isQueue() {
+    return kind == TargetKind.QUEUE;
+  }
+
   boolean getsWholeEvent() {
     return !settings.hasInputTransformer() && settings.getInput().isEmpty() && input.length() == 0;
   }

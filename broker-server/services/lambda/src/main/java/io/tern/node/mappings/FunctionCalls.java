@@ -26,6 +26,9 @@ public record FunctionCalls(Client client, MappingCounts counts) {
             client.invoke(
                 mapping.function(), EventRecord.payload(records), requestId, timeoutMillis));
     CallOutcome outcome = CallOutcome.of(result, ids, mapping.reportsItemFailures());
+    if (outcome.lackedRoom()) {
+      return outcome;
+    }
     counts.add(mapping, MappingMetric.CALLS, 1);
     counts.add(mapping, MappingMetric.FAILED_CALLS, outcome.failed().isEmpty() ? 0 : 1);
     counts.cloudWatch().called(mapping, records.size(), outcome);

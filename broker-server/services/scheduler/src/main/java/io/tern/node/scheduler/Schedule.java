@@ -151,11 +151,13 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
 
   /** The first due time after now, in step with the timer's. */
   OptionalLong recomputedDueMillis(Timer timer, long nowMillis) {
-    return timer.getName().startsWith(COMPLETED)
+    long startMillis =
+        settings.hasStartDate() ? settings.getStartDate() : settings.getLastModificationDate();
+    return timer.getName().startsWith(COMPLETED) || !isEnabled()
         ? OptionalLong.empty()
         : dueMillis(
             recurrence.next(
-                timer.getDueMillis() - offsetMillis(),
+                timer.hasDueMillis() ? timer.getDueMillis() - offsetMillis() : startMillis,
                 Math.max(nowMillis - offsetMillis(), settings.getStartDate() - 1)));
   }
 

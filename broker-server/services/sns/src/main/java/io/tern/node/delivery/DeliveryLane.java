@@ -1,7 +1,6 @@
 package io.tern.node.delivery;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.tern.node.delivery.NotificationWriter.Written;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.partition.TimedWork;
@@ -13,6 +12,7 @@ import io.tern.state.limits.DeliveryLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueGauge;
 import io.tern.topics.policy.Protocol;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,6 +44,7 @@ final class DeliveryLane {
   private final AtomicBoolean isWoken = new AtomicBoolean();
   private final Throttle throttle;
   private final LaneSlots slots;
+  private final LaneMemory memory;
   private @Nullable QueueGauge gauge;
   private @Nullable DeliveryTarget target;
   private DeliveryMetrics.@Nullable OfSubscription meters;
@@ -67,6 +68,7 @@ final class DeliveryLane {
     this.targets = targets;
     this.writer = writer;
     this.slots = new LaneSlots(ports, this::takeNext);
+    this.memory = new LaneMemory(queue, queues, ports);
     this.settlement = new Settlement(queue, queues, ports, oldest);
     this.throttle = new Throttle(ports.clock().monotonicNanos());
   }
@@ -159,17 +161,15 @@ final class DeliveryLane {
       }
       clearAlarm();
     }
-    var _ =
-        queues
-            .receive(queue, taken, ports.hiddenMillis(to.protocol()))
-            .exceptionally(_ -> List.of())
-            .thenAccept(messages -> {
-              if (sheds) {
-                shed(to, messages);
-              } else {
-                received(to, taken, messages);
-              }
-            });
+    if (sheds) {
+      var _ =
+          queues
+              .receive(queue, taken, ports.hiddenMillis(to.protocol()))
+              .exceptionally(_ -> List.of())
+              .thenAccept(messages -> shed(to, messages));
+    } else {
+      memory.receive(to, taken, messages -> received(to, taken, messages));
+    }
   }
 
   /** More wait than may: the oldest are given up without another attempt, and so make room. */
@@ -232,7 +232,10 @@ final class DeliveryLane {
     if (room > 0 && allowed <= 0) {
       setAlarm(throttle.waitMillis() + 1);
     }
-    int wanted = Math.min(Limits.BATCH_ENTRIES, Math.min(room, allowed));
+    // Slots and memory for messages that are not there would keep other lanes waiting.
+    int wanted =
+        Math.min(
+            Math.clamp(backlog() - underWay, 1, memory.mostMessages(to)), Math.min(room, allowed));
     return wanted <= 0 ? 0 : slots.take(to, wanted);
   }
 
@@ -240,7 +243,8 @@ final class DeliveryLane {
     return protocol == Protocol.FIREHOSE ? DeliveryLimits.STREAM_BATCH_RECORDS : window;
   }
 
-  private void received(DeliveryTarget to, int taken, List<ReceivedNotification> messages) {
+  private CompletableFuture<Void> received(
+      DeliveryTarget to, int taken, List<ReceivedNotification> messages) {
     int unused = taken - messages.size();
     DeliveryMetrics.OfSubscription counted;
     synchronized (this) {
@@ -253,27 +257,34 @@ final class DeliveryLane {
       counted = meters(to);
     }
     slots.release(unused);
+    List<CompletableFuture<Void>> attempts = new ArrayList<>();
     for (ReceivedNotification message : messages) {
       oldest.tried(message.delivery().number(), message.content().getMessage());
-      if (!execute(() -> deliver(to, message, counted))) {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      if (execute(() -> deliver(to, message, counted, done))) {
+        attempts.add(done);
+      } else {
         ended(true);
       }
     }
     if (!messages.isEmpty()) {
       wake();
     }
+    return CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new));
   }
 
   private void deliver(
       DeliveryTarget to,
       ReceivedNotification message,
-      DeliveryMetrics.@Nullable OfSubscription counted) {
+      DeliveryMetrics.@Nullable OfSubscription counted,
+      CompletableFuture<Void> done) {
     var _ =
         attempt(to, message)
             .exceptionally(bug -> new Outcome.Retry(0, "no attempt could be made: " + bug))
             .thenAccept(outcome -> {
               unsettled.incrementAndGet();
               ended(outcome instanceof Outcome.Delivered);
+              done.complete(null);
               // Refused when the node stops: the queue keeps the message for the next leader.
               execute(() -> {
                 var _ =
@@ -289,29 +300,7 @@ final class DeliveryLane {
       return CompletableFuture.completedFuture(
           new Outcome.Retry(0, "this node no longer leads the partition"));
     }
-    try {
-      Written written = writer.write(to, message);
-      // What this node's catalogue does not know may have been made a moment ago.
-      return written instanceof Written.Impossible
-          ? ports
-              .routes()
-              .caughtUp()
-              .thenComposeAsync(_ -> send(writer.write(to, message), message), ports.work())
-          : send(written, message);
-    } catch (RuntimeException bug) {
-      return CompletableFuture.failedFuture(bug);
-    }
-  }
-
-  private CompletableFuture<Outcome> send(Written written, ReceivedNotification message) {
-    return switch (written) {
-      case Written.Ready(RenderedDelivery delivery) ->
-          ports.send(message.content().getMessage(), delivery);
-      case Written.Impossible(String reason) ->
-          CompletableFuture.completedFuture(new Outcome.Refused(0, reason));
-      case Written.Needless(String reason) ->
-          CompletableFuture.completedFuture(new Outcome.Delivered(0, reason));
-    };
+    return ports.attempt(writer, to, message);
   }
 
   private synchronized boolean isClosed() {
@@ -326,6 +315,7 @@ final class DeliveryLane {
               ? Math.min(DeliveryLimits.DELIVERIES_PER_SUBSCRIPTION, window + 1)
               : Math.max(1, window / 2);
     }
+    memory.attempted(isDelivered);
     slots.release(1);
     wake();
   }

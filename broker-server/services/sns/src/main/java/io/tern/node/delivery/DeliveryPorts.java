@@ -1,11 +1,15 @@
 package io.tern.node.delivery;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
+import io.tern.node.delivery.NotificationWriter.Written;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.CallSlots;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.QueueRoutes;
+import io.tern.node.queues.ReceivedNotification;
 import io.tern.node.queues.Recorder;
 import io.tern.node.topics.DropLog;
 import io.tern.node.topics.Notifications;
@@ -47,8 +51,8 @@ public record DeliveryPorts(
     DropLog drops,
     Permits permits) {
 
-  /** How many deliveries the node may have under way, each kind by itself. */
-  record Permits(CallSlots mails, CallSlots streamRecords, CallSlots others) {}
+  /** How many deliveries the node may have under way, each kind by itself, and their memory. */
+  record Permits(CallSlots mails, CallSlots streamRecords, CallSlots others, MemoryShare memory) {}
 
   public DeliveryPorts(
       CatalogueMirror mirror,
@@ -86,7 +90,35 @@ public record DeliveryPorts(
             new CallSlots(
                 DeliveryLimits.STREAM_RECORDS_UNDER_WAY, DeliveryLimits.STREAM_RECORDS_UNDER_WAY),
             new CallSlots(
-                DeliveryLimits.DELIVERIES_UNDER_WAY, DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST)));
+                DeliveryLimits.DELIVERIES_UNDER_WAY, DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST),
+            new MemoryShare(HeapBudget.ofThisNode().notificationBytes())));
+  }
+
+  /** Renders a notification and sends it. */
+  CompletableFuture<Outcome> attempt(
+      NotificationWriter writer, DeliveryTarget to, ReceivedNotification message) {
+    try {
+      Written written = writer.write(to, message);
+      // What this node's catalogue does not know may have been made a moment ago.
+      return written instanceof Written.Impossible
+          ? routes()
+              .caughtUp()
+              .thenComposeAsync(_ -> send(writer.write(to, message), message), work())
+          : send(written, message);
+    } catch (RuntimeException bug) {
+      return CompletableFuture.failedFuture(bug);
+    }
+  }
+
+  private CompletableFuture<Outcome> send(Written written, ReceivedNotification message) {
+    return switch (written) {
+      case Written.Ready(RenderedDelivery delivery) ->
+          send(message.content().getMessage(), delivery);
+      case Written.Impossible(String reason) ->
+          CompletableFuture.completedFuture(new Outcome.Refused(0, reason));
+      case Written.Needless(String reason) ->
+          CompletableFuture.completedFuture(new Outcome.Delivered(0, reason));
+    };
   }
 
   /** Makes one attempt at a delivery, as a step of the message's trace. */

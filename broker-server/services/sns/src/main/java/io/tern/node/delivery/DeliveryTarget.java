@@ -39,9 +39,9 @@ record DeliveryTarget(
     return switch (protocol) {
       case HTTP, HTTPS ->
           WebAddress.parse(subscription.endpoint()).map(WebAddress::authority).orElse("");
-      case FIREHOSE -> subscription.endpoint();
+      case FIREHOSE, LAMBDA -> subscription.endpoint();
       case EMAIL, EMAIL_JSON -> Protocol.EMAIL;
-      case LAMBDA, SMS, APPLICATION, SQS -> protocol;
+      case SMS, APPLICATION, SQS -> protocol;
     };
   }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,10 @@ public final class Senders implements Sender, AutoCloseable {
 
   private final ThreadPoolExecutor work;
   private final Egress egress;
+
+  /** All functions share a host, whose connections one that hangs must not use up. */
+  private final Egress functionEgress;
+
   private final @Nullable FunctionSender functions;
   private final @Nullable MailSender mail;
   private final @Nullable GatewaySender textMessages;
@@ -82,16 +87,21 @@ public final class Senders implements Sender, AutoCloseable {
     TrustManagerFactory trusted = file == null ? null : TrustedCertificates.with(file);
     ThreadFactory threads = Thread.ofPlatform().daemon().name("delivery-", 0).factory();
     this.work = pool(THREADS, threads);
-    this.egress =
-        new Egress(
-            vertx,
-            new EgressRules(config.allowed()),
-            trusted,
-            names,
-            DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST,
-            limitMillis);
+    IntFunction<Egress> open =
+        connectionsPerHost ->
+            new Egress(
+                vertx,
+                new EgressRules(config.allowed()),
+                trusted,
+                names,
+                connectionsPerHost,
+                limitMillis);
+    this.egress = open.apply(DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST);
+    this.functionEgress = open.apply(DeliveryLimits.EGRESS_EXCHANGES);
     this.functions =
-        config.functions() == null ? null : new FunctionSender(egress, config.functions(), clock);
+        config.functions() == null
+            ? null
+            : new FunctionSender(functionEgress, config.functions(), clock);
     this.mail =
         config.mail() == null
             ? null
@@ -147,7 +157,7 @@ public final class Senders implements Sender, AutoCloseable {
 
   /** Requests to the world that have no answer yet. */
   public int underWay() {
-    return egress.underWay();
+    return egress.underWay() + functionEgress.underWay();
   }
 
   @Override
@@ -159,6 +169,7 @@ public final class Senders implements Sender, AutoCloseable {
       mail.close();
     }
     egress.close();
+    functionEgress.close();
     work.shutdownNow();
   }
 

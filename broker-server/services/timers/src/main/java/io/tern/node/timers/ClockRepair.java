@@ -27,7 +27,7 @@ final class ClockRepair {
   private final LeaderTerm term;
   private final TimerTask task;
 
-  /** The due row at which a repair continues. */
+  /** The timer at which a repair continues. */
   private volatile @Nullable Bytes next;
 
   private volatile long behindMillis;
@@ -59,7 +59,7 @@ final class ClockRepair {
 
   /** Takes the present time as correct. */
   void begin() {
-    next = TimerKeys.due(timers.nowMillis());
+    next = TimerKeys.FIRST_TIMER;
   }
 
   void step() {
@@ -81,10 +81,14 @@ final class ClockRepair {
     TimerBatch batch = task.newBatch();
     List<ServiceRows.Row> rows =
         task.rows()
-            .scan(from, TimerKeys.due(TimedWork.NEVER), TimerLimits.COMMIT_ROWS, Long.MAX_VALUE);
+            .scan(
+                from,
+                TimerKeys.after(TimerKeys.FIRST_TIMER),
+                TimerLimits.COMMIT_ROWS,
+                TimerLimits.COMMIT_BYTES);
     Bytes rest = null;
     for (int i = 0; i < rows.size() && !batch.isFull(); i++) {
-      batch.find(TimerKeys.timerOf(rows.get(i).key())).ifPresent(timer -> repair(timer, batch));
+      batch.find(rows.get(i).key()).ifPresent(timer -> repair(timer, batch));
       rest = TimerKeys.next(rows.get(i).key());
     }
     boolean endsRepair = rows.isEmpty() && behindMillis > 0;
@@ -104,11 +108,16 @@ final class ClockRepair {
   }
 
   private void repair(Timer timer, TimerBatch batch) {
+    // The wrong clock may have passed the end of a schedule, which then has no due time.
+    if (timer.getRecord() || (!timer.hasDueMillis() && behindMillis <= SLACK_MILLIS)) {
+      return;
+    }
     timers
         .requireOwner(timer.getOwner())
         .map(owner ->
             owner.dueMillisAfter(timer, batch.nowMillis() + TimerLimits.CLOCK_TOLERANCE_MILLIS))
-        .filter(due -> due.orElse(TimedWork.NEVER) < timer.getDueMillis())
+        .filter(due ->
+            due.orElse(TimedWork.NEVER) < TimerBatch.dueMillis(timer).orElse(TimedWork.NEVER))
         .ifPresent(due -> batch.put(timer, due));
   }
 

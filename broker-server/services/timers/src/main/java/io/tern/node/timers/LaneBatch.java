@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a few pending rows to one target, and commits what became of them. It blocks. */
 final class LaneBatch implements AutoCloseable {
@@ -47,6 +47,23 @@ final class LaneBatch implements AutoCloseable {
     }
   }
 
+  /** What the batches of one lane pass on to the next. */
+  static final class History {
+    private final DeliveryHealth health = new DeliveryHealth();
+
+    /** The queue time since which all attempts have failed. */
+    private long failingSinceMillis = TimedWork.NEVER;
+
+    /** Follows rows whose retries a full partition has refused, so that they hold up no others. */
+    private @Nullable Bytes resumeKey;
+
+    /**
+     * When the lane last began at its first row. It returns there after the rows that were due
+     * then.
+     */
+    private long passMillis;
+  }
+
   private final Timers timers;
   private final LeaderTerm term;
   private final TimerTask task;
@@ -64,25 +81,24 @@ final class LaneBatch implements AutoCloseable {
     this.slots = slots;
   }
 
-  /**
-   * Returns a time before which no row is due, or NEVER if the lane is empty.
-   *
-   * @param failingSinceMillis the queue time since which all attempts have failed, or NEVER; it is
-   *     updated
-   */
-  long run(long fromMillis, DeliveryHealth health, AtomicLong failingSinceMillis)
-      throws InterruptedException {
+  /** Returns a time before which no row is due, or NEVER if the lane is empty. */
+  long run(long fromMillis, History history) throws InterruptedException {
     String name = "lane " + lane.owner() + " " + lane.target();
     try (Reservation memory =
-        timers.node().memory().connectors().reservation(name, "target " + lane.target(), health)) {
-      Page page = reservePage(memory, lane.key(fromMillis, 0), slots);
-      if (page.rows().isEmpty()) {
+        timers
+            .node()
+            .memory()
+            .connectors()
+            .reservation(name, "target " + lane.target(), history.health)) {
+      List<ServiceRows.Row> rows = nextRows(memory, fromMillis, history);
+      if (rows.isEmpty()) {
         return TimedWork.NEVER;
       }
       long nowMillis = term.batcher().queueMillis();
       List<ServiceRows.Row> due =
-          page.rows().stream().filter(row -> TimerKeys.dueMillis(row.key()) <= nowMillis).toList();
+          rows.stream().filter(row -> TimerKeys.dueMillis(row.key()) <= nowMillis).toList();
       keepSlots(due.size());
+      boolean leavesRows = history.resumeKey != null;
       if (!due.isEmpty()) {
         timers.upToDate().join();
         if (task.isClosed() || !timers.owners().containsKey(lane.owner())) {
@@ -91,21 +107,39 @@ final class LaneBatch implements AutoCloseable {
         List<Attempt> attempts =
             open(due).stream().gather(Gatherers.mapConcurrent(due.size(), this::attempt)).toList();
         keepSlots(0);
-        commit(attempts);
+        history.resumeKey = TimerKeys.next(due.getLast().key());
+        leavesRows |= !commit(attempts);
+        if (!leavesRows) {
+          history.resumeKey = null;
+        }
         if (attempts.stream().allMatch(each -> each.result() instanceof Targets.Failed)) {
-          if (nowMillis - failingSinceMillis.accumulateAndGet(nowMillis, Math::min)
-              >= TimerLimits.DOWN_MILLIS) {
+          history.failingSinceMillis = Math.min(history.failingSinceMillis, nowMillis);
+          if (nowMillis - history.failingSinceMillis >= TimerLimits.DOWN_MILLIS) {
             trimBacklog(memory, fromMillis, attempts.getLast());
           }
           memory.failed();
         } else {
-          failingSinceMillis.set(TimedWork.NEVER);
-          health.succeeded();
+          history.failingSinceMillis = TimedWork.NEVER;
+          history.health.succeeded();
         }
       }
-      return TimerKeys.dueMillis(
-          page.rows().get(Math.min(due.size(), page.rows().size() - 1)).key());
+      return leavesRows
+          ? fromMillis
+          : TimerKeys.dueMillis(rows.get(Math.min(due.size(), rows.size() - 1)).key());
     }
+  }
+
+  private List<ServiceRows.Row> nextRows(Reservation memory, long fromMillis, History history)
+      throws InterruptedException {
+    if (history.resumeKey != null) {
+      List<ServiceRows.Row> rows = reservePage(memory, history.resumeKey, slots).rows();
+      if (!rows.isEmpty() && TimerKeys.dueMillis(rows.getFirst().key()) <= history.passMillis) {
+        return rows;
+      }
+    }
+    history.resumeKey = null;
+    history.passMillis = term.batcher().queueMillis();
+    return reservePage(memory, lane.key(fromMillis, 0), slots).rows();
   }
 
   private void keepSlots(int count) {
@@ -163,7 +197,7 @@ final class LaneBatch implements AutoCloseable {
       if (givenUp.isEmpty()) {
         return;
       } else if (TimerLimits.isFilled(kept.build(), SMALL_BACKLOG_PARTS)) {
-        commit(givenUp);
+        store(givenUp, /* tellsOwner= */ true);
       } else {
         kept.setPending(kept.getPending() + page.rows().size())
             .setPendingBytes(kept.getPendingBytes() + page.bytes());
@@ -226,20 +260,20 @@ final class LaneBatch implements AutoCloseable {
   }
 
   /**
-   * A full partition stores no retry. Such rows stay as they are, and the refusal is thrown to
-   * pause the lane.
+   * A full partition stores no retry. Such rows stay as they are, and the result is false. If all
+   * rows stay, the refusal is thrown to pause the lane.
    */
-  private void commit(List<Attempt> attempts) throws InterruptedException {
+  private boolean commit(List<Attempt> attempts) throws InterruptedException {
     try {
       store(attempts, /* tellsOwner= */ true);
+      return true;
     } catch (TernException refusal) {
       List<Attempt> ended = attempts.stream().filter(Attempt::isLast).toList();
-      if (!ended.isEmpty()) {
-        store(ended, /* tellsOwner= */ false);
-      }
-      if (ended.size() < attempts.size()) {
+      if (ended.isEmpty()) {
         throw refusal;
       }
+      store(ended, /* tellsOwner= */ false);
+      return ended.size() == attempts.size();
     }
   }
 

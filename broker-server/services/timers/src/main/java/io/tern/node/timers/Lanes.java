@@ -2,7 +2,6 @@ package io.tern.node.timers;
 
 import io.tern.disk.ServiceRows;
 import io.tern.node.config.Backoff;
-import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
 import io.tern.node.timerstore.TimerKeys;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Starts a {@link LaneBatch} for each target whose pending rows are due, so that one target cannot
@@ -36,8 +34,7 @@ final class Lanes {
 
   private static final class State {
     final Lane lane;
-    final DeliveryHealth health = new DeliveryHealth();
-    final AtomicLong failingSinceMillis = new AtomicLong(TimedWork.NEVER);
+    final LaneBatch.History history = new LaneBatch.History();
 
     /** No row of the lane is due earlier. While it is busy, that holds for new rows only. */
     long dueMillis = TimedWork.NEVER;
@@ -101,10 +98,7 @@ final class Lanes {
 
   private void send(State state, long fromMillis, int slots) {
     try (LaneBatch batch = new LaneBatch(timers, term, task, state.lane, slots)) {
-      long nextMillis =
-          task.isClosed()
-              ? TimedWork.NEVER
-              : batch.run(fromMillis, state.health, state.failingSinceMillis);
+      long nextMillis = task.isClosed() ? TimedWork.NEVER : batch.run(fromMillis, state.history);
       state.failures = 0;
       end(state, nextMillis, 0);
     } catch (RuntimeException failure) {

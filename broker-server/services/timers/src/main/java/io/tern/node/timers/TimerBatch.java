@@ -92,7 +92,7 @@ public final class TimerBatch {
   public void put(Timer given, OptionalLong dueMillis) {
     Timer.Builder next = given.toBuilder().clearDueMillis();
     dueMillis.ifPresent(next::setDueMillis);
-    setsDueTimes |= dueMillis.isPresent();
+    setsDueTimes |= dueMillis.isPresent() || given.hasDueMillis();
     Timer timer = next.build();
     remove(timer);
     Bytes key = TimerKeys.timer(timer.getOwner(), timer.getName());

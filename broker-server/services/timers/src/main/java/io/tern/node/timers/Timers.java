@@ -35,7 +35,6 @@ import io.tern.state.Bytes;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.DeliveryLimits;
-import io.tern.state.limits.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,8 +120,11 @@ public final class Timers implements Service, Tenant {
             _ -> node.scans().read(() -> reader.apply(TimerMachine.STORAGE.rows(term.rows()))));
   }
 
-  /** Stores deliveries in a partition: that of their queue, if they have one. */
-  public CompletableFuture<Void> append(
+  /**
+   * Stores deliveries in a partition: that of their queue, if they have one. The result is false,
+   * and none is stored, if an owner has no room.
+   */
+  public CompletableFuture<Boolean> append(
       PartitionId partition, List<NewDelivery> deliveries, boolean isForAlarm) {
     return new LevelSender(
             Logic.TIMERS,
@@ -132,13 +134,7 @@ public final class Timers implements Service, Tenant {
             partition,
             TimerMachine.STORAGE.command(
                 TimerCommand.newBuilder().addAllDeliveries(deliveries).build()))
-        .thenAccept(reply -> {
-          if (!TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied()) {
-            throw new TernException(
-                ErrorCode.REQUEST_THROTTLED,
-                "Too many deliveries are waiting for the target of a rule. Repair or remove that target, or give it a dead-letter queue.");
-          }
-        });
+        .thenApply(reply -> TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied());
   }
 
   /** Logs a failure of background work, as a warning unless a failover explains it. */

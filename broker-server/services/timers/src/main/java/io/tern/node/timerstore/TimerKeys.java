@@ -15,6 +15,9 @@ public final class TimerKeys {
   private static final byte DUE = 'd';
   private static final byte PENDING = 'p';
 
+  /** Before the rows of all timers. */
+  public static final Bytes FIRST_TIMER = Bytes.of(new byte[] {TIMER});
+
   /** Before all pending rows, and after them. */
   public static final Bytes FIRST_PENDING = Bytes.of(new byte[] {PENDING});
 

@@ -1,0 +1,80 @@
+package io.tern.node.delivery;
+
+import io.tern.node.memory.DeliveryHealth;
+import io.tern.node.memory.Reservation;
+import io.tern.node.queues.ReceivedNotification;
+import io.tern.state.QueueId;
+import io.tern.state.limits.Limits;
+import io.tern.topics.policy.Protocol;
+import io.tern.topics.policy.TopicAttributeChecks;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The memory for the notifications of one {@link DeliveryLane}. Their sizes are known only after a
+ * receive, so it first reserves for the largest that the topic takes.
+ */
+final class LaneMemory {
+  /** A notification is also held as an envelope and as a request. */
+  private static final long COPIES = 3;
+
+  private final QueueId queue;
+  private final LedQueues queues;
+  private final DeliveryPorts ports;
+  private final DeliveryHealth health = new DeliveryHealth();
+
+  LaneMemory(QueueId queue, LedQueues queues, DeliveryPorts ports) {
+    this.queue = queue;
+    this.queues = queues;
+    this.ports = ports;
+  }
+
+  /** How many messages one receive may take. */
+  int mostMessages(DeliveryTarget to) {
+    return Math.clamp(
+        ports.permits().memory().assuredBytes() / largestBytes(to), 1, Limits.BATCH_ENTRIES);
+  }
+
+  /** Receives once there is room, and holds it until the attempts have ended. */
+  void receive(
+      DeliveryTarget to,
+      int count,
+      Function<List<ReceivedNotification>, CompletableFuture<Void>> attempts) {
+    Reservation memory =
+        ports
+            .permits()
+            .memory()
+            .reservation(Long.toString(queue.number()), to.destination().toString(), health);
+    CompletableFuture<Void> room = memory.request(count * largestBytes(to));
+    var _ =
+        room.thenComposeAsync(
+                _ -> queues.receive(queue, count, ports.hiddenMillis(to.protocol())),
+                room.isDone() ? Runnable::run : ports.work())
+            .exceptionally(_ -> List.of())
+            .thenCompose(messages -> {
+              long bytes =
+                  messages.stream().mapToLong(each -> each.content().getSerializedSize()).sum();
+              // Records may wait for a batch that is larger than their share. Batches have their
+              // own limit.
+              memory.reduceTo(
+                  to.protocol() == Protocol.FIREHOSE && ports.streamMillis() > 0
+                      ? 0
+                      : COPIES * bytes);
+              return attempts.apply(messages);
+            })
+            .whenComplete((_, _) -> memory.close());
+  }
+
+  void attempted(boolean isDelivered) {
+    if (isDelivered) {
+      health.succeeded();
+    } else {
+      health.failed();
+    }
+  }
+
+  private static long largestBytes(DeliveryTarget to) {
+    return COPIES * TopicAttributeChecks.messageBytes(to.topic().attributes());
+  }
+}
