@@ -73,7 +73,10 @@ public final class DeliveryLimits {
   /** Endpoints whose newest questions a node remembers. */
   public static final int QUESTIONED_ENDPOINTS = 10_000;
 
-  /** Deliveries of one subscription that may wait; beyond, the oldest are given up. */
+  /**
+   * Deliveries of one subscription beyond which the oldest move to its dead-letter queue, if it has
+   * one.
+   */
   public static final long DELIVERIES_WAITING = 1_000_000;
 
   /** Undelivered messages of one subscription whose age a node knows. */

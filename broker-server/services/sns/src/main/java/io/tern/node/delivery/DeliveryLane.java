@@ -14,6 +14,7 @@ import io.tern.state.queue.QueueGauge;
 import io.tern.topics.policy.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -148,7 +149,9 @@ final class DeliveryLane {
         return;
       }
       long tooMany = backlog() - ports.mostWaiting();
-      sheds = tooMany > 0;
+      sheds =
+          tooMany > 0
+              && Optional.ofNullable(to.deadLetter()).flatMap(ports.routes()::find).isPresent();
       taken = sheds ? (int) Math.min(Limits.BATCH_ENTRIES, tooMany) : take(to);
       if (taken == 0) {
         return;
@@ -172,7 +175,7 @@ final class DeliveryLane {
     }
   }
 
-  /** More wait than may: the oldest are given up without another attempt, and so make room. */
+  /** Too many are waiting: the oldest move to the dead-letter queue without another attempt. */
   private void shed(DeliveryTarget to, List<ReceivedNotification> messages) {
     DeliveryMetrics.OfSubscription counted;
     synchronized (this) {

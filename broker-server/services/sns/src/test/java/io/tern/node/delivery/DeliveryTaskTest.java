@@ -236,6 +236,19 @@ class DeliveryTaskTest {
   }
 
   @Test
+  void withoutADeadLetterQueueNothingIsShed() {
+    SubscriptionDefinition subscription = topic.subscribe("http", "http://a.example/", Map.of());
+    for (int i = 0; i < 50; i++) {
+      topic.publish("m" + i);
+    }
+
+    topic.lead(answering(_ -> FINE), topic.known(), 20);
+
+    await().until(() -> topic.isEmpty(subscription));
+    assertThat(sent).hasSize(50);
+  }
+
+  @Test
   void beyondTheMostThatMayWaitTheOldestAreGivenUp() {
     SubscriptionDefinition subscription =
         topic.subscribe("http", "http://dead.example/", Map.of("RedrivePolicy", REDRIVE));
