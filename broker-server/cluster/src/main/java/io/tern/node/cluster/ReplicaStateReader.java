@@ -61,6 +61,7 @@ public final class ReplicaStateReader {
     values.add(MeterName.RAFT_LOG_ENTRIES.sum(Math.max(0, status.lastLogIndex() - checkpoint)));
     values.add(
         MeterName.RAFT_APPLY_LAG.sum(Math.max(0, status.commitIndex() - status.appliedIndex())));
+    values.add(MeterName.RAFT_APPLY_PAUSE.max(raft.longestPauseSeconds(status.partition())));
     raft.log(status.partition())
         .ifPresent(log -> {
           values.add(MeterName.RAFT_LOG_BYTES.sum(log.bytes()));

@@ -111,6 +111,9 @@ public enum MeterName implements MetricName {
   RAFT_LOG_BYTES("tern_raft_log_bytes", "Bytes of the log on disk"),
   RAFT_LOG_ENTRIES("tern_raft_log_entries", "Entries since the newest checkpoint"),
   RAFT_APPLY_LAG("tern_raft_apply_lag_entries", "Entries committed and not yet applied"),
+  RAFT_APPLY_PAUSE(
+      "tern_raft_apply_longest_pause_seconds",
+      "Longest recent time spent on one entry or checkpoint"),
   RAFT_FLUSH_MEAN("tern_raft_flush_mean_seconds", "Mean latency of Raft log writes"),
   RAFT_FLUSH_P99("tern_raft_flush_p99_seconds", "99th percentile latency of Raft log writes"),
   ROCKSDB_FILES("tern_rocksdb_files_bytes", "Bytes of RocksDB's table files"),

@@ -227,6 +227,12 @@ public final class RaftNode implements Replication, AutoCloseable {
     return Optional.ofNullable(hosted.division(partition)).flatMap(LogStats::of);
   }
 
+  /** The longest recent step of a replica's apply thread; 0 without a replica. */
+  public double longestPauseSeconds(PartitionId partition) {
+    Replica replica = hosted.find(partition);
+    return replica == null ? 0 : replica.pauses.longestSeconds();
+  }
+
   /** Where all replicas of this node stand, by partition. */
   public List<ReplicaStatus> statuses() {
     return partitions().stream().map(this::status).toList();

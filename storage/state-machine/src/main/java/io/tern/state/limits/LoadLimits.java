@@ -5,6 +5,9 @@ public final class LoadLimits {
   /** A partition's traffic is the mean over this time. */
   public static final long WINDOW_MILLIS = 5_000;
 
+  /** The longest pause of an apply thread is reported for this time, and for at most twice that. */
+  public static final long PAUSE_WINDOW_MILLIS = 60_000;
+
   /** Applying this many bytes costs about as much as one command. */
   public static final int BYTES_PER_COMMAND = 4_096;
 

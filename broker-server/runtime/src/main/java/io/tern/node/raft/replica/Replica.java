@@ -69,6 +69,7 @@ public final class Replica extends BaseStateMachine {
   private final ReplicaEnd end;
   public final NodeMemory.Part memory;
   public final TrafficMeter meter;
+  public final PauseMeter pauses;
 
   /** Ratis closes the partition here when its membership ends, and that is as it should be. */
   private volatile boolean leaving;
@@ -95,6 +96,7 @@ public final class Replica extends BaseStateMachine {
     this.end = new ReplicaEnd(partition, ports.clock());
     this.memory = ports.memory().open();
     this.meter = new TrafficMeter(ports.clock());
+    this.pauses = new PauseMeter(ports.clock()::monotonicNanos);
     boolean suspect = marks.find(PartitionMarks.Mark.SUSPECT).isPresent();
     this.live = suspect ? shelf.open(ports, Long.MAX_VALUE) : shelf.open(ports);
     shelf.restored(live.restored());
@@ -380,13 +382,9 @@ public final class Replica extends BaseStateMachine {
     return live.reader().telling(this::fail);
   }
 
-  private interface Step<T extends @Nullable Object> {
-    T run() throws IOException;
-  }
-
-  private <T extends @Nullable Object> T orEndNode(Step<T> step) {
+  private <T extends @Nullable Object> T orEndNode(PauseMeter.Step<T> step) {
     try {
-      return step.run();
+      return pauses.time(step);
     } catch (Throwable failure) {
       fail(failure);
       throw new IllegalStateException("The replica stopped: " + partition, failure);
