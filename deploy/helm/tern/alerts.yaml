@@ -118,6 +118,11 @@
   labels: {severity: warning}
   annotations:
     summary: The {{ $labels.kind }} {{ $labels.connector }} is behind by more than half the retention period.
+- alert: TernBacklogThrottled
+  expr: max by (reason, account, resource) (tern_backlog_throttled{NODES}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: New messages are throttled for the {{ $labels.resource }} of account {{ $labels.account }}.
 - alert: TernResourceFailing
   expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
   for: 5m

@@ -69,7 +69,7 @@ class DiskReserveTest {
   @Test
   void aNodeWithoutAFreeByteStartsAndCanBePurged() {
     onDiskOf(
-        1_200,
+        1_600,
         setup -> {
           sendUntilRefused(setup);
           await().atMost(WITHIN).until(() -> Files.exists(setup.data().resolve("ballast")));
@@ -110,8 +110,13 @@ class DiskReserveTest {
               }
             })
         .isInstanceOfSatisfying(
-            SqsException.class, refused -> assertThat(refused.statusCode()).isEqualTo(503))
-        .hasMessageContaining("The disks are full");
+            SqsException.class,
+            refused ->
+                assertThat(refused)
+                    .hasMessageContaining(
+                        refused.statusCode() == 503
+                            ? "The disks are full"
+                            : "the disks are nearly full"));
   }
 
   private static void purgeAndAwaitSpace(Setup setup, long freeMebibytes) {

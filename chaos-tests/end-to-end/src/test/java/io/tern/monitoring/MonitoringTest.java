@@ -46,6 +46,7 @@ class MonitoringTest {
           "TernApplicationBehind",
           "TernMappingFailing",
           "TernResourceFailing",
+          "TernBacklogThrottled",
           "TernRecordsDiscarded",
           "TernConnectorBehind",
           "TernLinkFailing",

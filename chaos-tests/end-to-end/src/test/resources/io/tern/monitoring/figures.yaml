@@ -301,6 +301,8 @@ tests:
         values: 1x20
       - series: lambda_mapping_failing{job="tern",instance="n1",region="r",account="0",mapping="dead"}
         values: 1x20
+      - series: tern_backlog_throttled{job="tern",instance="n1",reason="disk",account="0",resource="queue orders"}
+        values: 1x20
       - series: tern_resource_failing{job="tern",instance="n1",type="t",resource="stuck"}
         values: 1x20
       - series: kinesis_stream_updating{job="tern",instance="n1",region="r",account="0",stream="stuck"}
@@ -340,6 +342,12 @@ tests:
           - exp_labels: {severity: warning, region: r, account: "0", delivery_stream: logs}
             exp_annotations:
               summary: Delivery stream logs is failing. Its records wait, and are lost when they expire.
+      - alertname: TernBacklogThrottled
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, reason: disk, account: "0", resource: queue orders}
+            exp_annotations:
+              summary: New messages are throttled for the queue orders of account 0.
       - alertname: TernResourceFailing
         eval_time: 6m
         exp_alerts:

@@ -14,7 +14,7 @@ public final class Backlog {
   private Backlog() {}
 
   /** A body of 100 KB. */
-  static String body() {
+  public static String body() {
     byte[] random = new byte[75_000];
     ThreadLocalRandom.current().nextBytes(random);
     return Base64.getEncoder().encodeToString(random);

@@ -1,9 +1,12 @@
 package io.tern.disk;
 
+import io.tern.state.QueueId;
+import io.tern.state.TopicId;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -64,6 +67,22 @@ public final class StoreSpace {
   public long fileBytes() {
     return database.use(
         "measure its files", open -> open.getAggregatedLongProperty("rocksdb.live-sst-files-size"));
+  }
+
+  /** About what a queue's messages between two numbers take in files. For any thread. */
+  public long messageBytes(QueueId queue, long first, long last) {
+    return bytesInFiles(Table.MESSAGES, Keys.message(queue, first), Keys.message(queue, last + 1));
+  }
+
+  /** About what a topic's bodies from that number on take in files. For any thread. */
+  public long bodyBytes(TopicId topic, long first) {
+    return bytesInFiles(Table.BODIES, Keys.body(topic, first), Keys.afterTopic(topic));
+  }
+
+  private long bytesInFiles(Table table, byte[] from, byte[] to) {
+    return database.use(
+        "measure a backlog",
+        open -> Objects.requireNonNull(tables.get(table)).bytesInFiles(open, from, to));
   }
 
   /** The size of the table files that the open database has dropped and checkpoints still hold. */

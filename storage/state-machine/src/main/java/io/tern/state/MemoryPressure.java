@@ -21,7 +21,7 @@ public enum MemoryPressure {
   /** Everything is taken. */
   NORMAL,
 
-  /** Nothing new is taken; what is there is received, moved and deleted. */
+  /** Nothing that grows the index is taken; what is there is received, moved and deleted. */
   HIGH,
 
   /**

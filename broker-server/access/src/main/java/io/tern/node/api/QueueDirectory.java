@@ -10,6 +10,7 @@ import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
+import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.ConnectionLimits;
@@ -34,6 +35,7 @@ public final class QueueDirectory {
   private final CatalogueMirror mirror;
   private final Supplier<CompletableFuture<Void>> barrier;
   private final TernConfig.Identity identity;
+  private volatile Function<QueueDefinition, Optional<Reply>> refusals = _ -> Optional.empty();
 
   public QueueDirectory(
       CatalogueMirror mirror,
@@ -161,5 +163,21 @@ public final class QueueDirectory {
   /** Completed when the mirror has everything acknowledged before now on any node. */
   public CompletableFuture<Void> upToDate(Caller caller) {
     return caller.bringHome(barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  /** Sets what gives the refusal for a queue that is throttled for its size. */
+  public void throttleWith(Function<QueueDefinition, Optional<Reply>> source) {
+    refusals = source;
+  }
+
+  /**
+   * Throws that refusal, for senders that do not pass the admission control of the queue's leader.
+   */
+  public void requireUnthrottled(QueueDefinition queue) {
+    refusals
+        .apply(queue)
+        .ifPresent(refusal -> {
+          throw Replies.unexpected(refusal);
+        });
   }
 }

@@ -127,6 +127,14 @@ enum Alert {
               "One zone holds a majority of some partition's replicas, so its loss would stop queues.",
               "Spread the nodes evenly over three zones."),
           new AlertRule(
+              "TernBacklogThrottled",
+              MeterName.BACKLOG_THROTTLED,
+              0,
+              0,
+              "{resource} of {account}",
+              "New messages are throttled for the {resource} of account {account} (reason: {reason}).",
+              "Consume or purge its messages, shorten its retention, or give it more room."),
+          new AlertRule(
               "TernResourceFailing",
               MeterName.RESOURCE_FAILING,
               0,

@@ -4,10 +4,8 @@ import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.state.Command;
-import io.tern.state.MemoryPressure;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +22,7 @@ public record CatalogueTenant(Supplier<Command.InitializeCluster> founding) impl
       // A definition is in force, and its caller answered, when its crossing is settled.
       term.relay().settleAtOnce();
       term.add(new Duty(term, founding));
+      term.add(new CatalogueAdmission(term.admission()::pressure));
     }
   }
 
@@ -34,11 +33,6 @@ public record CatalogueTenant(Supplier<Command.InitializeCluster> founding) impl
       if (((CatalogueMachine) machine).dataPartitions() == 0) {
         var _ = term.submit(founding.get());
       }
-    }
-
-    @Override
-    public boolean fits(Command command, MemoryPressure pressure) {
-      return pressure.takes(command, _ -> Optional.empty());
     }
   }
 }

@@ -78,13 +78,14 @@ final class ReplicaGuard {
     if (!hasRoom(voters, answering)) {
       return AdmissionControl.State.DISK_FULL;
     }
-    if (!hasMemory(answering.values())) {
-      return AdmissionControl.State.MEMORY_FULL;
-    }
     // One is enough: a follower must store what is committed, and reading frees nothing.
-    return answering.values().stream().anyMatch(ReplicaStatus::segmentsAreFull)
-        ? AdmissionControl.State.SEGMENTS_FULL
-        : AdmissionControl.State.OPEN;
+    boolean segmentsAreFull = answering.values().stream().anyMatch(ReplicaStatus::segmentsAreFull);
+    if (!hasMemory(answering.values())) {
+      return segmentsAreFull
+          ? AdmissionControl.State.MEMORY_AND_SEGMENTS_FULL
+          : AdmissionControl.State.MEMORY_FULL;
+    }
+    return segmentsAreFull ? AdmissionControl.State.SEGMENTS_FULL : AdmissionControl.State.OPEN;
   }
 
   /** Partitions here whose replica was last seen to differ from another one. */

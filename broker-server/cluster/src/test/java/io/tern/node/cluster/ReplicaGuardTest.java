@@ -69,6 +69,9 @@ class ReplicaGuardTest {
     guard.look(_ -> Map.of(peer(1), fine, peer(2), fine, peer(3), full));
     assertThat(open).containsOnly(Map.entry(PARTITION, AdmissionControl.State.MEMORY_FULL));
 
+    guard.look(_ -> Map.of(peer(1), fine.withFullSegments(), peer(3), full));
+    assertThat(open).containsValue(AdmissionControl.State.MEMORY_AND_SEGMENTS_FULL);
+
     guard.look(_ -> Map.of(peer(1), fine, peer(2), fine, peer(3), fine));
     assertThat(open).containsOnly(Map.entry(PARTITION, AdmissionControl.State.OPEN));
   }

@@ -97,6 +97,7 @@ public enum MeterName implements MetricName {
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
 
   // Of connectors; their other meters are in their services.
+  BACKLOG_THROTTLED("tern_backlog_throttled", "1 while a queue or topic is throttled for its size"),
   RESOURCE_FAILING("tern_resource_failing", "1 while the background work of a resource is failing"),
   CONNECTOR_DISCARDED(
       "tern_connector_discarded_records",

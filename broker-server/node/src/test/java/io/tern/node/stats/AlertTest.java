@@ -109,6 +109,7 @@ class AlertTest {
     "kinesis_stream_updating, 1, 0, 595, ''",
     "firehose_failing, 1, 0, 300, TernFirehoseFailing",
     "firehose_failing, 1, 0, 295, ''",
+    "BACKLOG_THROTTLED, 1, 0, 0, TernBacklogThrottled",
     "RESOURCE_FAILING, 1, 0, 0, TernResourceFailing",
     "RAFT_FLUSH_P99, 0.6, 0, 600, TernDiskSlow",
     "REPLICAS_DIFFERING, 1, 0, 0, TernReplicasDiffer",

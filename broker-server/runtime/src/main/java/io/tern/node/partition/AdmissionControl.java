@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a partition takes what is new. Closed while the disks of its replicas are full, or the
- * memory of a node that has one.
+ * memory of a node that has one. Before that, only the largest backlogs are throttled.
  */
 public final class AdmissionControl {
 
@@ -25,7 +25,8 @@ public final class AdmissionControl {
     OPEN("", ErrorCode.SERVICE_UNAVAILABLE),
     DISK_FULL("the disks of its replicas are full", ErrorCode.SERVICE_UNAVAILABLE),
     MEMORY_FULL("the memory of a node with a replica is full", ErrorCode.REQUEST_THROTTLED),
-    /** Only appends to segments are refused, which the two states before also do. */
+    MEMORY_AND_SEGMENTS_FULL(MEMORY_FULL.cause, MEMORY_FULL.code),
+    /** Only appends to segments are refused, as they also are while the disks are full. */
     SEGMENTS_FULL("a node with a replica has no room for streams", ErrorCode.REQUEST_THROTTLED);
 
     private final String cause;
@@ -59,6 +60,9 @@ public final class AdmissionControl {
           State.MEMORY_FULL.code,
           "The memory of the node is full: new data is rejected until messages are deleted.");
 
+  /** How the refusal for a single queue or topic begins. */
+  public static final String BACKLOG_REFUSAL = "New messages are throttled for ";
+
   private final NodeMemory memory;
   private final List<LeaderTask> leaderTasks;
   private final Map<Reserve, Long> spentBytes = new ConcurrentHashMap<>();
@@ -90,14 +94,19 @@ public final class AdmissionControl {
         <= DiskLimits.ALARM_RESERVE_BYTES;
   }
 
-  /** Whether the reply says that disks or memory are full. */
+  /** Whether the reply says that disks, memory or a backlog are full. */
   static boolean isRefusal(Reply reply) {
-    return reply.equals(DISK_REFUSAL) || reply.equals(MEMORY_REFUSAL);
+    return reply.equals(DISK_REFUSAL)
+        || reply.equals(MEMORY_REFUSAL)
+        || (reply instanceof Reply.Rejected rejected
+            && rejected.detail().startsWith(BACKLOG_REFUSAL));
   }
 
   /** Whether appends to segments are refused for lack of disk space. */
   public boolean lacksDiskSpace() {
-    return state == State.DISK_FULL || state == State.SEGMENTS_FULL;
+    return state == State.DISK_FULL
+        || state == State.SEGMENTS_FULL
+        || state == State.MEMORY_AND_SEGMENTS_FULL;
   }
 
   /** The answers to the commands if they are refused, or null when they are taken. */
@@ -105,14 +114,35 @@ public final class AdmissionControl {
     if (state == State.DISK_FULL && any(commands, LeaderTask::fillsDisk)) {
       return Collections.nCopies(commands.size(), DISK_REFUSAL);
     }
-    if (state == State.SEGMENTS_FULL && any(commands, LeaderTask::fillsSegments)) {
+    if (lacksDiskSpace() && any(commands, LeaderTask::fillsSegments)) {
       return Collections.nCopies(commands.size(), SEGMENTS_REFUSAL);
     }
     MemoryPressure pressure = pressure();
-    return pressure != MemoryPressure.NORMAL
-            && any(commands, (leaderTask, command) -> !leaderTask.fits(command, pressure))
-        ? Collections.nCopies(commands.size(), MEMORY_REFUSAL)
-        : null;
+    if (pressure != MemoryPressure.NORMAL
+        && !commands.stream().allMatch(command -> fits(command, pressure))) {
+      return Collections.nCopies(commands.size(), MEMORY_REFUSAL);
+    }
+    return throttled(commands, /* usesReserve= */ false);
+  }
+
+  private boolean fits(Command command, MemoryPressure pressure) {
+    return leaderTasks.stream().allMatch(leaderTask -> leaderTask.fits(command, pressure))
+        || (pressure == MemoryPressure.HIGH
+            && !memory.isHeapFull()
+            && any(List.of(command), LeaderTask::needsNoMemory));
+  }
+
+  /** The answers to the commands if any adds to a backlog that is throttled, or else null. */
+  public @Nullable List<Reply> throttled(List<Command> commands, boolean usesReserve) {
+    for (LeaderTask leaderTask : leaderTasks) {
+      for (Command command : commands) {
+        Reply refusal = leaderTask.throttle(command, usesReserve);
+        if (refusal != null) {
+          return Collections.nCopies(commands.size(), refusal);
+        }
+      }
+    }
+    return null;
   }
 
   private boolean any(List<Command> commands, BiPredicate<LeaderTask, Command> objects) {
@@ -124,6 +154,7 @@ public final class AdmissionControl {
   /** The smaller of what there is here and what the other nodes say. */
   public MemoryPressure pressure() {
     MemoryPressure here = memory.pressure();
-    return state == State.MEMORY_FULL && here == MemoryPressure.NORMAL ? MemoryPressure.HIGH : here;
+    boolean isFull = state == State.MEMORY_FULL || state == State.MEMORY_AND_SEGMENTS_FULL;
+    return isFull && here == MemoryPressure.NORMAL ? MemoryPressure.HIGH : here;
   }
 }

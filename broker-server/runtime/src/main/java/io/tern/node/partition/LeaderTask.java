@@ -35,11 +35,29 @@ public interface LeaderTask extends TimedWork {
   }
 
   /**
+   * Whether the command adds next to nothing to the index. It is then taken under {@link
+   * MemoryPressure#HIGH} even if it does not fit. On the caller's thread.
+   */
+  default boolean needsNoMemory(Command command) {
+    return false;
+  }
+
+  /** The refusal if the command adds to a backlog that is throttled. On the caller's thread. */
+  default @Nullable Reply throttle(Command command, boolean usesReserve) {
+    return null;
+  }
+
+  /**
    * Takes over commands that need work before they enter the log, and returns their replies; null
    * leaves them to the runtime. On the caller's thread.
    */
   default @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
     return null;
+  }
+
+  /** The same for commands that may use a {@link Reserve}. */
+  default @Nullable CompletableFuture<List<Reply>> prepareReserved(List<Command> commands) {
+    return prepare(commands);
   }
 
   /** May add riders to an entry that is about to go. On the batcher's thread. */

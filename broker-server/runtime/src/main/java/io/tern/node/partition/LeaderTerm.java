@@ -167,7 +167,8 @@ public final class LeaderTerm implements TimedWork {
       return CompletableFuture.completedFuture(refusal);
     }
     for (LeaderTask leaderTask : leaderTasks) {
-      CompletableFuture<List<Reply>> prepared = leaderTask.prepare(commands);
+      CompletableFuture<List<Reply>> prepared =
+          share == null ? leaderTask.prepare(commands) : leaderTask.prepareReserved(commands);
       if (prepared != null) {
         return prepared;
       }

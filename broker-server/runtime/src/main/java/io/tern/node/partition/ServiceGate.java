@@ -85,6 +85,11 @@ public final class ServiceGate implements Tenant {
     }
 
     @Override
+    public boolean needsNoMemory(Command command) {
+      return fillsSegments(command);
+    }
+
+    @Override
     public @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
       for (Command command : commands) {
         Reply refusal = refusal(command);

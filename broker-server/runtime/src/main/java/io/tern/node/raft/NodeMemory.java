@@ -3,6 +3,8 @@ package io.tern.node.raft;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.memory.MemoryShare;
 import io.tern.state.MemoryPressure;
+import io.tern.state.limits.BacklogLimits;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -82,6 +84,18 @@ public final class NodeMemory {
   /** Told of the heap itself, for what no replica counts. */
   public void heapIsFull(boolean full) {
     heapIsFull = full;
+  }
+
+  public boolean isHeapFull() {
+    return heapIsFull;
+  }
+
+  /** What is left of the limit, if it is so little that the largest backlogs are throttled. */
+  public OptionalLong shortHeadroomBytes() {
+    long freeBytes = Math.max(0, limitBytes() - heldBytes());
+    return 100 * freeBytes < BacklogLimits.SHORT_MEMORY_PERCENT * limitBytes()
+        ? OptionalLong.of(freeBytes)
+        : OptionalLong.empty();
   }
 
   public MemoryPressure pressure() {

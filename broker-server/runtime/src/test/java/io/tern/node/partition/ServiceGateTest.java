@@ -163,6 +163,10 @@ class ServiceGateTest {
     assertThat(ask(ECHO.command(WRITE))).isEqualTo(new Reply.ServiceReply(1, WRITE));
     term.admission().is(AdmissionControl.State.OPEN);
     assertThat(ask(ECHO.command(append))).isEqualTo(new Reply.ServiceReply(1, append));
+    term.admission().is(AdmissionControl.State.MEMORY_FULL);
+    assertThat(ask(ECHO.command(append))).isEqualTo(new Reply.ServiceReply(1, append));
+    term.admission().is(AdmissionControl.State.MEMORY_AND_SEGMENTS_FULL);
+    assertThat(ask(ECHO.command(append)).toString()).contains("--stream-quota");
   }
 
   @Test
@@ -250,7 +254,7 @@ class ServiceGateTest {
 
     @Override
     public boolean appendsToSegments(Bytes command) {
-      return command.size() > 1;
+      return command.size() == 2;
     }
   }
 }

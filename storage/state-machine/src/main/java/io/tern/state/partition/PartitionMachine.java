@@ -19,6 +19,7 @@ import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.OutboxRules;
 import io.tern.state.queue.QueueGauge;
+import io.tern.state.queue.QueueView;
 import io.tern.state.queue.QuietGauge;
 import io.tern.state.service.HostedService;
 import io.tern.state.topic.TopicView;
@@ -179,6 +180,16 @@ public final class PartitionMachine implements ReplicatedMachine {
   /** The replays that have something to do, as the changes that made them so. */
   public List<TopicChange.ReplayChanged> activeReplays() {
     return state.topics().activeReplays();
+  }
+
+  /** The queue, for reading between entries; null when this partition does not hold it. */
+  public @Nullable QueueView queue(QueueId queue) {
+    return state.queue(queue);
+  }
+
+  /** The topics that keep bodies here, for reading between entries. */
+  public Iterable<? extends TopicView> topicsWithBodies() {
+    return state.topics().keepingBodies(0);
   }
 
   /** What is known here of the topic, for reading between entries; null when nothing is. */

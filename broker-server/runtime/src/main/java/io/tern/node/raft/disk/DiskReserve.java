@@ -1,6 +1,7 @@
 package io.tern.node.raft.disk;
 
 import io.tern.node.config.RandomIds;
+import io.tern.state.limits.BacklogLimits;
 import io.tern.state.limits.DiskLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.SegmentLimits;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,15 @@ public final class DiskReserve {
             SegmentLimits.QUEUE_ROOM_BYTES,
             disk.getTotalSpace() / SegmentLimits.QUEUE_ROOM_DISK_DIVISOR);
     return disk.getUsableSpace() < reserveBytes() + queueBytes;
+  }
+
+  /** The space above the reserve, if it is so short that the largest backlogs are throttled. */
+  public OptionalLong shortHeadroomBytes() {
+    long sizeBytes = disk.getTotalSpace();
+    long freeBytes = Math.max(0, disk.getUsableSpace() - reserveBytes());
+    return freeBytes < Math.clamp(BacklogLimits.SHORT_DISK_BYTES, sizeBytes / 10, sizeBytes / 4)
+        ? OptionalLong.of(freeBytes)
+        : OptionalLong.empty();
   }
 
   /** Whether fast senders could reach the reserve within seconds, or have. */

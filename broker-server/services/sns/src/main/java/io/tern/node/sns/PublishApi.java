@@ -10,6 +10,7 @@ import io.tern.node.api.Replies;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.Reserve;
+import io.tern.node.queues.Throttled;
 import io.tern.node.sns.OutgoingPublish.Parts;
 import io.tern.node.sns.OutgoingPublish.Published;
 import io.tern.proto.content.ContentAttribute;
@@ -103,7 +104,9 @@ final class PublishApi {
           return caller
               .bringHome(sender(caller).send(topic.partition(), command))
               .thenApply(reply ->
-                  result(OutgoingPublish.published(command, OutgoingPublish.isFifo(topic), reply)));
+                  result(
+                      OutgoingPublish.published(
+                          command, OutgoingPublish.isFifo(topic), shown(caller, topic, reply))));
         });
   }
 
@@ -115,6 +118,14 @@ final class PublishApi {
     return !caller.signed() && caller.senderId().equals("cloudwatch.amazonaws.com")
         ? Reserve.NOTIFICATIONS.through(router)
         : router;
+  }
+
+  /** A service calls as the topic's account, but may show the error to the owner of its rule. */
+  private static Reply shown(Caller caller, TopicDefinition topic, Reply reply) {
+    return caller.account().equals(topic.name().account())
+            && !caller.senderId().endsWith(".amazonaws.com")
+        ? reply
+        : Throttled.withoutName(reply);
   }
 
   static PublishResult result(Published published) {
@@ -221,6 +232,7 @@ final class PublishApi {
         parts.stream().map(each -> outgoing.toTopic(caller, topic, each)).toList();
     return caller
         .bringHome(router.execute(topic.partition(), List.<Command>copyOf(commands)))
+        .thenApply(replies -> replies.stream().map(reply -> shown(caller, topic, reply)).toList())
         .thenApply(replies -> {
           Replies.requireRoom(replies);
           PublishBatchResult.Builder result = PublishBatchResult.newBuilder();

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The topics of one partition during a term: matches what is published, and takes replays on. */
 final class TopicLeaderTask implements LeaderTask {
   private final PublishLanes publishes;
+  private final PublishLanes reservedPublishes;
   private final ReplayDriver replays;
   private final Runnable dropped;
 
@@ -36,16 +37,11 @@ final class TopicLeaderTask implements LeaderTask {
   TopicLeaderTask(LeaderTerm term, TopicTenant topics) {
     CommandBatcher batcher = term.batcher();
     this.dropped = topics.dropped();
-    this.publishes =
-        new PublishLanes(
-            topics.matcher(),
-            topics.matching(),
-            batcher::submitAll,
-            batcher::queueMillis,
-            term.ports());
+    this.publishes = lanes(term, topics, /* usesReserve= */ false);
+    this.reservedPublishes = lanes(term, topics, /* usesReserve= */ true);
     this.replays =
         new ReplayDriver(
-            batcher::submit,
+            step -> submit(term, List.of(step), /* usesReserve= */ false).thenApply(List::getFirst),
             publishes::during,
             topics,
             term::rows,
@@ -53,6 +49,24 @@ final class TopicLeaderTask implements LeaderTask {
             batcher::now,
             term.ports());
     term.relay().add(new FanOutPayload(term));
+  }
+
+  private static PublishLanes lanes(LeaderTerm term, TopicTenant topics, boolean usesReserve) {
+    return new PublishLanes(
+        topics.matcher(),
+        topics.matching(),
+        matched -> submit(term, matched, usesReserve),
+        term.batcher()::queueMillis,
+        term.ports());
+  }
+
+  /** Only after matching is it known whether a message goes to a queue that is throttled. */
+  private static CompletableFuture<List<Reply>> submit(
+      LeaderTerm term, List<Command> matched, boolean usesReserve) {
+    List<Reply> refusal = term.admission().throttled(matched, usesReserve);
+    return refusal == null
+        ? term.batcher().submitAll(matched)
+        : CompletableFuture.completedFuture(refusal);
   }
 
   Optional<ReplayStatus> replayStatus(SubscriptionId subscription) {
@@ -74,6 +88,11 @@ final class TopicLeaderTask implements LeaderTask {
   @Override
   public @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
     return PublishLanes.concerns(commands) ? publishes.publish(commands) : null;
+  }
+
+  @Override
+  public @Nullable CompletableFuture<List<Reply>> prepareReserved(List<Command> commands) {
+    return PublishLanes.concerns(commands) ? reservedPublishes.publish(commands) : null;
   }
 
   @Override

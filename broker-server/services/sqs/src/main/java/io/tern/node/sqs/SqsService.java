@@ -5,6 +5,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.partition.Tenant;
+import io.tern.node.queues.BacklogMonitor;
 import io.tern.node.queues.NotificationRendering;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
@@ -39,6 +40,7 @@ public final class SqsService implements Service {
   private final NodeContext node;
   private final QueueRouter queues;
   private final QueueTenant tenant;
+  private final BacklogMonitor backlogs;
   private volatile @Nullable SqsApi api;
 
   /**
@@ -54,6 +56,7 @@ public final class SqsService implements Service {
       Recorder recorder) {
     this.node = node;
     this.queues = new QueueRouter(node.router(), node.timer(), recorder);
+    this.backlogs = new BacklogMonitor(node);
     this.tenant =
         new QueueTenant(
             queues, node.mirror(), routes, notifications, oldest, observer, node.metrics());
@@ -86,7 +89,7 @@ public final class SqsService implements Service {
 
   @Override
   public List<Tenant> tenants() {
-    return List.of(tenant);
+    return List.of(tenant, backlogs);
   }
 
   @Override
@@ -107,6 +110,11 @@ public final class SqsService implements Service {
             node.config().relaxed());
     api = made;
     return made.table();
+  }
+
+  @Override
+  public void started() {
+    backlogs.start();
   }
 
   @Override

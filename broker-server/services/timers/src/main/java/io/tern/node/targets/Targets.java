@@ -162,6 +162,9 @@ public final class Targets implements AutoCloseable {
         node.mirror()
             .find(new QueueName(arn.account(), arn.resource()))
             .orElseThrow(() -> new TernException(ErrorCode.QUEUE_DOES_NOT_EXIST));
+    if (!delivery.getRoute().getEventSource().equals(ALARM_SOURCE)) {
+      node.directory().requireUnthrottled(queue);
+    }
     SendMessageRequest request = TargetRequests.toQueue(delivery);
     QueuePart part =
         Arn.isFifo(arn.resource())

@@ -1,0 +1,170 @@
+package io.tern.node.queues;
+
+import io.tern.disk.MessageReader;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.partition.LeaderTask;
+import io.tern.node.queues.Throttled.Reason;
+import io.tern.proto.backlog.Backlog;
+import io.tern.proto.backlog.BacklogReport;
+import io.tern.proto.backlog.Headroom;
+import io.tern.state.AppliedEntry;
+import io.tern.state.Command;
+import io.tern.state.QueueId;
+import io.tern.state.ReplicatedMachine;
+import io.tern.state.Reply;
+import io.tern.state.TopicCommand;
+import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.crossing.TopicCrossing;
+import io.tern.state.limits.BacklogLimits;
+import io.tern.state.partition.PartitionMachine;
+import io.tern.state.topic.FanOutTarget;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a partition's backlogs during a term, and refuses messages for those that are throttled.
+ */
+final class BacklogTask implements LeaderTask {
+  private final PartitionBacklogs backlogs;
+  private final CatalogueMirror mirror;
+  private final Supplier<Throttles> throttles;
+  private final RecentRounds<String, Headroom> replicas = new RecentRounds<>();
+  private volatile BacklogReport report = BacklogReport.getDefaultInstance();
+
+  BacklogTask(PartitionBacklogs backlogs, CatalogueMirror mirror, Supplier<Throttles> throttles) {
+    this.backlogs = backlogs;
+    this.mirror = mirror;
+    this.throttles = throttles;
+  }
+
+  @Override
+  public void begin(ReplicatedMachine machine) {
+    backlogs.begin((PartitionMachine) machine);
+  }
+
+  @Override
+  public void applied(AppliedEntry entry, ReplicatedMachine machine) {
+    backlogs.applied(entry.changes(), (PartitionMachine) machine);
+  }
+
+  /** Notes what a node has left. The report has no headroom before the term's first round. */
+  BacklogReport exchange(Headroom ofNode) {
+    if (!ofNode.getNode().isEmpty()) {
+      replicas.put(ofNode.getNode(), ofNode);
+    }
+    return report;
+  }
+
+  /** As at the limits themselves, a majority of the disks counts, and the fullest memory. */
+  void measure(Headroom own, MessageReader rows, BooleanSupplier hasTime) {
+    replicas.put(own.getNode(), own);
+    List<Headroom> nodes = replicas.endRound();
+    Headroom.Builder headroom = Headroom.newBuilder();
+    nodes.stream()
+        .filter(Headroom::hasDiskBytes)
+        .mapToLong(Headroom::getDiskBytes)
+        .sorted()
+        .skip((nodes.size() - 1) / 2)
+        .findFirst()
+        .ifPresent(headroom::setDiskBytes);
+    nodes.stream()
+        .filter(Headroom::hasMemoryBytes)
+        .mapToLong(Headroom::getMemoryBytes)
+        .min()
+        .ifPresent(headroom::setMemoryBytes);
+    report = backlogs.measure(headroom.build(), rows, hasTime);
+  }
+
+  @Override
+  public boolean needsNoMemory(Command command) {
+    return switch (command) {
+      case Command.SendMessage send -> !backlogs.isIndexInMemory() || isPlain(send);
+      case TopicCommand.Publish publish -> !backlogs.isIndexInMemory() || publish.group().isEmpty();
+      case Command _ -> false;
+    };
+  }
+
+  private boolean isPlain(Command.SendMessage send) {
+    QueueSize size = backlogs.find(send.queue());
+    boolean isDelayed =
+        send.delayMillis() == Command.QUEUE_DEFAULT
+            ? size != null && size.isDelayed()
+            : send.delayMillis() > 0;
+    return send.group().isEmpty() && !isDelayed;
+  }
+
+  @Override
+  public @Nullable Reply throttle(Command command, boolean usesReserve) {
+    return switch (command) {
+      case Command.SendMessage send ->
+          ofQueue(send.queue())
+              .filter(found -> found.reason() != Reason.CAP)
+              .map(Throttled::refusal)
+              .orElse(null);
+      case TopicCommand.Publish publish -> ofPublish(publish, usesReserve);
+      case TopicCommand.AdvanceReplay replay ->
+          replay.messages().stream()
+              .flatMap(each -> ofQueue(each.target().queue()).stream())
+              .findFirst()
+              .map(Throttled::refusal)
+              .orElse(null);
+      case Command.AcceptDeliveries deliveries when backlogs.isIndexInMemory() ->
+          ofDeliveries(deliveries);
+      case Command _ -> null;
+    };
+  }
+
+  private @Nullable Reply ofPublish(TopicCommand.Publish publish, boolean usesReserve) {
+    Optional<Throttled> found =
+        usesReserve ? Optional.empty() : throttles.get().find(publish.topic().number());
+    for (int i = 0; found.isEmpty() && i < publish.targets().size(); i++) {
+      found =
+          ofQueue(publish.targets().get(i).queue())
+              .filter(each -> !usesReserve || each.reason() == Reason.CAP);
+    }
+    return found
+        .map(each ->
+            mirror
+                    .topic(publish.topic())
+                    .filter(topic -> topic.name().account().equals(each.account()))
+                    .isPresent()
+                ? each.refusal()
+                : Throttled.withoutName(each.refusal()))
+        .orElse(null);
+  }
+
+  /** The relay tries again, so what a queue at its cap would drop stays in the outbox. */
+  private @Nullable Reply ofDeliveries(Command.AcceptDeliveries deliveries) {
+    for (OutboxEntry entry : deliveries.entries()) {
+      if (entry.crossing() instanceof TopicCrossing.CarriedFanOut carried) {
+        for (FanOutTarget target : carried.fanOut().targets()) {
+          QueueSize size = backlogs.find(target.queue());
+          if (size != null && size.capPercent() >= BacklogLimits.CAP_HOLD_PERCENT) {
+            return Throttled.of(backlogs.describe(size), Reason.CAP).refusal();
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  /** A queue of this partition is also judged by its size at this moment. */
+  private Optional<Throttled> ofQueue(QueueId queue) {
+    Throttles known = throttles.get();
+    QueueSize size = backlogs.find(queue);
+    if (size == null) {
+      return known.find(queue.whole().number());
+    }
+    if (known.isEmpty() && size.capPercent() < BacklogLimits.CAP_THROTTLE_PERCENT) {
+      return Optional.empty();
+    }
+    Backlog now = backlogs.describe(size);
+    return known
+        .amongLargest(now, report.getHeadroom())
+        .or(() -> known.find(now.getId()))
+        .or(() -> Optional.of(Throttled.of(now, Reason.CAP)).filter(_ -> now.getNearCap()));
+  }
+}

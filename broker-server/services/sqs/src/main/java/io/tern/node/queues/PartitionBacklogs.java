@@ -1,0 +1,171 @@
+package io.tern.node.queues;
+
+import io.tern.disk.MessageReader;
+import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.proto.backlog.Backlog;
+import io.tern.proto.backlog.BacklogReport;
+import io.tern.proto.backlog.Headroom;
+import io.tern.state.Change;
+import io.tern.state.Logic;
+import io.tern.state.PartitionId;
+import io.tern.state.QueueId;
+import io.tern.state.TopicChange;
+import io.tern.state.TopicId;
+import io.tern.state.partition.PartitionMachine;
+import io.tern.state.queue.QueueGauge;
+import io.tern.state.queue.QueueView;
+import io.tern.state.topic.TopicView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sizes of a led partition's queues and topics. The apply thread keeps them current, and {@link
+ * BacklogMonitor} has them measured on its own thread.
+ */
+final class PartitionBacklogs implements QueueListener {
+  private static final long REMEMBERED_PUBLISH_BYTES = 56;
+
+  private record TopicSize(long firstBody, long memoryBytes) {}
+
+  private final PartitionId partition;
+  private final CatalogueMirror mirror;
+  private final Map<QueueId, QueueSize> queues = new ConcurrentHashMap<>();
+  private final Map<TopicId, TopicSize> topics = new ConcurrentHashMap<>();
+  private final List<QueueId> changed = new ArrayList<>();
+  private volatile boolean isIndexInMemory = true;
+
+  PartitionBacklogs(PartitionId partition, CatalogueMirror mirror) {
+    this.partition = partition;
+    this.mirror = mirror;
+  }
+
+  /** Whether messages take memory and have caps, as they do until an upgrade is finalized. */
+  boolean isIndexInMemory() {
+    return isIndexInMemory;
+  }
+
+  @Nullable QueueSize find(QueueId queue) {
+    return queues.get(queue);
+  }
+
+  @Override
+  public void gaugeChanged(QueueGauge gauge) {
+    changed.add(gauge.queue());
+  }
+
+  @Override
+  public void queueRemoved(QueueId queue) {
+    queues.remove(queue);
+  }
+
+  /** The queues follow with the first entry, after which all gauges count as changed. */
+  void begin(PartitionMachine machine) {
+    isIndexInMemory = machine.logic() <= Logic.DELIVERY_SHARES.level();
+    changed.addAll(queues.keySet());
+    machine.topicsWithBodies().forEach(topic -> update(topic.topic(), machine));
+  }
+
+  void applied(List<Change> changes, PartitionMachine machine) {
+    int bodyBytes = 0;
+    for (Change change : changes) {
+      switch (change) {
+        case Change.MessageStored c -> add(c.queue(), c.content().size(), 0, machine);
+        case Change.MessageArrived c -> add(c.queue(), c.content().size(), 0, machine);
+        case TopicChange.BodyStored c -> {
+          // Its notifications follow it.
+          bodyBytes = c.content().size();
+          update(c.topic(), machine);
+        }
+        case TopicChange.NotificationStored c -> add(c.queue(), 0, bodyBytes, machine);
+        case Change.MessageParked c ->
+            Optional.ofNullable(find(c.queue())).ifPresent(QueueSize::movedOut);
+        case TopicChange.BodiesForgotten c -> update(c.topic(), machine);
+        case TopicChange.PublishRemembered c -> update(c.topic(), machine);
+        case TopicChange.PublishesForgotten c -> update(c.topic(), machine);
+        case TopicChange.TopicRemoved c -> update(c.topic(), machine);
+        case Change.LogicAdvanced _ -> begin(machine);
+        case Change _ -> {}
+      }
+    }
+    for (QueueId queue : changed) {
+      QueueView view = machine.queue(queue);
+      if (view != null) {
+        sizeOf(view).update(view, isIndexInMemory);
+      }
+    }
+    changed.clear();
+  }
+
+  private void add(QueueId queue, int ownBytes, int sharedBytes, PartitionMachine machine) {
+    QueueView view = machine.queue(queue);
+    if (view != null) {
+      sizeOf(view).added(ownBytes, sharedBytes);
+    }
+  }
+
+  private QueueSize sizeOf(QueueView view) {
+    return queues.computeIfAbsent(view.queue(), _ -> new QueueSize(view));
+  }
+
+  private void update(TopicId topic, PartitionMachine machine) {
+    TopicView view = machine.topic(topic);
+    long publishes = view != null && isIndexInMemory ? view.rememberedPublishes() : 0;
+    if (view == null || (view.firstBody() == view.nextBody() && publishes == 0)) {
+      topics.remove(topic);
+    } else {
+      topics.put(topic, new TopicSize(view.firstBody(), publishes * REMEMBERED_PUBLISH_BYTES));
+    }
+  }
+
+  /** A delivery queue goes by the name and account of its topic. */
+  Backlog describe(QueueSize size) {
+    Backlog.Builder backlog = size.backlog();
+    mirror
+        .subscriptions()
+        .ofDeliveryQueue(partition, size.queue())
+        .flatMap(subscription -> mirror.topic(subscription.topic()))
+        .ifPresent(topic ->
+            backlog
+                .setAccount(topic.name().account())
+                .setName("delivery backlog of the topic " + topic.name().name()));
+    return backlog.build();
+  }
+
+  /** One round. It reads the disk, and samples the longest queues first while there is time. */
+  BacklogReport measure(Headroom headroom, MessageReader rows, BooleanSupplier hasTime) {
+    queues.values().stream()
+        .filter(size -> size.unsampled() > 0)
+        .map(size -> Map.entry(-size.unsampled(), size))
+        .sorted(Map.Entry.comparingByKey())
+        .takeWhile(_ -> hasTime.getAsBoolean())
+        .forEach(each -> each.getValue().sample(rows));
+    BacklogSummary summary = new BacklogSummary(headroom);
+    for (QueueSize size : queues.values()) {
+      if (!size.isEmpty()) {
+        summary.add(describe(size));
+        size.roundPassed();
+      }
+    }
+    topics.forEach((id, size) ->
+        mirror
+            .topic(id)
+            .ifPresent(topic ->
+                summary.add(
+                    Backlog.newBuilder()
+                        .setId(id.number())
+                        .setAccount(topic.name().account())
+                        .setName("topic " + topic.name().name())
+                        .setMemoryBytes(size.memoryBytes())
+                        .setDiskBytes(
+                            headroom.hasDiskBytes()
+                                ? rows.space().bodyBytes(id, size.firstBody())
+                                : 0)
+                        .build())));
+    return summary.report();
+  }
+}

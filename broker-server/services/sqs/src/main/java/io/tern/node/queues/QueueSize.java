@@ -1,0 +1,164 @@
+package io.tern.node.queues;
+
+import io.tern.disk.MessageReader;
+import io.tern.disk.PeekedRow;
+import io.tern.disk.PeekedRows;
+import io.tern.disk.StoredContent;
+import io.tern.disk.StoredMessage;
+import io.tern.proto.backlog.Backlog;
+import io.tern.state.QueueId;
+import io.tern.state.QueueName;
+import io.tern.state.limits.BacklogLimits;
+import io.tern.state.limits.Limits;
+import io.tern.state.limits.QueueSettings;
+import io.tern.state.queue.MessageQueue;
+import io.tern.state.queue.QueueView;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.stream.Stream;
+
+/**
+ * A leader's estimate of one queue's size. The index does not know the sizes of messages, so a
+ * message that leaves counts as an average one, and those of earlier terms are sampled.
+ */
+final class QueueSize {
+  /** A row's key, times and framing. */
+  private static final int ROW_BYTES = 48;
+
+  private final QueueId queue;
+  private QueueSettings settings;
+  private long messages;
+  private double unsampled;
+  private double diskBytes;
+  private double messageBytes;
+  private long memoryBytes;
+  private volatile int capPercent;
+  private int deadLetterRounds;
+
+  QueueSize(QueueView view) {
+    this.queue = view.queue();
+    this.settings = view.settings();
+  }
+
+  QueueId queue() {
+    return queue;
+  }
+
+  synchronized QueueName name() {
+    return settings.name();
+  }
+
+  synchronized boolean isDelayed() {
+    return settings.delayMillis() > 0;
+  }
+
+  synchronized boolean isEmpty() {
+    return messages == 0 && capPercent == 0 && deadLetterRounds == 0;
+  }
+
+  /** How close it is to the nearest cap at which it would drop notifications. */
+  int capPercent() {
+    return capPercent;
+  }
+
+  /**
+   * @param sharedBytes of a body that its topic stores
+   */
+  synchronized void added(int ownBytes, int sharedBytes) {
+    messages++;
+    diskBytes += ROW_BYTES + ownBytes;
+    messageBytes += ownBytes + sharedBytes;
+  }
+
+  synchronized void movedOut() {
+    deadLetterRounds = BacklogLimits.REMEMBERED_ROUNDS;
+  }
+
+  synchronized void roundPassed() {
+    deadLetterRounds = Math.max(0, deadLetterRounds - 1);
+  }
+
+  /** After an entry, once its messages were added. */
+  synchronized void update(QueueView view, boolean isIndexInMemory) {
+    settings = view.settings();
+    long now = view.visible() + view.inFlight() + view.delayed();
+    if (now >= messages) {
+      unsampled += (double) (now - messages);
+    } else {
+      double left = (double) now / messages;
+      unsampled *= left;
+      diskBytes *= left;
+      messageBytes *= left;
+    }
+    messages = now;
+    memoryBytes = isIndexInMemory && view instanceof MessageQueue held ? held.heldBytes() : 0;
+    capPercent = isIndexInMemory ? percentOfCap(view) : 0;
+  }
+
+  private int percentOfCap(QueueView view) {
+    long delayed = isDelayed() ? 100L * view.delayed() / Limits.DELAYED_MESSAGES : 0;
+    long fifo =
+        settings.fifo()
+            ? Math.max(
+                100 * messages / Limits.FIFO_MESSAGES,
+                100L * view.rememberedSends() / Limits.REMEMBERED_SENDS)
+            : 0;
+    return (int) Math.max(delayed, fifo);
+  }
+
+  synchronized long unsampled() {
+    return Math.round(unsampled);
+  }
+
+  /** Reads both ends of the queue from the disk. */
+  void sample(MessageReader rows) {
+    List<StoredMessage> sample =
+        Stream.of(false, true)
+            .map(newestFirst ->
+                new PeekedRows.Look(
+                    queue, newestFirst, 0, BacklogLimits.SAMPLED_MESSAGES, Limits.MESSAGE_BYTES))
+            .flatMap(look -> rows.peek(look).rows().stream())
+            .map(PeekedRow::message)
+            .toList();
+    LongSummaryStatistics numbers =
+        sample.stream().mapToLong(StoredMessage::number).summaryStatistics();
+    double ownBytes = sample.stream().mapToInt(each -> each.content().bytes()).average().orElse(0);
+    long fileBytes =
+        sample.isEmpty() ? 0 : rows.space().messageBytes(queue, numbers.getMin(), numbers.getMax());
+    if (fileBytes > BacklogLimits.SMALL_BACKLOG_BYTES) {
+      // The files also show large messages that the sample has missed.
+      ownBytes =
+          Math.max(ownBytes, fileBytes / (numbers.getMax() - numbers.getMin() + 1.0) - ROW_BYTES);
+    }
+    sampled(
+        ownBytes, sample.stream().mapToInt(each -> sharedBytes(each, rows)).average().orElse(0));
+  }
+
+  private static int sharedBytes(StoredMessage message, MessageReader rows) {
+    return message.content() instanceof StoredContent.Reference(var notification)
+        ? rows.body(notification.topic(), notification.body())
+            .map(body -> body.content().size())
+            .orElse(0)
+        : 0;
+  }
+
+  private synchronized void sampled(double ownBytes, double sharedBytes) {
+    diskBytes += unsampled * (ROW_BYTES + ownBytes);
+    messageBytes += unsampled * (ownBytes + sharedBytes);
+    unsampled = 0;
+  }
+
+  synchronized Backlog.Builder backlog() {
+    QueueSettings.Redrive redrive = deadLetterRounds > 0 ? settings.redrive() : null;
+    return Backlog.newBuilder()
+        .setId(queue.whole().number())
+        .setAccount(name().account())
+        .setName("queue " + name().name())
+        .setMessages(messages)
+        .setMessageBytes(Math.round(messageBytes))
+        .setDiskBytes(Math.round(diskBytes))
+        .setMemoryBytes(memoryBytes)
+        .setNearCap(capPercent >= BacklogLimits.CAP_THROTTLE_PERCENT)
+        .setDeadLetterQueue(redrive == null ? 0 : redrive.target().queue().whole().number());
+  }
+}
