@@ -80,8 +80,15 @@ final class AccessFile {
 
   private void account(String id, @Nullable Object given) throws IOException {
     Fields said =
-        Fields.of(given, "account " + id, Set.of("name", "policies", "groups", "users", "roles"));
-    declared.addAccounts(Account.newBuilder().setId(id).setName(said.text("name")));
+        Fields.of(
+            given,
+            "account " + id,
+            Set.of("name", "maxBytes", "policies", "groups", "users", "roles"));
+    declared.addAccounts(
+        Account.newBuilder()
+            .setId(id)
+            .setName(said.text("name"))
+            .setMaxBytes(said.number("maxBytes")));
     members(id, said);
   }
 

@@ -39,6 +39,7 @@ final class Exported {
             account -> {
               Map<String, @Nullable Object> said = members(declared, account.getId());
               put(said, "name", account.getName());
+              put(said, "maxBytes", number(account.getMaxBytes()));
               return said;
             }));
     Map<String, @Nullable Object> file = new LinkedHashMap<>();

@@ -20,6 +20,7 @@ public final class AccessNames {
   public static final String SERVICE = "service";
   public static final String CALLS = "callsPerSecond";
   public static final String BYTES = "bytesPerSecond";
+  public static final String MAX_BYTES = "maxBytes";
   public static final String ACCOUNT = "account";
   public static final String USER = "user";
   public static final String SECRET = "secret";

@@ -40,7 +40,11 @@ final class AccessExport {
     String account = shown(definition.key().account());
     switch (definition.key().kind()) {
       case ACCOUNT ->
-          all.addAccounts(Account.newBuilder().setId(name).setName(text(said, AccessNames.NAME)));
+          all.addAccounts(
+              Account.newBuilder()
+                  .setId(name)
+                  .setName(text(said, AccessNames.NAME))
+                  .setMaxBytes(number(said, AccessNames.MAX_BYTES)));
       case ACCESS_POLICY ->
           all.addPolicies(
               Policy.newBuilder()

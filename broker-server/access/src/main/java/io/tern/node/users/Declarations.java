@@ -70,7 +70,10 @@ final class Declarations {
     if (!ACCOUNT.matcher(account.getId()).matches()) {
       throw wrong("the account '" + account.getId() + "' must have 12 digits");
     }
-    Attributes said = new Attributes().with(AccessNames.NAME, account.getName());
+    Attributes said =
+        new Attributes()
+            .with(AccessNames.NAME, account.getName())
+            .with(AccessNames.MAX_BYTES, number(account.getMaxBytes()));
     add(AccessKind.ACCOUNT, "", global(ResourceKind.ACCOUNT, account.getId()), said);
   }
 

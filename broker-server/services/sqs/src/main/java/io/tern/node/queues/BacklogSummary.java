@@ -17,6 +17,7 @@ import java.util.function.ToLongFunction;
  */
 final class BacklogSummary {
   private final Headroom headroom;
+  private final ToLongFunction<String> maxBytesOfAccount;
   private final Map<String, Backlog> accounts = new HashMap<>();
   private final List<Ranking> rankings = new ArrayList<>();
 
@@ -32,7 +33,8 @@ final class BacklogSummary {
     }
   }
 
-  BacklogSummary(Headroom headroom) {
+  BacklogSummary(Headroom headroom, ToLongFunction<String> maxBytesOfAccount) {
+    this.maxBytesOfAccount = maxBytesOfAccount;
     this.headroom = headroom;
     if (headroom.hasDiskBytes()) {
       rank(each -> each.getDiskBytes() - BacklogLimits.SMALL_BACKLOG_BYTES);
@@ -42,6 +44,9 @@ final class BacklogSummary {
     }
     rank(each -> each.getNearCap() ? 1 : 0);
     rank(each -> each.getDeadLetterQueue() != 0 ? 1 : 0);
+    rank(MaximumSize::permille);
+    // The topics of other accounts know a queue only by its ID.
+    rank(each -> total(each.getAccount()).getMaxBytes() > 0 ? each.getMessageBytes() : 0);
   }
 
   private void rank(ToLongFunction<Backlog> weight) {
@@ -50,10 +55,17 @@ final class BacklogSummary {
 
   void add(Backlog backlog) {
     rankings.forEach(ranking -> ranking.offer(backlog));
-    accounts.compute(
-        backlog.getAccount(),
-        (account, total) ->
-            sum(total == null ? Backlog.newBuilder().setAccount(account).build() : total, backlog));
+    accounts.put(backlog.getAccount(), sum(total(backlog.getAccount()), backlog));
+  }
+
+  private Backlog total(String account) {
+    return accounts.computeIfAbsent(
+        account,
+        _ ->
+            Backlog.newBuilder()
+                .setAccount(account)
+                .setMaxBytes(maxBytesOfAccount.applyAsLong(account))
+                .build());
   }
 
   static Backlog sum(Backlog one, Backlog other) {

@@ -13,6 +13,8 @@ import io.tern.state.QueueId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
+import io.tern.state.TopicId;
+import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.BacklogLimits;
@@ -118,8 +120,7 @@ final class BacklogTask implements LeaderTask {
   }
 
   private @Nullable Reply ofPublish(TopicCommand.Publish publish, boolean usesReserve) {
-    Optional<Throttled> found =
-        usesReserve ? Optional.empty() : throttles.get().find(publish.topic().number());
+    Optional<Throttled> found = usesReserve ? Optional.empty() : ofTopic(publish.topic());
     for (int i = 0; found.isEmpty() && i < publish.targets().size(); i++) {
       found =
           ofQueue(publish.targets().get(i).queue())
@@ -134,6 +135,19 @@ final class BacklogTask implements LeaderTask {
                 ? each.refusal()
                 : Throttled.withoutName(each.refusal()))
         .orElse(null);
+  }
+
+  private Optional<Throttled> ofTopic(TopicId topic) {
+    Throttles known = throttles.get();
+    return known.isEmpty()
+        ? Optional.empty()
+        : known
+            .find(topic.number())
+            .or(() ->
+                mirror
+                    .topic(topic)
+                    .map(TopicDefinition::name)
+                    .flatMap(name -> known.ofAccount(name.account(), "topic " + name.name())));
   }
 
   /** The relay tries again, so what a queue at its cap would drop stays in the outbox. */
@@ -158,13 +172,23 @@ final class BacklogTask implements LeaderTask {
     if (size == null) {
       return known.find(queue.whole().number());
     }
-    if (known.isEmpty() && size.capPercent() < BacklogLimits.CAP_THROTTLE_PERCENT) {
+    MaximumSize maximum = size.maximum(mirror);
+    if (known.isEmpty()
+        && maximum.equals(MaximumSize.NONE)
+        && size.capPercent() < BacklogLimits.CAP_THROTTLE_PERCENT) {
       return Optional.empty();
     }
     Backlog now = backlogs.describe(size);
+    if (MaximumSize.isReached(now)) {
+      return Optional.of(Throttled.of(now, Reason.QUEUE_MAXIMUM));
+    }
     return known
         .amongLargest(now, report.getHeadroom())
-        .or(() -> known.find(now.getId()))
+        .or(() -> known.ofAccount(now.getAccount(), now.getName()))
+        .or(() ->
+            known
+                .find(now.getId())
+                .filter(found -> maximum.isSpread() || found.reason() != Reason.QUEUE_MAXIMUM))
         .or(() -> Optional.of(Throttled.of(now, Reason.CAP)).filter(_ -> now.getNearCap()));
   }
 }

@@ -124,7 +124,9 @@ final class PartitionBacklogs implements QueueListener {
 
   /** A delivery queue goes by the name and account of its topic. */
   Backlog describe(QueueSize size) {
-    Backlog.Builder backlog = size.backlog();
+    MaximumSize maximum = size.maximum(mirror);
+    Backlog.Builder backlog =
+        size.backlog().setMaxMessages(maximum.messages()).setMaxBytes(maximum.bytes());
     mirror
         .subscriptions()
         .ofDeliveryQueue(partition, size.queue())
@@ -144,7 +146,8 @@ final class PartitionBacklogs implements QueueListener {
         .sorted(Map.Entry.comparingByKey())
         .takeWhile(_ -> hasTime.getAsBoolean())
         .forEach(each -> each.getValue().sample(rows));
-    BacklogSummary summary = new BacklogSummary(headroom);
+    BacklogSummary summary =
+        new BacklogSummary(headroom, account -> MaximumSize.bytesOfAccount(mirror, account));
     for (QueueSize size : queues.values()) {
       if (!size.isEmpty()) {
         summary.add(describe(size));

@@ -5,6 +5,7 @@ import io.tern.disk.PeekedRow;
 import io.tern.disk.PeekedRows;
 import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.backlog.Backlog;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
@@ -34,6 +35,8 @@ final class QueueSize {
   private long memoryBytes;
   private volatile int capPercent;
   private int deadLetterRounds;
+  private MaximumSize maximum = MaximumSize.NONE;
+  private long maximumAsOfChange = -1;
 
   QueueSize(QueueView view) {
     this.queue = view.queue();
@@ -54,6 +57,21 @@ final class QueueSize {
 
   synchronized boolean isEmpty() {
     return messages == 0 && capPercent == 0 && deadLetterRounds == 0;
+  }
+
+  /** Every send asks, so the tags are read only after a definition has changed. */
+  synchronized MaximumSize maximum(CatalogueMirror mirror) {
+    long changes = mirror.queueChanges();
+    if (changes != maximumAsOfChange) {
+      maximumAsOfChange = changes;
+      maximum =
+          mirror
+              .find(name())
+              .filter(found -> found.queue().equals(queue.whole()))
+              .map(MaximumSize::of)
+              .orElse(MaximumSize.NONE);
+    }
+    return maximum;
   }
 
   /** How close it is to the nearest cap at which it would drop notifications. */

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,7 @@ final class Throttles {
   private final Shortage disk;
   private final Shortage memory;
   private final Map<Long, Throttled> byId = new HashMap<>();
+  private final Set<String> fullAccounts;
 
   Throttles(Collection<BacklogReport> reports) {
     disk = Shortage.ofDisk(reports);
@@ -36,7 +39,28 @@ final class Throttles {
     List<Backlog> all = reports.stream().flatMap(each -> each.getBacklogsList().stream()).toList();
     Set<Long> largest = Set.copyOf(byId.keySet());
     add(all, each -> largest.contains(each.getDeadLetterQueue()), Reason.DEAD_LETTERS);
+    fullAccounts =
+        totals(
+                reports.stream().flatMap(each -> each.getAccountsList().stream()),
+                Backlog::getAccount)
+            .stream()
+            .filter(MaximumSize::isReached)
+            .map(Backlog::getAccount)
+            .collect(Collectors.toSet());
+    add(all, each -> fullAccounts.contains(each.getAccount()), Reason.ACCOUNT_MAXIMUM);
+    add(totals(all.stream(), Backlog::getId), MaximumSize::isReached, Reason.QUEUE_MAXIMUM);
     add(all, Backlog::getNearCap, Reason.CAP);
+  }
+
+  private static <K> Collection<Backlog> totals(Stream<Backlog> parts, Function<Backlog, K> key) {
+    return parts.collect(Collectors.toMap(key, part -> part, BacklogSummary::sum)).values();
+  }
+
+  /** For a queue or topic of that name, whatever it holds itself. */
+  Optional<Throttled> ofAccount(String account, String name) {
+    return fullAccounts.contains(account)
+        ? Optional.of(new Throttled(account, name, Reason.ACCOUNT_MAXIMUM))
+        : Optional.empty();
   }
 
   private void add(Collection<Backlog> backlogs, Predicate<Backlog> applies, Reason reason) {
@@ -56,7 +80,10 @@ final class Throttles {
   }
 
   boolean isEmpty() {
-    return byId.isEmpty() && disk.throttlesNothing() && memory.throttlesNothing();
+    return byId.isEmpty()
+        && fullAccounts.isEmpty()
+        && disk.throttlesNothing()
+        && memory.throttlesNothing();
   }
 
   Optional<Throttled> find(long id) {
@@ -64,10 +91,15 @@ final class Throttles {
   }
 
   Optional<Throttled> ofSendsTo(QueueDefinition queue) {
-    return find(queue.queue().number()).filter(found -> found.reason() != Reason.CAP);
+    return find(queue.queue().number())
+        .filter(found -> found.reason() != Reason.CAP)
+        .or(() -> ofAccount(queue.name().account(), "queue " + queue.name().name()));
   }
 
+  /** A full account is listed once. */
   Stream<Throttled> all() {
-    return byId.values().stream();
+    return Stream.concat(
+        byId.values().stream().filter(each -> each.reason() != Reason.ACCOUNT_MAXIMUM),
+        fullAccounts.stream().flatMap(account -> ofAccount(account, "queues").stream()));
   }
 }

@@ -63,6 +63,18 @@ class ThrottlesTest {
         .allMatch(each -> throttles.amongLargest(each, report.getHeadroom()).isPresent());
   }
 
+  @Test
+  void aMaximumCountsAllPartitions() {
+    BacklogReport half =
+        report(
+            Headroom.getDefaultInstance(),
+            queue(1, "a", 0).toBuilder().setMessages(5).setMaxMessages(10).build(),
+            queue(2, "limited", 0).toBuilder().setMessageBytes(50).build());
+    assertThat(throttled(half)).isEmpty();
+    assertThat(throttled(half, half)).containsExactly("1 QUEUE_MAXIMUM", "queues ACCOUNT_MAXIMUM");
+    assertThat(of(half, half).find(2)).isPresent();
+  }
+
   static Throttles of(BacklogReport... reports) {
     return new Throttles(List.of(reports));
   }
@@ -72,7 +84,8 @@ class ThrottlesTest {
   }
 
   private static BacklogReport report(Headroom headroom, Backlog... backlogs) {
-    BacklogSummary summary = new BacklogSummary(headroom);
+    BacklogSummary summary =
+        new BacklogSummary(headroom, account -> account.equals("limited") ? 100 : 0);
     List.of(backlogs).forEach(summary::add);
     return summary.report();
   }
