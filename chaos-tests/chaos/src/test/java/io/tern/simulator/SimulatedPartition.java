@@ -8,6 +8,7 @@ import io.tern.state.Entry;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
+import io.tern.state.index.IndexCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -50,7 +51,12 @@ final class SimulatedPartition implements CheckedPartition {
     this.network = network;
     this.judge = judge;
     for (int number = 0; number < REPLICAS; number++) {
-      replicas.add(new SimulatedReplica(id, bug, number));
+      replicas.add(
+          new SimulatedReplica(
+              id,
+              bug,
+              number,
+              number == 1 ? SimulatedIndex::withoutCaching : IndexCache::inMemory));
     }
     elect();
   }

@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.Bytes;
 import io.tern.state.Change;
+import io.tern.state.Logic;
 import io.tern.state.MembershipChange;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
@@ -41,6 +42,9 @@ final class ChangeWriter implements AutoCloseable {
 
   /** Whether the batch removes a queue, so that rows of its numbers in the database may be gone. */
   private boolean queueRemoved;
+
+  /** Negative until it is needed. */
+  private int logic = -1;
 
   private final Set<Table> rangesDeleted = EnumSet.noneOf(Table.class);
 
@@ -119,8 +123,10 @@ final class ChangeWriter implements AutoCloseable {
         queueRemoved = true;
       }
       case Change.DeduplicationRemembered send -> {
-        RowCodec.putSend(value.clear(), send);
-        putMessageRow(Table.DEDUPLICATION, send.queue(), send.number());
+        if (!hasIndexRows()) {
+          RowCodec.putSend(value.clear(), send);
+          putMessageRow(Table.DEDUPLICATION, send.queue(), send.number());
+        }
       }
       case Change.DeduplicationForgotten forgotten ->
           deleteUpTo(Table.DEDUPLICATION, forgotten.queue(), forgotten.upTo());
@@ -167,8 +173,10 @@ final class ChangeWriter implements AutoCloseable {
         putMessageRow(Table.MESSAGES, stored.queue(), stored.number());
       }
       case TopicChange.PublishRemembered publish -> {
-        RowCodec.putPublish(value.clear(), publish);
-        putTopicRow(Table.DEDUPLICATION, publish.topic(), publish.number());
+        if (!hasIndexRows()) {
+          RowCodec.putPublish(value.clear(), publish);
+          putTopicRow(Table.DEDUPLICATION, publish.topic(), publish.number());
+        }
       }
       case TopicChange.PublishesForgotten forgotten ->
           deleteUpTo(Table.DEDUPLICATION, forgotten.topic(), forgotten.upTo());
@@ -268,7 +276,8 @@ final class ChangeWriter implements AutoCloseable {
         putMeta(Keys.MetaRow.CLOCK);
       }
       // The image alone holds the level and the counters.
-      case Change.LogicAdvanced _, Change.NumbersSkipped _ -> {}
+      case Change.LogicAdvanced advanced -> logic = advanced.level();
+      case Change.NumbersSkipped _ -> {}
       case Change.OutboxAppended appended ->
           batch.put(
               database.family(Table.OUTBOX),
@@ -285,6 +294,14 @@ final class ChangeWriter implements AutoCloseable {
               Keys.inbox(advanced.source()),
               RowCodec.inbox(advanced.number()));
     }
+  }
+
+  /** The machine then stores what it remembers of sends itself. */
+  private boolean hasIndexRows() {
+    if (logic < 0) {
+      logic = ImageReader.partitionLogic(database);
+    }
+    return Logic.INDEX_ROWS.in(logic);
   }
 
   private static byte[] outboxRow(Crossing crossing) {

@@ -1,5 +1,6 @@
 package io.tern.disk;
 
+import io.tern.state.index.IndexFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public enum DiskFault {
     return switch (cause) {
       case DamagedCheckpoint _ -> DAMAGED;
       case UnreadableBytes _ -> DAMAGED;
+      case IndexFailure index when index.getCause() == null -> DAMAGED;
       case RocksDBException database -> ofDatabase(database);
       case IOException file -> ofText(file.getMessage());
       case UncheckedIOException file -> ofText(file.getMessage());

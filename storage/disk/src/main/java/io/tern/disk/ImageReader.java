@@ -54,6 +54,16 @@ final class ImageReader {
                 .image(RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(head), "image head")));
   }
 
+  /** The level of a data partition at its last checkpoint; 0 without one. */
+  static int partitionLogic(Database database) {
+    byte[] head = database.get(Table.IMAGE, Keys.imageHead());
+    return head == null
+        ? 0
+        : RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(head), "image head")
+            .getPartition()
+            .getLogic();
+  }
+
   private MachineImage image(ImageHead head) {
     EntryTime clock = new EntryTime(head.getQueueMillis(), head.getWallMillis());
     CrossingImage crossing = crossing(head);

@@ -5,6 +5,7 @@ import io.tern.state.Arrival;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.EntryTime;
+import io.tern.state.Logic;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
@@ -106,6 +107,9 @@ public final class IndexFromRows {
       case PartitionImage partition -> {
         compare("clock", partition.clock(), clock, different);
         Map<QueueId, List<RememberedSend>> publishes = new TreeMap<>(sends);
+        if (Logic.INDEX_ROWS.in(partition.logic())) {
+          takeSendsFrom(partition, publishes);
+        }
         compareQueues(partition.queues(), publishes, different);
         different.addAll(topics.differences(partition.topics().topics(), publishes));
         publishes.keySet().forEach(id -> different.add(id + " has sends and is not in the image"));
@@ -121,6 +125,16 @@ public final class IndexFromRows {
       }
     }
     return different.subList(0, Math.min(TOLD_DIFFERENCES, different.size()));
+  }
+
+  /** Only the index itself has them, so there is nothing to compare. */
+  private static void takeSendsFrom(
+      PartitionImage image, Map<QueueId, List<RememberedSend>> sends) {
+    image.queues().forEach(queue -> sends.put(queue.queue(), queue.deduplication()));
+    image
+        .topics()
+        .topics()
+        .forEach(topic -> sends.put(new QueueId(topic.topic().number()), topic.publishes()));
   }
 
   /** Takes the sends of the queues out; the others are of topics. */

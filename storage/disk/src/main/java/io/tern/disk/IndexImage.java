@@ -169,7 +169,8 @@ final class IndexImage {
             .setGroupMessages(groupMessages)
             .setDelayedMessages(queue.delayed().size())
             .setDeduplication(queue.deduplication().size())
-            .setAttempts(queue.attempts().size());
+            .setAttempts(queue.attempts().size())
+            .setHead(CommonCodec.bytes(queue.head()));
     for (MoveTask task : queue.tasks()) {
       row.addTasks(MoveCodec.task(task));
     }

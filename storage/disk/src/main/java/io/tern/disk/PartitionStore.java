@@ -4,6 +4,7 @@ import io.tern.state.Change;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionImage;
 import io.tern.state.crossing.CrossingMarks;
+import io.tern.state.index.IndexRows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -147,8 +148,9 @@ public final class PartitionStore implements AutoCloseable {
           return null;
         });
     checkpoints.digestTables();
-    // The first time took long, and the apply thread went on appending.
+    // The first time took long, and the apply thread went on appending, as did compactions.
     segments.sync();
+    checkpoints.digestTables();
   }
 
   /**
@@ -194,6 +196,11 @@ public final class PartitionStore implements AutoCloseable {
     if (entry.index() <= applied.index()) {
       throw new IllegalArgumentException(entry + " does not follow " + applied + ".");
     }
+  }
+
+  /** Where the machine stores its index. */
+  public IndexRows index() {
+    return new IndexTable(database, settings, space);
   }
 
   /** Reads messages, from any thread. */

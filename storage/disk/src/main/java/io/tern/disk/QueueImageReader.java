@@ -32,7 +32,8 @@ record QueueImageReader(Database database, QueueId id, QueueImageRow row) {
         list("delayed messages", ImageList.DELAYED, row.getDelayedMessages(), ImageChunks::delayed),
         sends(database, id, id.toString(), row.getDeduplication()),
         list("receive attempts", ImageList.ATTEMPTS, row.getAttempts(), ImageChunks::attempts),
-        row.getTasksList().stream().map(MoveCodec::task).toList());
+        row.getTasksList().stream().map(MoveCodec::task).toList(),
+        CommonCodec.bytes(row.getHead()));
   }
 
   private <E> List<E> list(

@@ -14,6 +14,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -43,6 +44,7 @@ public final class RocksSettings implements AutoCloseable {
   private static final int MEMTABLES_PER_TABLE = 4;
 
   private static final int BLOOM_BITS_PER_KEY = 10;
+  private static final double MEMTABLE_FILTER_RATIO = 0.02;
 
   /** A file in which 512 of 1,024 neighbouring rows are deletes, or half of all, is compacted. */
   private static final long DELETES_WINDOW = 1_024;
@@ -150,12 +152,27 @@ public final class RocksSettings implements AutoCloseable {
   private ColumnFamilyOptions tableOptions(Table table) {
     return switch (table) {
       case MESSAGES, BODIES -> common(true, budget.memtableBytesPerTable());
+      case INDEX -> forRandomReads(common(true, budget.memtableBytesPerTable() / 2));
       case DELIVERIES, SERVICES -> common(true, budget.memtableBytesPerTable() / 2);
       // Whole messages pass through an outbox, but nobody looks for one that is not there.
       case OUTBOX, DEDUPLICATION -> common(false, budget.memtableBytesPerTable() / 2);
       case META, DEFINITIONS, TOPICS, SUBSCRIPTIONS, RESOURCES, INBOX, IMAGE, SEGMENTS ->
           common(false, SMALL_MEMTABLE_BYTES);
     };
+  }
+
+  /** With tiny rows, the filter of a whole file would not fit into a shard of the block cache. */
+  private static ColumnFamilyOptions forRandomReads(ColumnFamilyOptions options) {
+    BlockBasedTableConfig blocks = (BlockBasedTableConfig) options.tableFormatConfig();
+    return options
+        .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_RATIO)
+        .setMemtableWholeKeyFiltering(true)
+        .setTableFormatConfig(
+            blocks
+                .setBlockSize(4 * KIBIBYTE)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true));
   }
 
   private ColumnFamilyOptions common(boolean large, long memtableBytes) {

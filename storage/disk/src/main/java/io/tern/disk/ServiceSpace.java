@@ -13,20 +13,21 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.TableProperties;
 
 /**
- * Removes deleted rows from the files of {@link Table#SERVICES}. A service may delete any range, so
- * the ranges are remembered, whereas {@link TableSpace} searches for them. Used by {@link
- * StoreSpace}.
+ * Removes deleted rows from the files of {@link Table#SERVICES} or {@link Table#INDEX}. Any range
+ * may be deleted there, so the ranges are remembered, whereas {@link TableSpace} searches for them.
+ * Used by {@link StoreSpace}.
  */
 final class ServiceSpace {
 
   /** A deleted range, with keys as the table has them. */
   record KeyRange(Bytes from, Bytes to) {}
 
-  /** Service numbers are positive, so no key begins with a byte above 0x7f. */
+  /** No key begins with a byte above 0x7f. */
   private static final KeyRange ALL =
       new KeyRange(Bytes.of(new byte[] {0}), Bytes.of(new byte[] {(byte) 0xff}));
 
   private final Database database;
+  private final Table rows;
   private final RocksSettings settings;
   private final List<KeyRange> deleted = new ArrayList<>();
   private @Nullable TableSpace table;
@@ -35,10 +36,11 @@ final class ServiceSpace {
   /** Whether the files may hold deletions from before the store was opened. */
   private boolean inherited;
 
-  ServiceSpace(Database database, RocksSettings settings) {
+  ServiceSpace(Database database, Table rows, RocksSettings settings) {
+    this.rows = rows;
     this.database = database;
     this.settings = settings;
-    this.inherited = database.has(Table.SERVICES);
+    this.inherited = database.has(rows);
   }
 
   /** After the range deletes were written. */
@@ -58,10 +60,10 @@ final class ServiceSpace {
 
   /** One round; returns about how many bytes it compacted away. */
   long compact(RocksDB open, long leastBytes, CompactRangeOptions options) throws RocksDBException {
-    if (!database.has(Table.SERVICES)) {
+    if (!database.has(rows)) {
       return 0;
     }
-    ColumnFamilyHandle family = database.family(Table.SERVICES);
+    ColumnFamilyHandle family = database.family(rows);
     TableSpace space = table == null ? new TableSpace(family, Integer.BYTES, settings) : table;
     table = space;
     if (inherited && hasRangeDeletes(open, family)) {
@@ -89,7 +91,7 @@ final class ServiceSpace {
         return 0;
       }
       pauseRounds = DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS;
-      ColumnFamilyHandle family = database.family(Table.SERVICES);
+      ColumnFamilyHandle family = database.family(rows);
       long before = fileBytes(open, family);
       for (KeyRange range : ranges) {
         open.compactRange(family, range.from().array(), range.to().array(), options);

@@ -23,6 +23,7 @@ public final class StoreSpace {
   private final Database database;
   private final Map<Table, TableSpace> tables = new EnumMap<>(Table.class);
   private final ServiceSpace services;
+  private final ServiceSpace index;
   private final AtomicLong writtenBytes = new AtomicLong();
   private final CompactRangeOptions compaction =
       new CompactRangeOptions()
@@ -34,7 +35,8 @@ public final class StoreSpace {
 
   StoreSpace(Database database, RocksSettings settings) {
     this.database = database;
-    this.services = new ServiceSpace(database, settings);
+    this.services = new ServiceSpace(database, Table.SERVICES, settings);
+    this.index = new ServiceSpace(database, Table.INDEX, settings);
     for (Table table :
         List.of(Table.MESSAGES, Table.BODIES, Table.DELIVERIES, Table.DEDUPLICATION)) {
       tables.put(table, new TableSpace(database.family(table), Long.BYTES, settings));
@@ -56,6 +58,10 @@ public final class StoreSpace {
 
   void serviceRangesWereDeleted(List<ServiceSpace.KeyRange> ranges) {
     services.remember(ranges);
+  }
+
+  void indexRangeWasDeleted(ServiceSpace.KeyRange range) {
+    index.remember(List.of(range));
   }
 
   /** The bytes of rows and deletes that were written since the last call. */
@@ -109,7 +115,9 @@ public final class StoreSpace {
             for (TableSpace table : tables.values()) {
               bytes += table.compact(open, leastBytes, compaction);
             }
-            return bytes + services.compact(open, leastBytes, compaction);
+            return bytes
+                + services.compact(open, leastBytes, compaction)
+                + index.compact(open, leastBytes, compaction);
           } catch (RocksDBException failure) {
             if (cancelled) {
               throw new StoreClosed();

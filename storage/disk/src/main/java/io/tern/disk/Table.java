@@ -26,7 +26,7 @@ public enum Table {
 
   /**
    * {@code queue or topic 8 bytes, number 8 bytes -> DeduplicationRow}; what a FIFO queue or a FIFO
-   * topic remembers. No queue has the number of a topic.
+   * topic remembers from before it had rows in {@link #INDEX}. No queue has the number of a topic.
    */
   DEDUPLICATION("deduplication"),
 
@@ -61,7 +61,14 @@ public enum Table {
   SERVICES("services"),
 
   /** {@code path in ASCII -> length 8 bytes, closed 1 byte, digest 32 bytes}: a {@link Segment}. */
-  SEGMENTS("segments");
+  SEGMENTS("segments"),
+
+  /**
+   * What {@link io.tern.state.index} encodes: {@code queue or topic 8 bytes, space 1 byte, 0, page
+   * 8 bytes -> a page}, {@code queue 8 bytes, space 1 byte, 1, name -> a group}, {@code 0x7f,
+   * period 8 bytes, queue or topic 8 bytes, deduplication key 16 bytes -> a number}.
+   */
+  INDEX("index");
 
   private final String family;
 

@@ -57,6 +57,7 @@ final class TopicBeingRead {
         // Rows of what is remembered are keyed alike, and no queue has the number of a topic.
         QueueImageReader.sends(
             database, new QueueId(topic.number()), topic.toString(), row.getPublishes()),
-        replays);
+        replays,
+        CommonCodec.bytes(row.getHead()));
   }
 }

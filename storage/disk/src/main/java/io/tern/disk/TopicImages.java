@@ -69,7 +69,8 @@ final class TopicImages {
             .setHolders(topic.holders().size())
             .setHolderMarks(marks(topic.holders()))
             .setPublishes(topic.publishes().size())
-            .setReplays(topic.replays().size());
+            .setReplays(topic.replays().size())
+            .setHead(CommonCodec.bytes(topic.head()));
     if (topic.settings() != null) {
       row.setSettings(TopicCodec.settings(topic.settings()));
     }

@@ -7,8 +7,10 @@ import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
 import io.tern.state.MachineImage;
+import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,6 +114,15 @@ class GoldenLogTest {
     assertThat(machine.hash()).isEqualTo(0xdc79_4f93_e7d5_4808L);
   }
 
+  @Test
+  void anIndexInRows() throws IOException {
+    PartitionMachine machine = PartitionMachine.empty();
+
+    replayWithCheckpoint("logic-28-partition", machine);
+
+    assertThat(machine.hash()).isEqualTo(0xa243_fa70_2111_9f89L);
+  }
+
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {
     replay(name, machine);
     assertThat(fromCheckpoint(name)).isEqualTo(machine.image());
@@ -121,7 +132,10 @@ class GoldenLogTest {
     Path checkpoint = GoldenFiles.checkpoint(name, folder);
     try (RocksSettings settings = new RocksSettings(RocksBudget.SMALL);
         PartitionStore store = PartitionStore.open(folder.resolve("live"), checkpoint, settings)) {
-      return store.image().orElseThrow();
+      MachineImage image = store.image().orElseThrow();
+      return image instanceof PartitionImage data
+          ? PartitionMachine.of(data, List.of(), new IndexCache(store.index(), () -> 0)).image()
+          : image;
     }
   }
 

@@ -27,6 +27,7 @@ import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.TopicCrossing;
+import io.tern.state.index.IndexCache;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.partition.PartitionMachine;
 import java.nio.file.Path;
@@ -135,7 +136,7 @@ class PairTest {
   private void run(Random random, ReplicatedMachine machine, Entry first) {
     PartitionStore store = open("steady", null);
     PartitionStore restarted = open("restarted", null);
-    ReplicatedMachine other = fresh(machine.image());
+    ReplicatedMachine other = fresh(machine.image(), restarted);
     int applied = 0;
     List<Entry> log = new ArrayList<>();
     for (int stretch = 1; stretch <= STRETCHES; stretch++) {
@@ -148,10 +149,10 @@ class PairTest {
       }
       assertThat(IndexFromRows.read(store).differences(machine.image())).isEmpty();
       Path checkpoint = folder.resolve("c" + stretch);
-      restarted.checkpoint(checkpoint, Samples.at(applied - 1), other.image());
+      restarted.checkpoint(checkpoint, Samples.at(applied - 1), other.currentImage());
       restarted.close();
       restarted = open("restarted", checkpoint);
-      other = fresh(restarted.image().orElseThrow());
+      other = fresh(restarted.image().orElseThrow(), restarted);
       assertThat(other.image()).isEqualTo(machine.image());
     }
     String kind = machine instanceof CatalogueMachine ? "catalogue" : "partition";
@@ -164,9 +165,10 @@ class PairTest {
     return store;
   }
 
-  private static ReplicatedMachine fresh(MachineImage image) {
+  private static ReplicatedMachine fresh(MachineImage image, PartitionStore store) {
     return switch (image) {
-      case PartitionImage partition -> PartitionMachine.of(partition);
+      case PartitionImage partition ->
+          PartitionMachine.of(partition, List.of(), new IndexCache(store.index(), () -> 0, 4));
       case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
     };
   }

@@ -1,5 +1,6 @@
 package io.tern.state;
 
+import io.tern.state.index.IndexFailure;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class EntryRunner {
   }
 
   private Decision failed(Command command, RuntimeException failure) {
-    if (failure instanceof LogicUnknown) {
+    if (failure instanceof LogicUnknown || failure instanceof IndexFailure) {
       // Other replicas can decide the command, so this one must stop rather than reject it.
       throw failure;
     }

@@ -14,25 +14,13 @@ public final class HeldBytes {
   public static final int QUEUE = 1_300;
 
   /** A message that is more than ready: delayed, in flight, received before. */
-  public static final int TOUCHED = 136;
+  public static final int TOUCHED = 80;
 
   /** What a message that came from another queue has besides. */
-  public static final int ARRIVAL = 72;
+  public static final int ARRIVAL = 48;
 
-  /** An interval of ready messages. */
-  public static final int RANGE = 88;
-
-  /** A group with its list of messages. */
-  public static final int GROUP = 320;
-
-  /** A message of a group. */
-  public static final int GROUPED = 12;
-
-  /** A delayed message of a FIFO queue, beside its group. */
-  public static final int DELAYED = 36;
-
-  /** A thousand numbers of a FIFO queue, or fewer, that are counted together. */
-  public static final int BLOCK = 80;
+  /** A group, without its name and its messages. */
+  public static final int GROUP = 48;
 
   /** A receive that may be tried again, with ten messages. */
   public static final int ATTEMPT = 600;

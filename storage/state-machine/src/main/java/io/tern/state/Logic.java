@@ -70,7 +70,11 @@ public enum Logic {
   DELIVERY_SHARES(
       27,
       "2027-01-01",
-      "A share of the room for deliveries shrinks with that room, and schedules may have more expressions and recipients.");
+      "A share of the room for deliveries shrinks with that room, and schedules may have more expressions and recipients."),
+  INDEX_ROWS(
+      28,
+      "2027-01-01",
+      "The index of messages is stored in rows, queues have no caps, and time changes them in bounded steps.");
 
   private final int level;
   private final String since;

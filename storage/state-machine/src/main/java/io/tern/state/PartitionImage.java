@@ -28,6 +28,9 @@ public record PartitionImage(
     boolean restored,
     List<ServiceImage> services)
     implements MachineImage {
+  /** A partition at the beginning of its log. */
+  public static final PartitionImage EMPTY =
+      new PartitionImage(EntryTime.ZERO, 0, 0, List.of(), TopicsImage.EMPTY, CrossingImage.EMPTY);
 
   /** The same as plain data, where lists were of the state's own or still being read. */
   public PartitionImage plain() {

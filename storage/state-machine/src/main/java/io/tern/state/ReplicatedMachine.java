@@ -22,8 +22,8 @@ public interface ReplicatedMachine {
   MachineImage image();
 
   /**
-   * The same for whoever goes through it at once, as a checkpoint does: told from the index itself,
-   * it needs no memory of its own, and is worthless after the next change.
+   * The image for a checkpoint, which is valid until the next change. An index that has rows writes
+   * them first, and leaves out what they hold.
    */
   default MachineImage currentImage() {
     return image();
@@ -40,6 +40,13 @@ public interface ReplicatedMachine {
 
   /** Queue time when a tick would do something, or {@link Long#MAX_VALUE}. */
   long nextWakeUpMillis();
+
+  /**
+   * Whether work is left that did not fit into the last entry, so that ticks should follow at once.
+   */
+  default boolean hasOverdueWork() {
+    return false;
+  }
 
   /** The partitions for which something waits in an outbox, lowest first. */
   List<PartitionId> waitingDestinations();

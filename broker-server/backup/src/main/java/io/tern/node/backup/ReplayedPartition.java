@@ -19,6 +19,8 @@ import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.crossing.CausalOrder;
 import io.tern.state.crossing.CrossingMarks;
+import io.tern.state.index.IndexCache;
+import io.tern.state.limits.IndexLimits;
 import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +75,11 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
     this.scope = scope;
     this.store = PartitionStore.open(folder.resolve("live"), checkpoint, rocks, 0);
     try {
-      this.machine = machines.make(id, store.storedImage().orElse(null));
+      this.machine =
+          machines.make(
+              id,
+              store.storedImage().orElse(null),
+              new IndexCache(store.index(), () -> 2 * IndexLimits.DIRTY_BYTES));
     } catch (RuntimeException failure) {
       store.close();
       throw failure;

@@ -37,6 +37,11 @@ public record HeapBudget(long heapBytes) {
     return Math.clamp(heapBytes / 64, MEBIBYTE, Limits.RECENT_MESSAGE_BYTES);
   }
 
+  /** The cached index rows of all replicas. */
+  public long indexCacheBytes() {
+    return heapBytes / 16;
+  }
+
   /** Figures of queues, for people who look. */
   public long figureBytes() {
     return heapBytes / 16;

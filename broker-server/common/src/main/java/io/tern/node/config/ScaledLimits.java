@@ -7,7 +7,15 @@ package io.tern.node.config;
 public final class ScaledLimits {
   private static final int DIVISOR = Integer.getInteger("tern.test.limitDivisor", 1);
 
+  private static final long INDEX_CACHE_BYTES =
+      Long.getLong("tern.test.indexCacheBytes", Long.MAX_VALUE);
+
   private ScaledLimits() {}
+
+  /** Nodes may differ in this one. */
+  public static long ofIndexCache(long bytes) {
+    return Math.min(bytes, INDEX_CACHE_BYTES);
+  }
 
   public static int of(int limit) {
     return Math.ceilDiv(limit, DIVISOR);

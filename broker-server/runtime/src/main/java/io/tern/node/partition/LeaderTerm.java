@@ -7,6 +7,7 @@ import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
+import io.tern.state.index.IndexFailure;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,8 @@ public final class LeaderTerm implements TimedWork {
     void answer(ReplicatedMachine machine) {
       try {
         answer.complete(question.apply(machine));
+      } catch (IndexFailure fatal) {
+        throw fatal;
       } catch (RuntimeException fault) {
         // A question changes nothing, so its fault must not end the replica.
         answer.completeExceptionally(fault);
@@ -47,6 +50,7 @@ public final class LeaderTerm implements TimedWork {
   private final OutboxRelay relay;
   private final ConcurrentLinkedQueue<Inspection<?>> inspections = new ConcurrentLinkedQueue<>();
   private final ScheduledFuture<?> housekeeping;
+  private volatile boolean hasOverdueWork;
   private volatile long nextWakeUpMillis = Long.MAX_VALUE;
   private volatile @Nullable CompletableFuture<Reply> tick;
 
@@ -200,6 +204,7 @@ public final class LeaderTerm implements TimedWork {
     }
     // After the leader tasks: they know of a crossing before they are asked for its payload.
     relay.applied(applied.changes());
+    hasOverdueWork = machine.hasOverdueWork();
     nextWakeUpMillis = machine.nextWakeUpMillis();
     for (Inspection<?> next = inspections.poll(); next != null; next = inspections.poll()) {
       next.answer(machine);
@@ -246,7 +251,14 @@ public final class LeaderTerm implements TimedWork {
   private void keepHouse() {
     CompletableFuture<Reply> last = tick;
     if (nextWakeUpMillis <= batcher.queueMillis() && (last == null || last.isDone())) {
-      tick = batcher.submit(new Command.Tick());
+      CompletableFuture<Reply> next = batcher.submit(new Command.Tick());
+      tick = next;
+      var _ =
+          next.thenAccept(reply -> {
+            if (reply instanceof Reply.Done && hasOverdueWork) {
+              ports.timer().execute(this::keepHouse);
+            }
+          });
     }
   }
 }

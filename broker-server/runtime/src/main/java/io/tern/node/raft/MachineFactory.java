@@ -7,6 +7,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.service.HostedService;
 import java.util.List;
@@ -21,24 +22,25 @@ public interface MachineFactory {
    *
    * @param image null when there is no checkpoint
    */
-  ReplicatedMachine make(PartitionId partition, @Nullable MachineImage image);
+  ReplicatedMachine make(PartitionId partition, @Nullable MachineImage image, IndexCache cache);
 
   /** The machines of the state-machine module, without services. */
-  static ReplicatedMachine real(PartitionId partition, @Nullable MachineImage image) {
-    return withServices(List.of()).make(partition, image);
+  static ReplicatedMachine real(
+      PartitionId partition, @Nullable MachineImage image, IndexCache cache) {
+    return withServices(List.of()).make(partition, image, cache);
   }
 
   /** The same machines, with these services in every data partition. */
   static MachineFactory withServices(List<ServiceStorage<?, ?, ?, ?>> services) {
     List<ServiceStorage<?, ?, ?, ?>> all = List.copyOf(services);
-    return (partition, image) ->
+    return (partition, image, cache) ->
         switch (image) {
           case null ->
               partition.isCatalogue()
                   ? CatalogueMachine.empty()
-                  : PartitionMachine.empty(hosted(all, partition));
+                  : PartitionMachine.of(PartitionImage.EMPTY, hosted(all, partition), cache);
           case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
-          case PartitionImage data -> PartitionMachine.of(data, hosted(all, partition));
+          case PartitionImage data -> PartitionMachine.of(data, hosted(all, partition), cache);
         };
   }
 

@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.node.config.HeapBudget;
+import io.tern.node.config.ScaledLimits;
 import io.tern.node.memory.MemoryShare;
 import io.tern.state.MemoryPressure;
 import io.tern.state.limits.BacklogLimits;
@@ -106,6 +107,11 @@ public final class NodeMemory {
   /** What a leader keeps of the newest messages of a partition, and as much of published ones. */
   public long recentMessageBytes() {
     return shares.recentMessageBytes();
+  }
+
+  /** The capacity of one replica's cache of index rows. */
+  public long indexCacheBytes() {
+    return ScaledLimits.ofIndexCache(shares.indexCacheBytes() / Math.max(1, replicas.get()));
   }
 
   /** What all replicas hold. */

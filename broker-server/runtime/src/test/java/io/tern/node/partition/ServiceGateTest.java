@@ -25,6 +25,7 @@ import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.ServiceCrossing;
+import io.tern.state.index.IndexCache;
 import io.tern.state.limits.DiskLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.ServiceLimits;
@@ -52,7 +53,7 @@ class ServiceGateTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ReplicatedMachine machine =
-      MachineFactory.withServices(List.of(ECHO)).make(SELF, null);
+      MachineFactory.withServices(List.of(ECHO)).make(SELF, null, IndexCache.inMemory());
   private final List<Command> logged = new CopyOnWriteArrayList<>();
   private final LeaderTerm term =
       new LeaderTerm(

@@ -275,7 +275,7 @@ class ReplicationTest {
 
   @Test
   void a_machine_that_breaks_ends_the_node() throws Exception {
-    MachineFactory broken = (partition, image) -> new BrokenMachine(image);
+    MachineFactory broken = (_, image, _) -> new BrokenMachine(image);
     try (TestCluster cluster = new TestCluster(folder, 1, settings -> settings, broken)) {
       TestNode node = cluster.startAll().leader();
       CompletableFuture<?> never = node.submit(new Command.Tick());

@@ -24,6 +24,7 @@ import io.tern.state.QueueName;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.index.IndexCache;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.partition.PartitionMachine;
 import java.io.IOException;
@@ -76,7 +77,7 @@ public final class TestNode implements AutoCloseable, TermListener {
         peers.size() == 1
             ? RaftSettings.single(data)
             : new RaftSettings(data, 400, 800, 50, 300, 64 << 20, 600_000);
-    this.machine = machines.make(PARTITION, null);
+    this.machine = machines.make(PARTITION, null, IndexCache.inMemory());
     this.settings = settings.apply(base);
     this.ports =
         new RaftPorts(

@@ -13,6 +13,7 @@ import io.tern.state.ReplicatedMachine;
 import io.tern.state.crossing.CausalOrder;
 import io.tern.state.crossing.CrossingMarks;
 import io.tern.state.crossing.Cut;
+import io.tern.state.index.IndexCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +133,7 @@ class CausalReplayTest {
       this.copy = copy;
       this.id = id;
       this.log = log;
-      this.machine = MachineFactory.real(id, null);
+      this.machine = MachineFactory.real(id, null, IndexCache.inMemory());
     }
 
     private Optional<Entry> entry() {

@@ -36,6 +36,7 @@ import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.index.IndexCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,8 @@ final class SmallCluster implements BackupSource, AutoCloseable {
     index = Math.max(0, store.applied().index());
     machine =
         (CatalogueMachine)
-            MachineFactory.real(PartitionId.CATALOGUE, store.storedImage().orElse(null));
+            MachineFactory.real(
+                PartitionId.CATALOGUE, store.storedImage().orElse(null), IndexCache.inMemory());
     if (checkpoint == null) {
       // No command founds a cluster without data partitions, which would only make the test slower.
       machine.evolve(

@@ -55,7 +55,7 @@ final class ArrivalNumbers {
   /** Whether the queue's limits allow it another message of the queue's own delay. */
   boolean hasRoom(QueueId queue, QueueSettings settings) {
     QueueView held = definitions.held(queue);
-    if (held == null) {
+    if (held == null || state.hasIndexRows()) {
       return true;
     }
     if (settings.delayMillis() > 0 && held.delayed() >= Limits.DELAYED_MESSAGES) {

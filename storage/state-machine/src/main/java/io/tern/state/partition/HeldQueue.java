@@ -26,6 +26,7 @@ final class HeldQueue {
   private final Place byForgetting;
   private boolean changed;
   private long heldBytes;
+  private long hidden;
 
   HeldQueue(MessageQueue queue) {
     this.queue = queue;
@@ -59,6 +60,13 @@ final class HeldQueue {
     long before = heldBytes;
     heldBytes = queue.heldBytes();
     return heldBytes - before;
+  }
+
+  /** The same for its messages that are delayed or in flight. */
+  long hiddenChange() {
+    long before = hidden;
+    hidden = (long) queue.inFlight() + queue.delayed();
+    return hidden - before;
   }
 
   /** Notes that the gauge differs from the last one taken; true when that is news. */

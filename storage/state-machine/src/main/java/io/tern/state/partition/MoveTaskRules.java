@@ -121,8 +121,11 @@ final class MoveTaskRules {
     MoveTask before = task;
     int max = Math.clamp(maxMessages, 1, Limits.MOVES_PER_STEP);
     long floor = queue.expiredUpTo(state.retentionMillis());
+    if (state.expiryStep(queue, floor) < floor) {
+      return Decision.reply(new MoveTaskStands(task, List.of()));
+    }
     boolean more = false;
-    for (Candidate candidate : queue.movable(floor, task.lastNumber(), max)) {
+    for (Candidate candidate : queue.movable(floor, task.lastNumber(), max, state.hasIndexRows())) {
       more = true;
       if (!removeIfExpired(candidate.number()) && !move(candidate.number())) {
         break;

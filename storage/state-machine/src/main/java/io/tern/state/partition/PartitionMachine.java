@@ -15,15 +15,14 @@ import io.tern.state.RestoreRules;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
-import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.OutboxRules;
+import io.tern.state.index.IndexCache;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QueueView;
 import io.tern.state.queue.QuietGauge;
 import io.tern.state.service.HostedService;
 import io.tern.state.topic.TopicView;
-import io.tern.state.topic.TopicsImage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +35,11 @@ public final class PartitionMachine implements ReplicatedMachine {
   private final PartitionState state;
   private final PartitionServices services;
 
-  private PartitionMachine(PartitionImage image, List<HostedService> hosted) {
-    state = new PartitionState(image);
+  private final IndexCache cache;
+
+  private PartitionMachine(PartitionImage image, List<HostedService> hosted, IndexCache cache) {
+    this.cache = cache;
+    state = new PartitionState(image, cache);
     services = new PartitionServices(state, hosted, image.services());
   }
 
@@ -48,9 +50,7 @@ public final class PartitionMachine implements ReplicatedMachine {
 
   /** The same with services, whose machines must be new. */
   public static PartitionMachine empty(List<HostedService> services) {
-    return of(
-        new PartitionImage(EntryTime.ZERO, 0, 0, List.of(), TopicsImage.EMPTY, CrossingImage.EMPTY),
-        services);
+    return of(PartitionImage.EMPTY, services);
   }
 
   /** A partition as a snapshot kept it. */
@@ -64,7 +64,16 @@ public final class PartitionMachine implements ReplicatedMachine {
    * @throws io.tern.state.LogicUnknown if the image has a service that is not among them
    */
   public static PartitionMachine of(PartitionImage image, List<HostedService> services) {
-    return new PartitionMachine(image, services);
+    return of(image, services, IndexCache.inMemory());
+  }
+
+  /**
+   * The same with storage, as every replica has it. The cache must be new, and its rows those of
+   * the image.
+   */
+  public static PartitionMachine of(
+      PartitionImage image, List<HostedService> services, IndexCache cache) {
+    return new PartitionMachine(image, services, cache);
   }
 
   /** How far the retention clock is ahead of queue time, as of the last entry. */
@@ -88,6 +97,7 @@ public final class PartitionMachine implements ReplicatedMachine {
   /** Uses the clock of the state, which is not older than the entry's time. */
   @Override
   public Decision decide(Command command, EntryTime time) {
+    cache.trim();
     return switch (command) {
       case Command.SendMessage c -> SendRules.send(state, c);
       case Command.ReceiveMessages c -> ReceiveRules.receive(state, c);
@@ -114,6 +124,7 @@ public final class PartitionMachine implements ReplicatedMachine {
   @Override
   public void evolve(Change change) {
     state.evolve(change);
+    cache.trim();
     if (change instanceof Change.ServiceChange ofService) {
       services.evolve(ofService);
     }
@@ -121,12 +132,15 @@ public final class PartitionMachine implements ReplicatedMachine {
 
   @Override
   public PartitionImage image() {
-    return currentImage().plain();
+    return state.image(/* isComplete= */ true).withServices(services.images()).plain();
   }
 
   @Override
   public PartitionImage currentImage() {
-    return state.image().withServices(services.images());
+    if (cache.isPaging()) {
+      cache.flush();
+    }
+    return state.image(!cache.isPaging()).withServices(services.images());
   }
 
   @Override
@@ -199,7 +213,7 @@ public final class PartitionMachine implements ReplicatedMachine {
 
   /** Queue time when the next hidden message of any queue becomes visible. */
   public long nextVisibleAtMillis() {
-    return state.nextVisibleAtMillis();
+    return state.times().nextVisibleAtMillis();
   }
 
   /**
@@ -209,14 +223,32 @@ public final class PartitionMachine implements ReplicatedMachine {
    */
   @Override
   public long nextWakeUpMillis() {
-    long expiryMillis = state.nextExpiryMillis();
+    if (hasOverdueWork()) {
+      return state.clock().queueMillis();
+    }
+    long expiryMillis = state.times().nextExpiryMillis();
     long expireAt =
         expiryMillis == Long.MAX_VALUE
             ? Long.MAX_VALUE
             : state.clock().queueMillis() + Math.max(0, expiryMillis - state.retentionMillis());
-    long forgetAt = Math.min(state.nextForgettingMillis(), state.topics().nextForgettingMillis());
+    long forgetAt =
+        Math.min(state.times().nextForgettingMillis(), state.topics().nextForgettingMillis());
     long checkAt = Math.min(state.topics().nextCheckMillis(), services.nextWakeUpMillis());
-    return Math.min(Math.min(expireAt, forgetAt), checkAt);
+    long releaseAt =
+        state.hasIndexRows() && state.times().hasManyHidden()
+            ? nextVisibleAtMillis()
+            : Long.MAX_VALUE;
+    return Math.min(Math.min(expireAt, forgetAt), Math.min(checkAt, releaseAt));
+  }
+
+  @Override
+  public boolean hasOverdueWork() {
+    long forgetAt =
+        Math.min(state.times().nextForgettingMillis(), state.topics().nextForgettingMillis());
+    return state.hasIndexRows()
+        && (Math.min(nextVisibleAtMillis(), forgetAt) <= state.clock().queueMillis()
+            || state.times().nextExpiryMillis() <= state.retentionMillis()
+            || cache.migratingBytes() > 0);
   }
 
   /** The partitions for which something waits in an outbox, lowest first. */

@@ -27,6 +27,8 @@ import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicChange.NotificationStored;
 import io.tern.state.crossing.CrossingState;
+import io.tern.state.index.IndexCache;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.queue.FifoQueue;
 import io.tern.state.queue.MessageQueue;
 import io.tern.state.queue.QueueGauge;
@@ -36,7 +38,6 @@ import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueView;
 import io.tern.state.queue.QuietGauge;
 import io.tern.state.queue.StandardQueue;
-import io.tern.state.queue.TimeHeap;
 import io.tern.state.topic.TopicsState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The index of a data partition in memory. The machine evolves it; rules read its view. */
+/** The index of a data partition. The machine evolves it; rules read its view. */
 final class PartitionState implements PartitionView {
   private EntryTime clock;
   private long retentionMillis;
@@ -60,16 +61,17 @@ final class PartitionState implements PartitionView {
   /** For looking up only; whatever is told in order goes by queue number. */
   private final Map<QueueId, HeldQueue> queues = new HashMap<>();
 
-  private final TimeHeap<HeldQueue.Place> byVisible = new TimeHeap<>();
-  private final TimeHeap<HeldQueue.Place> byExpiry = new TimeHeap<>();
-  private final TimeHeap<HeldQueue.Place> byForgetting = new TimeHeap<>();
+  private final IndexCache cache;
+  private final QueueTimes times;
   private final CrossingState crossing;
   private final TopicsState topics;
   private Set<HeldQueue> changed = new LinkedHashSet<>();
   private final RunningTasks runningTasks = new RunningTasks();
   private long queueBytes;
 
-  PartitionState(PartitionImage image) {
+  PartitionState(PartitionImage image, IndexCache cache) {
+    this.cache = cache;
+    times = new QueueTimes(cache, this::moved);
     clock = image.clock();
     retentionMillis = image.retentionMillis();
     hash = new ChangeHash(image.hash());
@@ -78,23 +80,29 @@ final class PartitionState implements PartitionView {
     firstNumber = image.firstNumber();
     restored = image.restored();
     crossing = CrossingState.of(image.crossing());
-    for (QueueImage queue : image.queues()) {
-      hold(MessageQueue.of(queue, clock.queueMillis()));
+    cache.advance(now());
+    if (hasIndexRows()) {
+      cache.startPaging();
     }
-    topics = new TopicsState(image.topics(), this::oldestNumber);
+    for (QueueImage queue : image.queues()) {
+      hold(MessageQueue.of(cache, queue, now()));
+      cache.trim();
+    }
+    topics = new TopicsState(cache, image.topics(), this::oldestNumber);
   }
 
   private List<HeldQueue> inOrder() {
     return queues.values().stream().sorted(Comparator.comparing(h -> h.queue().queue())).toList();
   }
 
-  PartitionImage image() {
+  PartitionImage image(boolean isComplete) {
     return new PartitionImage(
         clock,
         retentionMillis,
         hash.value(),
-        Listing.of(inOrder(), held -> held.queue().image()),
-        topics.image(),
+        Listing.of(
+            inOrder(), held -> isComplete ? held.queue().image() : held.queue().imageBesideRows()),
+        topics.image(isComplete),
         crossing.image(),
         logic,
         firstNumber,
@@ -196,6 +204,10 @@ final class PartitionState implements PartitionView {
       case Change.LogicAdvanced c -> {
         Logic.require(c.level());
         logic = c.level();
+        if (hasIndexRows()) {
+          cache.startPaging();
+          inOrder().forEach(this::moved);
+        }
       }
       case Change.NumbersSkipped c -> {
         firstNumber = c.next();
@@ -209,24 +221,27 @@ final class PartitionState implements PartitionView {
   private void advance(ClockAdvanced change) {
     clock = change.time();
     retentionMillis = change.retentionMillis();
-    HeldQueue.Place first = byVisible.firstDue(clock.queueMillis());
-    while (first != null) {
-      HeldQueue held = first.held();
-      held.queue().releaseDue(clock.queueMillis());
-      moved(held);
-      first = byVisible.firstDue(clock.queueMillis());
-    }
+    cache.advance(now());
+    releaseDue();
+  }
+
+  private void releaseDue() {
+    times.release(now(), hasIndexRows() ? IndexLimits.STEP_MESSAGES : Long.MAX_VALUE);
   }
 
   private void install(QueueInstalled change) {
     HeldQueue known = queues.get(change.queue());
     if (known == null) {
-      MessageQueue queue = MessageQueue.empty(change.queue(), change.version(), change.settings());
+      MessageQueue queue =
+          MessageQueue.empty(cache, change.queue(), change.version(), change.settings());
       queue.skipTo(firstNumber);
       hold(queue);
     } else {
-      known.queue().configure(change.version(), change.settings(), now());
+      known.queue().configure(change.version(), change.settings());
       moved(known);
+      if (known.queue().nextVisibleAtMillis() <= now()) {
+        releaseDue();
+      }
     }
   }
 
@@ -239,9 +254,8 @@ final class PartitionState implements PartitionView {
 
   private void remove(QueueId queue) {
     HeldQueue held = held(queue);
-    byVisible.set(held.byVisible(), TimeHeap.NEVER);
-    byExpiry.set(held.byExpiry(), TimeHeap.NEVER);
-    byForgetting.set(held.byForgetting(), TimeHeap.NEVER);
+    held.queue().purge(Long.MAX_VALUE, now());
+    times.update(held);
     runningTasks.remove(queue);
     queues.remove(queue);
     queueBytes -= held.heldBytes();
@@ -252,9 +266,7 @@ final class PartitionState implements PartitionView {
 
   /** Brings the orders that span all queues up to date with this queue. */
   private void moved(HeldQueue held) {
-    byVisible.set(held.byVisible(), held.queue().nextVisibleAtMillis());
-    byExpiry.set(held.byExpiry(), held.queue().nextExpiryMillis());
-    byForgetting.set(held.byForgetting(), held.queue().nextForgettingMillis());
+    times.update(held);
     queueBytes += held.heldBytesChange();
     if (held.markChanged()) {
       changed.add(held);
@@ -262,7 +274,7 @@ final class PartitionState implements PartitionView {
   }
 
   long heldBytes() {
-    return queueBytes + topics.heldBytes() + crossing.heldBytes();
+    return queueBytes + cache.migratingBytes() + topics.heldBytes() + crossing.heldBytes();
   }
 
   private HeldQueue held(QueueId queue) {
@@ -312,19 +324,8 @@ final class PartitionState implements PartitionView {
     return hash.value();
   }
 
-  /** Queue time when the next hidden message of any queue becomes visible. */
-  long nextVisibleAtMillis() {
-    return byVisible.firstAtMillis();
-  }
-
-  /** What the retention clock shows when the next messages of any queue expire. */
-  long nextExpiryMillis() {
-    return byExpiry.firstAtMillis();
-  }
-
-  /** Queue time when the sends of any queue should be forgotten. */
-  long nextForgettingMillis() {
-    return byForgetting.firstAtMillis();
+  QueueTimes times() {
+    return times;
   }
 
   List<MoveTaskChanged> runningTasks() {
@@ -369,20 +370,12 @@ final class PartitionState implements PartitionView {
 
   @Override
   public List<QueueView> queuesWithExpired(int limit) {
-    List<QueueView> expired = new ArrayList<>();
-    for (HeldQueue.Place place : byExpiry.due(retentionMillis, limit)) {
-      expired.add(place.held().queue());
-    }
-    return expired;
+    return times.withExpired(retentionMillis, limit);
   }
 
   @Override
   public List<QueueView> queuesWithForgettable(int limit) {
-    List<QueueView> found = new ArrayList<>();
-    for (HeldQueue.Place place : byForgetting.due(now(), limit)) {
-      found.add(place.held().queue());
-    }
-    return found;
+    return times.withForgettable(now(), limit);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.tern.state.partition;
 
 import io.tern.state.EntryTime;
+import io.tern.state.Logic;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.CrossingView;
 import io.tern.state.queue.QueueView;
@@ -19,6 +20,16 @@ public interface PartitionView {
 
   /** The level of logic that this entry is decided with. */
   int logic();
+
+  /** Whether queues may have any size, so that work on them is done in bounded steps. */
+  default boolean hasIndexRows() {
+    return Logic.INDEX_ROWS.in(logic());
+  }
+
+  /** How far towards that number this entry may expire the queue's messages. */
+  default long expiryStep(QueueView queue, long expiredUpTo) {
+    return hasIndexRows() ? queue.expiryStep(expiredUpTo) : expiredUpTo;
+  }
 
   /** The number that the first message of a new queue gets. */
   long firstNumber();

@@ -70,7 +70,7 @@ final class PublishRules {
     if (before != null && now - before.atMillis() < Limits.DEDUPLICATION_MILLIS) {
       return Decision.reply(new MessageRepeated(before.number(), before.deduplication().id()));
     }
-    return topic.rememberedPublishes() >= Limits.REMEMBERED_SENDS
+    return !state.hasIndexRows() && topic.rememberedPublishes() >= Limits.REMEMBERED_SENDS
         ? Rejections.of(ErrorCode.THROTTLED)
         : null;
   }

@@ -64,6 +64,10 @@ final class ReceiveRules {
       }
     }
     long expiredUpTo = queue.expiredUpTo(state.retentionMillis());
+    if (state.expiryStep(queue, expiredUpTo) < expiredUpTo) {
+      // Too many expired messages are in the way; ticks are removing them.
+      return NOTHING;
+    }
     int room = room(queue, expiredUpTo);
     if (room <= 0) {
       return fifo

@@ -34,7 +34,7 @@ final class SendRules {
         command.delayMillis() == Command.QUEUE_DEFAULT
             ? queue.settings().delayMillis()
             : command.delayMillis();
-    if (delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
+    if (!state.hasIndexRows() && delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
       return tooManyDelayed();
     }
     MessageStored stored = stored(state, queue, command, delayMillis);
@@ -55,11 +55,13 @@ final class SendRules {
       return Decision.reply(new MessageRepeated(before.number(), before.deduplication().id()));
     }
     long delayMillis = queue.settings().delayMillis();
-    if (delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
+    if (!state.hasIndexRows() && delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
       return tooManyDelayed();
     }
     long messages = queue.visible() + queue.inFlight() + queue.delayed();
-    if (messages >= Limits.FIFO_MESSAGES || queue.rememberedSends() >= Limits.REMEMBERED_SENDS) {
+    if (!state.hasIndexRows()
+        && (messages >= Limits.FIFO_MESSAGES
+            || queue.rememberedSends() >= Limits.REMEMBERED_SENDS)) {
       return Rejections.of(ErrorCode.REQUEST_THROTTLED, "The queue holds too many messages.");
     }
     MessageStored stored = stored(state, queue, command, delayMillis);

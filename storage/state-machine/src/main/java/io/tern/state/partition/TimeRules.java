@@ -5,6 +5,7 @@ import io.tern.state.Change.DeduplicationForgotten;
 import io.tern.state.Change.MessageRemoved;
 import io.tern.state.Change.MessagesExpired;
 import io.tern.state.Decision;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueView;
 import java.util.ArrayList;
@@ -17,8 +18,12 @@ final class TimeRules {
   /** Expires the messages and forgets the sends of a bounded number of queues. */
   static Decision tick(PartitionView state) {
     List<Change> changes = new ArrayList<>();
+    long work = 0;
     for (QueueView queue : state.queuesWithExpired(Limits.TICK_QUEUES)) {
-      expire(state, queue, changes);
+      work += expire(state, queue, changes);
+      if (state.hasIndexRows() && work > IndexLimits.STEP_MESSAGES) {
+        break;
+      }
     }
     for (QueueView queue : state.queuesWithForgettable(Limits.TICK_QUEUES)) {
       long upTo = queue.forgettableUpTo(state.clock().queueMillis());
@@ -30,15 +35,19 @@ final class TimeRules {
     return Decision.done(changes);
   }
 
-  private static void expire(PartitionView state, QueueView queue, List<Change> changes) {
-    long upTo = queue.expiredUpTo(state.retentionMillis());
+  /** Returns how many messages it has to visit. */
+  private static long expire(PartitionView state, QueueView queue, List<Change> changes) {
+    long upTo = state.expiryStep(queue, queue.expiredUpTo(state.retentionMillis()));
+    long work = queue.expiryWork(upTo);
     if (upTo > 0) {
       changes.add(new MessagesExpired(queue.queue(), upTo));
     }
     for (long number : queue.expiredArrivals(state.retentionMillis(), Limits.TICK_QUEUES)) {
       if (number > upTo) {
         changes.add(new MessageRemoved(queue.queue(), number));
+        work++;
       }
     }
+    return work;
   }
 }

@@ -1,69 +1,50 @@
 package io.tern.state.queue;
 
-import io.tern.state.limits.Limits;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
 import io.tern.state.queue.QueueImage.GroupImage;
 
-/** The messages of one group of a standard queue, and how much of its consumers the group uses. */
-final class FairGroup {
-  private final String name;
-  private final NumberList ready;
-  private int inFlight;
-  private long usedMillis;
-  private long usedSlice;
-  private boolean suspect;
+/**
+ * The messages of one group of a standard queue, and how much of its consumers the group uses.
+ * {@link FairGroups} changes it.
+ */
+final class FairGroup extends MessageGroup {
+  int inFlight;
+  int delayed;
+  ConsumerTime used = ConsumerTime.NONE;
 
-  FairGroup(String name, NumberList ready, long usedMillis, long usedSlice) {
-    this.name = name;
-    this.ready = ready;
-    this.usedMillis = usedMillis;
-    this.usedSlice = usedSlice;
-  }
+  /** False while the row only counts delayed messages. */
+  boolean isActive;
 
-  String name() {
-    return name;
+  FairGroup(RowSpace space, String name) {
+    super(space, name);
   }
 
   GroupImage image() {
-    return new GroupImage(name, ready.image(), usedMillis, usedSlice);
+    return new GroupImage(name(), Numbers.viewOf(messages()), used.millis(), used.slice());
   }
 
-  NumberList ready() {
-    return ready;
+  @Override
+  boolean isUnused() {
+    return !isActive && delayed == 0;
   }
 
-  int inFlight() {
-    return inFlight;
+  @Override
+  protected void write(RowWriter out) {
+    super.write(out);
+    out.number(inFlight);
+    out.number(delayed);
+    used.write(out);
+    out.flag(isActive);
   }
 
-  void fly(int by) {
-    inFlight += by;
-  }
-
-  /** Whether it may be noisy, as {@link FairGroups} noted last. */
-  boolean isSuspect() {
-    return suspect;
-  }
-
-  void suspect(boolean mayBeNoisy) {
-    suspect = mayBeNoisy;
-  }
-
-  long usedSlice() {
-    return usedSlice;
-  }
-
-  long usedMillis() {
-    return usedMillis;
-  }
-
-  /** Consumer time used lately: what was used earlier counts half for each slice since. */
-  long usedMillis(long nowMillis) {
-    long slices = nowMillis / Limits.FAIR_SLICE_MILLIS - usedSlice;
-    return slices >= Long.SIZE ? 0 : usedMillis >> Math.max(0, slices);
-  }
-
-  void use(long millis, long nowMillis) {
-    usedMillis = usedMillis(nowMillis) + Math.max(0, millis);
-    usedSlice = Math.max(usedSlice, nowMillis / Limits.FAIR_SLICE_MILLIS);
+  @Override
+  void read(RowReader in) {
+    super.read(in);
+    inFlight = in.count();
+    delayed = in.count();
+    used = ConsumerTime.read(in);
+    isActive = in.flag();
   }
 }

@@ -1,18 +1,21 @@
 package io.tern.state.queue;
 
-import io.tern.state.HeldBytes;
 import io.tern.state.Listing;
+import io.tern.state.index.PagedMap;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueImage.GroupImage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups of a standard queue: its tenants. A receive takes from quiet groups, the oldest
@@ -26,13 +29,10 @@ import java.util.function.Predicate;
 final class FairGroups {
   private static final int SHARE = 10;
 
-  private final TreeMap<String, FairGroup> groups = new TreeMap<>();
-
-  /** The groups with visible messages, by their oldest. */
-  private final TreeMap<Long, FairGroup> byFirst = new TreeMap<>();
+  private final MessageGroups<FairGroup> groups;
 
   /** What all consumers used, counted like a group's. */
-  private final FairGroup all = new FairGroup("", new NumberList(), 0, 0);
+  private ConsumerTime all = ConsumerTime.NONE;
 
   /**
    * Every noisy group, and some others: those that hold {@value Limits#FAIR_LEAST_IN_FLIGHT}
@@ -40,212 +40,228 @@ final class FairGroups {
    * of the consumers' time grows only when one of its own messages lands. Made when first needed,
    * for there are many idle queues.
    */
-  private Set<FairGroup> suspects = Set.of();
+  private @Nullable TreeSet<String> suspects;
 
-  private long visible;
-  private long nameBytes;
+  private long active;
+
+  FairGroups(RowSpace space) {
+    this.groups = new MessageGroups<>(space, FairGroup::new);
+  }
 
   void load(List<GroupImage> images) {
     for (GroupImage kept : images) {
+      ConsumerTime used = new ConsumerTime(kept.usedMillis(), kept.usedSlice());
       if (kept.group().isEmpty()) {
-        all.use(kept.usedMillis(), kept.usedSlice() * Limits.FAIR_SLICE_MILLIS);
+        all = used;
         continue;
       }
-      FairGroup group = groups.get(kept.group());
-      visible += kept.numbers().size();
-      if (group != null) {
-        group.ready().addAll(kept.numbers());
-        continue;
-      }
-      group =
-          new FairGroup(
-              kept.group(), NumberList.of(kept.numbers()), kept.usedMillis(), kept.usedSlice());
-      put(group);
-      if (!group.ready().isEmpty()) {
-        byFirst.put(group.ready().first(), group);
-      }
-      suspect(group, usesTooMuch(group, all.usedSlice() * Limits.FAIR_SLICE_MILLIS));
+      FairGroup group = activated(kept.group());
+      group.used = used.equals(ConsumerTime.NONE) ? ConsumerTime.NONE : used;
+      kept.numbers().forEach(group.messages()::add);
+      groups.changed(group);
+      suspect(group, usesTooMuch(group, all.slice() * Limits.FAIR_SLICE_MILLIS));
     }
   }
 
-  /** The groups by name; the one without a name stands for all consumers. */
-  List<GroupImage> image() {
-    if (all.usedMillis() == 0) {
-      return Listing.of(groups.values(), FairGroup::image);
-    }
-    List<FairGroup> withAll = new ArrayList<>(groups.size() + 1);
-    withAll.add(all);
-    withAll.addAll(groups.values());
-    return Listing.of(withAll, FairGroup::image);
+  /**
+   * The groups by name; the one without a name stands for all consumers.
+   *
+   * @param inFlight the groups of the messages in flight
+   */
+  List<GroupImage> image(Stream<String> inFlight) {
+    Stream<String> named =
+        Stream.concat(
+            groups.byFirst().upTo(Long.MAX_VALUE).map(PagedMap.Entry::value),
+            inFlight.filter(name -> !name.isEmpty()));
+    return Listing.of(
+        Stream.concat(all.millis() == 0 ? Stream.of() : Stream.of(""), named)
+            .sorted()
+            .distinct()
+            .toList(),
+        name ->
+            name.isEmpty()
+                ? new GroupImage("", Numbers.of(), all.millis(), all.slice())
+                : groups.require(name).image());
   }
 
-  /** What the groups take of memory. */
-  long heldBytes() {
-    return (long) groups.size() * HeldBytes.GROUP + nameBytes + visible * HeldBytes.GROUPED;
+  void write(RowWriter out) {
+    groups.write(out);
+    all.write(out);
+    out.number(active);
+    out.number(suspects());
+    suspectNames().forEach(out::text);
+  }
+
+  void read(RowReader in) {
+    groups.read(in);
+    all = ConsumerTime.read(in);
+    active = in.number();
+    for (int left = in.count(); left > 0; left--) {
+      addSuspect(in.text());
+    }
+  }
+
+  void clear() {
+    groups.clear();
+    suspects = null;
+    active = 0;
   }
 
   boolean isEmpty() {
-    return groups.isEmpty();
+    return active == 0;
   }
 
   long visible() {
-    return visible;
+    return groups.messages();
   }
 
   long first() {
-    return byFirst.isEmpty() ? Long.MAX_VALUE : byFirst.firstKey();
+    return groups.byFirst().firstKey();
   }
 
   boolean shows(String name, long number) {
-    FairGroup group = groups.get(name);
-    return group != null && group.ready().contains(number);
+    FairGroup group = groups.find(name);
+    return group != null && group.messages().contains(number);
   }
 
   void show(String name, long number) {
-    FairGroup group = group(name);
-    long before = group.ready().first();
-    int sizeBefore = group.ready().size();
-    group.ready().add(number);
-    visible += group.ready().size() - sizeBefore;
-    moved(group, before);
+    FairGroup group = activated(name);
+    group.messages().add(number);
+    groups.changed(group);
   }
 
   void unshow(String name, long number) {
-    FairGroup group = groups.get(name);
-    if (group == null) {
-      return;
-    }
-    long before = group.ready().first();
-    if (group.ready().remove(number)) {
-      visible--;
-      moved(group, before);
+    FairGroup group = groups.find(name);
+    if (group != null) {
+      group.messages().remove(number);
+      groups.changed(group);
     }
   }
 
   /** Takes out a message that nobody has received; its group is the one that has it. */
   void remove(long number) {
-    for (FairGroup group : byFirst.headMap(number, true).values()) {
-      if (group.ready().contains(number)) {
-        unshow(group.name(), number);
-        forgetIfDrained(group);
-        return;
-      }
-    }
+    groups
+        .holding(number)
+        .ifPresent(group -> {
+          group.messages().remove(number);
+          storeOrForget(group);
+        });
   }
 
   /** A message of the group is gone from the queue. */
   void left(String name) {
-    FairGroup group = groups.get(name);
+    FairGroup group = groups.find(name);
     if (group != null) {
-      forgetIfDrained(group);
+      storeOrForget(group);
     }
+  }
+
+  void countDelayed(String name, int by) {
+    FairGroup group = groups.findOrAdd(name);
+    group.delayed += by;
+    groups.changed(group);
   }
 
   /** One more message of the group is in flight. */
   void tookOff(String name) {
-    FairGroup group = group(name);
-    group.fly(1);
-    if (group.inFlight() == Limits.FAIR_LEAST_IN_FLIGHT) {
+    FairGroup group = activated(name);
+    if (++group.inFlight == Limits.FAIR_LEAST_IN_FLIGHT) {
       suspect(group, true);
     }
+    groups.changed(group);
   }
 
   /** A message of the group is in flight no more, after so much of a consumer's time. */
   void landed(String name, long usedMillis, long nowMillis) {
-    FairGroup group = group(name);
-    group.fly(-1);
-    group.use(usedMillis, nowMillis);
-    all.use(usedMillis, nowMillis);
-    suspect(
-        group, group.inFlight() >= Limits.FAIR_LEAST_IN_FLIGHT || usesTooMuch(group, nowMillis));
-    forgetIfDrained(group);
+    FairGroup group = activated(name);
+    group.inFlight--;
+    group.used = group.used.plus(usedMillis, nowMillis);
+    long sliceBefore = all.slice();
+    all = all.plus(usedMillis, nowMillis);
+    suspect(group, mayBeNoisy(group, nowMillis));
+    storeOrForget(group);
+    if (suspects != null
+        && suspects.size() > IndexLimits.STEP_MESSAGES
+        && all.slice() > sliceBefore) {
+      suspects.removeIf(each -> !mayBeNoisy(groups.require(each), nowMillis));
+    }
   }
 
   /** A message without a group used so much of a consumer's time. */
   void used(long usedMillis, long nowMillis) {
-    if (!groups.isEmpty()) {
-      all.use(usedMillis, nowMillis);
+    if (!isEmpty()) {
+      all = all.plus(usedMillis, nowMillis);
     }
   }
 
   void removeUpTo(long number) {
-    while (!byFirst.isEmpty() && byFirst.firstKey() <= number) {
-      FairGroup group = byFirst.firstEntry().getValue();
-      long before = group.ready().first();
-      visible -= group.ready().removeUpTo(number);
-      moved(group, before);
-      forgetIfDrained(group);
+    for (FairGroup group : groups.beginningUpTo(number).toList()) {
+      group.messages().removeUpTo(number);
+      storeOrForget(group);
     }
   }
 
   /** The end of a group's backlog ends what is held against it. */
-  private void forgetIfDrained(FairGroup group) {
-    if (group.ready().isEmpty() && group.inFlight() == 0) {
-      if (groups.remove(group.name()) != null) {
-        nameBytes -= HeldBytes.of(group.name());
-      }
+  private void storeOrForget(FairGroup group) {
+    if (group.isActive && group.messages().isEmpty() && group.inFlight == 0) {
+      group.isActive = false;
+      group.used = ConsumerTime.NONE;
+      active--;
       suspect(group, false);
     }
+    groups.changed(group);
   }
 
-  private FairGroup group(String name) {
-    FairGroup known = groups.get(name);
-    if (known == null) {
-      known = new FairGroup(name, new NumberList(), 0, 0);
-      put(known);
-    }
-    return known;
-  }
-
-  private void put(FairGroup group) {
-    groups.put(group.name(), group);
-    nameBytes += HeldBytes.of(group.name());
-  }
-
-  private void moved(FairGroup group, long firstBefore) {
-    long first = group.ready().first();
-    if (first == firstBefore) {
-      return;
-    }
-    byFirst.remove(firstBefore);
-    if (first != Long.MAX_VALUE) {
-      byFirst.put(first, group);
-    }
+  private FairGroup activated(String name) {
+    FairGroup group = groups.findOrAdd(name);
+    active += group.isActive ? 0 : 1;
+    group.isActive = true;
+    return group;
   }
 
   private boolean isNoisy(FairGroup group, int inFlight, long nowMillis) {
     boolean holds =
-        group.inFlight() >= Limits.FAIR_LEAST_IN_FLIGHT
-            && (long) group.inFlight() * SHARE > inFlight;
+        group.inFlight >= Limits.FAIR_LEAST_IN_FLIGHT && (long) group.inFlight * SHARE > inFlight;
     return holds || usesTooMuch(group, nowMillis);
   }
 
+  private boolean mayBeNoisy(FairGroup group, long nowMillis) {
+    return isNoisy(group, 0, nowMillis);
+  }
+
   private boolean usesTooMuch(FairGroup group, long nowMillis) {
-    long used = group.usedMillis(nowMillis);
-    return used >= Limits.FAIR_LEAST_USED_MILLIS && used * SHARE > all.usedMillis(nowMillis);
+    long used = group.used.millisAt(nowMillis);
+    return used >= Limits.FAIR_LEAST_USED_MILLIS && used * SHARE > all.millisAt(nowMillis);
   }
 
   private void suspect(FairGroup group, boolean mayBeNoisy) {
-    if (group.isSuspect() == mayBeNoisy) {
-      return;
-    }
-    group.suspect(mayBeNoisy);
     if (mayBeNoisy) {
-      suspects = suspects.isEmpty() ? new LinkedHashSet<>() : suspects;
-      suspects.add(group);
-    } else {
-      suspects.remove(group);
+      addSuspect(group.name());
+    } else if (suspects != null) {
+      suspects.remove(group.name());
     }
+  }
+
+  private void addSuspect(String name) {
+    suspects = suspects == null ? new TreeSet<>() : suspects;
+    suspects.add(name);
+  }
+
+  private Stream<String> suspectNames() {
+    return suspects == null ? Stream.of() : suspects.stream();
   }
 
   /** How many groups {@link #noisy} looks at. */
   int suspects() {
-    return suspects.size();
+    return suspects == null ? 0 : suspects.size();
   }
 
   /** The groups that are noisy now. */
   List<FairGroup> noisy(int inFlight, long nowMillis) {
-    return suspects.stream().filter(group -> isNoisy(group, inFlight, nowMillis)).toList();
+    return suspectNames()
+        .map(groups::require)
+        .filter(group -> isNoisy(group, inFlight, nowMillis))
+        .toList();
   }
 
   /**
@@ -268,19 +284,19 @@ final class FairGroups {
     List<Candidate> found = new ArrayList<>(Math.min(max, Limits.BATCH_ENTRIES));
     List<FairGroup> noisy = new ArrayList<>();
     PriorityQueue<Cursor> open = new PriorityQueue<>(Comparator.comparingLong(Cursor::number));
-    Map.Entry<Long, FairGroup> unopened = byFirst.firstEntry();
+    PagedMap.Entry<String> unopened = groups.byFirst().ceiling(0);
     int alone = 0;
     while (found.size() < max) {
       long nextLone = alone < lone.size() ? lone.get(alone).number() : Long.MAX_VALUE;
       long nextOpen = open.isEmpty() ? Long.MAX_VALUE : open.peek().number();
-      if (unopened != null && unopened.getKey() < Math.min(nextLone, nextOpen)) {
-        FairGroup group = unopened.getValue();
+      if (unopened != null && unopened.key() < Math.min(nextLone, nextOpen)) {
+        FairGroup group = groups.require(unopened.value());
         if (isNoisy.test(group)) {
           noisy.add(group);
         } else {
           offer(open, new Cursor(group, floor));
         }
-        unopened = byFirst.higherEntry(unopened.getKey());
+        unopened = groups.byFirst().ceiling(unopened.key() + 1);
       } else if (nextOpen < nextLone) {
         Cursor first = open.remove();
         found.add(first.take());
@@ -303,8 +319,8 @@ final class FairGroups {
 
   private static void addNoisy(List<Candidate> found, List<FairGroup> noisy, long floor, int max) {
     noisy.sort(
-        Comparator.comparingInt(FairGroup::inFlight)
-            .thenComparingLong(group -> group.ready().first()));
+        Comparator.<FairGroup>comparingInt(group -> group.inFlight)
+            .thenComparingLong(group -> group.messages().first()));
     for (FairGroup group : noisy) {
       Cursor cursor = new Cursor(group, floor);
       while (found.size() < max && !cursor.isAtEnd()) {
@@ -316,23 +332,25 @@ final class FairGroups {
   /** A group's messages from some place on. */
   private static final class Cursor {
     private final FairGroup group;
-    private int place;
+    private long number;
 
     Cursor(FairGroup group, long floor) {
       this.group = group;
-      this.place = group.ready().below(floor + 1);
+      this.number = group.messages().above(floor);
     }
 
     boolean isAtEnd() {
-      return place == group.ready().size();
+      return number == Long.MAX_VALUE;
     }
 
     long number() {
-      return group.ready().get(place);
+      return number;
     }
 
     Candidate take() {
-      return new Candidate(group.ready().get(place++), group.name());
+      Candidate taken = new Candidate(number, group.name());
+      number = group.messages().above(number);
+      return taken;
     }
   }
 }

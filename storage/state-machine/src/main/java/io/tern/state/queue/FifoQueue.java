@@ -5,80 +5,119 @@ import io.tern.state.Change.MessageHidden;
 import io.tern.state.HeldBytes;
 import io.tern.state.Listing;
 import io.tern.state.QueueId;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.PageFormat;
+import io.tern.state.index.PagedMap;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowWriter;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueImage.Attempt;
+import io.tern.state.queue.QueueImage.DelayedMessage;
 import io.tern.state.queue.QueueImage.GroupImage;
 import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.TouchedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
-import java.util.SequencedMap;
-import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The index of one FIFO queue. Each group is a sequence that locks while one of its messages is in
- * flight; groups that can be served wait in turn. All messages are in the index, eight bytes each,
- * so that a long backlog of one group starves no other.
+ * flight; groups that can be served wait in turn. A receive considers all groups, so that a long
+ * backlog of one starves no other.
  */
 public final class FifoQueue extends MessageQueue {
-  private final SequencedMap<String, MessageGroup> groups = new LinkedHashMap<>();
+  private final MessageGroups<FifoGroup> groups = new MessageGroups<>(space, FifoGroup::new);
 
-  /** The groups a receive would serve, the next first; one comes in at the end when it can be. */
-  private final SequencedSet<MessageGroup> available = new LinkedHashSet<>();
+  /** The groups a receive would serve, by turn; one comes in at the end when it can be served. */
+  private final PagedMap<String> available = new PagedMap<>(space, PageFormat.NAMES);
 
-  private final DelayedMessages delayed = new DelayedMessages();
-  private final DeduplicationWindow window = new DeduplicationWindow();
+  /**
+   * The groups of delayed messages, by number and time of the send. These are always the newest.
+   */
+  private final PagedMap<String> delayed = new PagedMap<>(space, PageFormat.NAMED_PAIRS);
+
+  private final RememberedSends window;
   private final ReceiveAttempts attempts = new ReceiveAttempts();
-  private final NumberBlocks blocks = new NumberBlocks();
-  private long messages;
+  private long lastTurn;
   private int groupsInFlight;
-  private long nameBytes;
 
-  FifoQueue(QueueId queue, long version, QueueSettings settings) {
-    super(queue, version, settings);
+  FifoQueue(IndexCache cache, QueueId queue, long version, QueueSettings settings) {
+    super(cache, queue, version, settings);
+    this.window = new RememberedSends(cache, queue.number());
   }
 
   @Override
   void load(QueueImage image, long nowMillis) {
+    image.delayed().forEach(kept -> delayed.put(kept.number(), kept.sentAtMillis(), ""));
+    List<FifoGroup> inTurn = new ArrayList<>();
     for (GroupImage kept : image.groups()) {
-      groupNamed(kept.group()).messages().addAll(kept.numbers());
-      messages += kept.numbers().size();
-      blocks.addAll(kept.numbers());
+      FifoGroup group = groups.findOrAdd(kept.group());
+      inTurn.add(group);
+      kept.numbers()
+          .forEach(number -> {
+            group.messages().add(number);
+            PagedMap.Entry<String> delay = delayed.ceiling(number);
+            if (delay != null && delay.key() == number) {
+              delayed.put(number, delay.subkey(), group.name());
+            }
+          });
     }
     for (TouchedMessage kept : image.touched()) {
-      Touched message = Touched.of(kept, touched);
-      touched.put(message);
-      if (kept.visibleAtMillis() > nowMillis) {
-        hidden.add(message);
-        group(message.group()).hide(message.number());
+      Touched message = Touched.of(kept, touched, nowMillis);
+      touched.replace(null, message);
+      if (message.isHidden()) {
+        groups.require(message.group()).inFlight().add(message.number());
       }
     }
-    delayed.load(image.delayed(), groups.values());
-    for (MessageGroup group : groups.values()) {
-      refresh(group);
-    }
-    for (RememberedSend send : image.deduplication()) {
-      window.add(send);
-    }
+    inTurn.forEach(this::refresh);
+    window.load(image.deduplication());
     attempts.load(image.attempts());
   }
 
   @Override
+  void write(RowWriter out) {
+    super.write(out);
+    groups.write(out);
+    available.write(out);
+    delayed.write(out);
+    window.write(out);
+    out.number(lastTurn);
+    out.number(groupsInFlight);
+  }
+
+  @Override
+  void read(RowReader in) {
+    super.read(in);
+    groups.read(in);
+    available.read(in);
+    delayed.read(in);
+    window.read(in);
+    lastTurn = in.number();
+    groupsInFlight = in.count();
+  }
+
+  @Override
+  void clear() {
+    super.clear();
+    groups.clear();
+    available.clear();
+    delayed.clear();
+    groupsInFlight = 0;
+  }
+
+  @Override
+  public QueueImage imageBesideRows() {
+    return imageBesideRows(window.image(/* isComplete= */ false), attempts.image());
+  }
+
+  @Override
   public QueueImage image() {
-    List<MessageGroup> inTurn = new ArrayList<>(groups.size());
-    inTurn.addAll(available);
-    for (MessageGroup group : groups.values()) {
-      if (!available.contains(group)) {
-        inTurn.add(group);
-      }
-    }
-    inTurn.subList(available.size(), inTurn.size()).sort(Comparator.comparing(MessageGroup::name));
+    List<FifoGroup> inTurn =
+        groups.beginningUpTo(Long.MAX_VALUE).sorted(FifoGroup.IMAGE_ORDER).toList();
     return new QueueImage(
         queue(),
         version(),
@@ -88,23 +127,16 @@ public final class FifoQueue extends MessageQueue {
         List.of(),
         touched.image(),
         sentTimes.image(),
-        Listing.of(inTurn, MessageGroup::image),
-        delayed.image(),
-        window.image(),
+        Listing.of(inTurn, FifoGroup::image),
+        delayed.list(each -> new DelayedMessage(each.key(), each.subkey())),
+        window.image(/* isComplete= */ true),
         attempts.image(),
         tasks());
   }
 
   @Override
   public long heldBytes() {
-    return commonBytes()
-        + (long) groups.size() * HeldBytes.GROUP
-        + nameBytes
-        + messages * HeldBytes.GROUPED
-        + blocks.heldBytes()
-        + (long) delayed.size() * HeldBytes.DELAYED
-        + (long) attempts.size() * HeldBytes.ATTEMPT
-        + window.bytes();
+    return commonBytes() + (long) attempts.size() * HeldBytes.ATTEMPT + window.heldBytes();
   }
 
   @Override
@@ -124,133 +156,102 @@ public final class FifoQueue extends MessageQueue {
         tasks());
   }
 
-  /** Takes newer settings; a new delay counts for the messages that are delayed now. */
-  @Override
-  public void configure(long newVersion, QueueSettings newSettings, long nowMillis) {
-    super.configure(newVersion, newSettings, nowMillis);
-    releaseDelayed(nowMillis);
-  }
-
   @Override
   public void store(
       long number, long visibleAtMillis, long sentAtMillis, String group, long nowMillis) {
     took(number);
     sentTimes.sent(number, sentAtMillis, settings().retentionMillis());
-    MessageGroup known = groupNamed(group);
+    FifoGroup known = groups.findOrAdd(group);
     known.messages().add(number);
-    messages++;
-    blocks.add(number);
-    if (visibleAtMillis > nowMillis) {
-      delayed.add(number, nowMillis, known);
+    // After the delay was removed, older messages may still be waiting for their release.
+    if (visibleAtMillis > nowMillis || !delayed.isEmpty()) {
+      delayed.put(number, nowMillis, known.name());
     }
     refresh(known);
   }
 
   @Override
   public void arrive(MessageArrived message, long retentionMillis, long nowMillis) {
-    touched.put(
-        new Touched(
-            message.number(),
-            message.group(),
-            touched.shared(message.arrival()),
-            message.retentionMillis()));
+    touched.replace(null, Touched.arrived(message, touched.shared(message.arrival())));
     store(message.number(), message.visibleAtMillis(), retentionMillis, message.group(), nowMillis);
   }
 
   /** A group that a receive served goes behind the others. */
   @Override
   public void hide(MessageHidden receipt, long nowMillis) {
-    long number = receipt.number();
-    Touched known = touched.get(number);
-    Touched message = known == null ? new Touched(number, receipt.group()) : known;
-    if (known == null) {
-      touched.put(message);
-    } else {
-      hidden.remove(message);
+    Touched before = touched.get(receipt.number());
+    Touched message = Touched.received(before, receipt, nowMillis);
+    touched.replace(before, message);
+    FifoGroup group = groups.require(message.group());
+    if (message.receiveCount() > (before == null ? 0 : before.receiveCount())) {
+      endTurn(group);
     }
-    MessageGroup group = group(message.group());
-    if (receipt.receiveCount() > message.receiveCount()) {
-      available.remove(group);
-    }
-    message.receive(
-        receipt.visibleAtMillis(),
-        receipt.receiveCount(),
-        receipt.receivedAtMillis(),
-        receipt.firstReceivedMillis());
-    if (receipt.visibleAtMillis() <= nowMillis) {
-      group.show(number);
+    if (message.isHidden()) {
+      group.inFlight().add(message.number());
     } else {
-      group.hide(number);
-      hidden.add(message);
+      group.inFlight().remove(message.number());
     }
     refresh(group);
   }
 
   @Override
-  public void releaseDue(long nowMillis) {
-    Touched message = hidden.pollDue(nowMillis);
-    while (message != null) {
-      MessageGroup group = group(message.group());
-      group.show(message.number());
-      refresh(group);
-      message = hidden.pollDue(nowMillis);
+  public void releaseNext(long nowMillis) {
+    FifoGroup group;
+    if (touched.nextVisibleAtMillis() <= nowMillis) {
+      Touched message = touched.nextVisible();
+      touched.replace(message, message.shown());
+      group = groups.require(message.group());
+      group.inFlight().remove(message.number());
+    } else {
+      group = groups.require(delayed.first().value());
+      delayed.removeUpTo(delayed.firstKey());
     }
-    releaseDelayed(nowMillis);
-  }
-
-  private void releaseDelayed(long nowMillis) {
-    MessageGroup group = delayed.pollDue(nowMillis, settings().delayMillis());
-    while (group != null) {
-      refresh(group);
-      group = delayed.pollDue(nowMillis, settings().delayMillis());
-    }
+    refresh(group);
   }
 
   @Override
   public void remove(long number, long nowMillis) {
-    Touched message = touched.remove(number);
-    if (message != null) {
-      hidden.remove(message);
-    }
-    MessageGroup group = message == null ? groupOf(number) : group(message.group());
+    Touched message = touched.get(number);
+    touched.replace(message, null);
+    FifoGroup group =
+        message == null ? groups.holding(number).orElse(null) : groups.require(message.group());
     if (group == null) {
       return;
     }
-    if (group.remove(number)) {
-      messages--;
-      blocks.remove(number);
-    }
+    group.messages().remove(number);
+    group.inFlight().remove(number);
     refresh(group);
     // Exact only when the queue runs empty; otherwise a mark lives until its messages expire.
-    if (messages == 0) {
+    if (entries() == 0) {
       sentTimes.forgetBelow(Long.MAX_VALUE);
     }
   }
 
-  /** Of a message that a move task takes and nobody has received: mostly of the first group. */
-  private @Nullable MessageGroup groupOf(long number) {
-    return available.stream().filter(g -> g.messages().contains(number)).findFirst().orElse(null);
+  @Override
+  void removeEachUpTo(long number) {
+    while (touched.firstNumber() <= number) {
+      touched.replace(touched.first(), null);
+    }
+    delayed.removeUpTo(number);
+    List<FifoGroup> shorter = groups.beginningUpTo(number).toList();
+    for (FifoGroup group : shorter) {
+      group.messages().removeUpTo(number);
+      group.inFlight().removeUpTo(number);
+    }
+    shorter.stream()
+        .sorted(Comparator.comparingLong(group -> group.messages().first()))
+        .forEach(this::refresh);
+    sentTimes.forgetBelow(entries() == 0 ? Long.MAX_VALUE : number + 1);
   }
 
   @Override
-  public void removeUpTo(long number) {
-    for (Touched message : touched.upTo(number)) {
-      hidden.remove(message);
-    }
-    touched.removeUpTo(number);
-    delayed.removeUpTo(number);
-    List<MessageGroup> shorter = new ArrayList<>();
-    for (MessageGroup group : groups.values()) {
-      if (group.messages().first() <= number) {
-        blocks.removeUpTo(number, group.messages());
-        messages -= group.removeUpTo(number);
-        shorter.add(group);
-      }
-    }
-    // In an order that a replica which began with a snapshot has too.
-    shorter.sort(Comparator.comparingLong(group -> group.messages().first()));
-    shorter.forEach(this::refresh);
-    sentTimes.forgetBelow(messages == 0 ? Long.MAX_VALUE : number + 1);
+  long entries() {
+    return groups.messages();
+  }
+
+  @Override
+  long firstEntry() {
+    return groups.byFirst().firstKey();
   }
 
   /** A purge clears the memory of sends too. */
@@ -274,44 +275,36 @@ public final class FifoQueue extends MessageQueue {
   }
 
   /** Puts the group among the available ones, or takes it out, as its messages are now. */
-  private void refresh(MessageGroup group) {
+  private void refresh(FifoGroup group) {
     groupsInFlight += group.inFlightChange();
-    if (group.isEmpty()) {
-      if (groups.remove(group.name()) != null) {
-        nameBytes -= HeldBytes.of(group.name());
-      }
-      available.remove(group);
-    } else if (group.deliverable(delayed.firstNumber()) > 0) {
-      available.add(group);
-    } else {
-      available.remove(group);
+    if (group.messages().first() >= group.blockedFrom(delayed.firstKey())) {
+      endTurn(group);
+    } else if (group.turn == FifoGroup.NO_TURN) {
+      group.turn = ++lastTurn;
+      available.put(group.turn, group.name());
+    }
+    groups.changed(group);
+  }
+
+  private void endTurn(FifoGroup group) {
+    if (group.turn != FifoGroup.NO_TURN) {
+      available.remove(group.turn);
+      group.turn = FifoGroup.NO_TURN;
     }
   }
 
-  /** The group, new if it has no messages yet. */
-  private MessageGroup groupNamed(String name) {
-    MessageGroup known = groups.get(name);
-    if (known == null) {
-      known = new MessageGroup(name, new NumberList());
-      groups.put(name, known);
-      nameBytes += HeldBytes.of(name);
-    }
-    return known;
-  }
-
-  private MessageGroup group(String name) {
-    return Objects.requireNonNull(groups.get(name), "a message of a group that is not there");
-  }
-
+  /** Rounded down as older versions did, because it decides which bodies are forgotten. */
   @Override
   public long oldestNumber() {
-    return blocks.first();
+    return entries() == 0 ? Long.MAX_VALUE : firstEntry() / 1_024 * 1_024;
   }
 
+  /** A new delay counts for the messages that are delayed now. */
   @Override
   public long nextVisibleAtMillis() {
     return Math.min(
-        hidden.nextVisibleAtMillis(), delayed.nextVisibleAtMillis(settings().delayMillis()));
+        touched.nextVisibleAtMillis(),
+        delayed.isEmpty() ? TimeHeap.NEVER : delayed.first().subkey() + settings().delayMillis());
   }
 
   @Override
@@ -321,25 +314,23 @@ public final class FifoQueue extends MessageQueue {
 
   @Override
   public long nextForgettingMillis() {
-    return window.size() == 0
-        ? TimeHeap.NEVER
-        : window.oldestMillis() + Limits.DEDUPLICATION_MILLIS + Limits.FORGETTING_MILLIS;
+    return window.nextForgettingMillis();
   }
 
   @Override
   public long visible() {
-    return messages - hidden.inFlight() - delayed.size();
+    return entries() - inFlight() - delayed.size();
   }
 
   @Override
   public int delayed() {
-    return delayed.size();
+    return Math.toIntExact(delayed.size());
   }
 
   @Override
   public Presence presence(long number, String group) {
-    MessageGroup known = groups.get(group);
-    return known == null ? Presence.ABSENT : known.presence(number, delayed.firstNumber());
+    FifoGroup known = groups.find(group);
+    return known == null ? Presence.ABSENT : known.presence(number, delayed.firstKey());
   }
 
   @Override
@@ -354,23 +345,21 @@ public final class FifoQueue extends MessageQueue {
 
   @Override
   public List<Candidate> candidates(long floor, int max, long nowMillis) {
-    return movable(floor, Long.MAX_VALUE - 1, max);
+    return movable(floor, Long.MAX_VALUE - 1, max, /* isBounded= */ false);
   }
 
   /** One group after the other, as many of each as its lock allows. */
   @Override
-  public List<Candidate> movable(long floor, long upTo, int max) {
+  public List<Candidate> movable(long floor, long upTo, int max, boolean isBounded) {
     List<Candidate> found = new ArrayList<>(Math.min(max, Limits.BATCH_ENTRIES));
-    long firstDelayed = delayed.firstNumber();
-    for (MessageGroup group : available) {
-      NumberList numbers = group.messages();
-      int end = Math.min(group.deliverable(firstDelayed), numbers.below(upTo + 1));
-      for (int i = numbers.below(floor + 1); i < end && found.size() < max; i++) {
-        found.add(new Candidate(numbers.get(i), group.name()));
-      }
-      if (found.size() == max) {
-        break;
-      }
+    long end = Math.min(delayed.firstKey(), upTo + 1);
+    Iterator<PagedMap.Entry<String>> names =
+        isBounded && available.size() > IndexLimits.STEP_MESSAGES
+            ? groups.byFirst().upTo(end - 1).iterator()
+            : available.from(0);
+    while (found.size() < max && !isAll(floor) && names.hasNext()) {
+      groups.require(names.next().value()).addCandidates(floor, end, max, found);
+      space.cache().trim();
     }
     return found;
   }
@@ -387,7 +376,7 @@ public final class FifoQueue extends MessageQueue {
 
   @Override
   public long forgettableUpTo(long nowMillis) {
-    return window.sentBefore(nowMillis - Limits.DEDUPLICATION_MILLIS);
+    return window.forgettableUpTo(nowMillis);
   }
 
   @Override

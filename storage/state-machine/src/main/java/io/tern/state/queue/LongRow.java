@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * A row of longs that grows at its end and gives way at its beginning. It lies in blocks, so that a
  * long one needs no copy of itself to grow: beside a full heap there would be no room for one. Used
- * by {@link NumberList} and {@link DeduplicationWindow}.
+ * by {@link Numbers} and {@link DeduplicationWindow}.
  */
 final class LongRow {
   private static final int BITS = 10;
@@ -41,37 +41,10 @@ final class LongRow {
 
   void addLast(long value) {
     if (start + size == capacity()) {
-      makeRoom(false);
+      makeRoom();
     }
     size++;
     set(size - 1, value);
-  }
-
-  /** Puts the value before the one at that place, and moves the shorter side. */
-  void insert(int place, long value) {
-    if (place < size - place) {
-      if (start == 0) {
-        makeRoom(true);
-      }
-      start--;
-      size++;
-      moveDown(1, place);
-    } else {
-      addLast(value);
-      moveUp(place, size - 1 - place);
-    }
-    set(place, value);
-  }
-
-  void remove(int place) {
-    if (place < size - place) {
-      moveUp(0, place);
-      removeFirst(1);
-    } else {
-      moveDown(place + 1, size - 1 - place);
-      size--;
-      giveBack();
-    }
   }
 
   void removeFirst(int count) {
@@ -99,25 +72,21 @@ final class LongRow {
     };
   }
 
-  /** Makes room at the end, or before the first value. */
-  private void makeRoom(boolean before) {
+  private void makeRoom() {
     int capacity = capacity();
     if (capacity < BLOCK) {
       int roomy = size < capacity / 2 ? capacity : Math.clamp(2L * capacity, SMALLEST, BLOCK);
       long[] block = new long[roomy];
-      int from = before ? roomy - size : 0;
+
       if (size > 0) {
-        System.arraycopy(blocks[0], start, block, from, size);
+        System.arraycopy(blocks[0], start, block, 0, size);
       }
       blocks = new long[][] {block};
-      start = from;
+      start = 0;
       return;
     }
-    long[][] more = new long[blocks.length + 1][];
-    System.arraycopy(blocks, 0, more, before ? 1 : 0, blocks.length);
-    more[before ? 0 : blocks.length] = new long[BLOCK];
-    blocks = more;
-    start += before ? BLOCK : 0;
+    blocks = Arrays.copyOf(blocks, blocks.length + 1);
+    blocks[blocks.length - 1] = new long[BLOCK];
   }
 
   /** Gives up blocks that nothing is in, but for one at each end. */
@@ -140,35 +109,6 @@ final class LongRow {
       }
       blocks = new long[][] {block};
       start = 0;
-    }
-  }
-
-  /** Moves so many values from that place one place towards the beginning. */
-  private void moveDown(int place, int count) {
-    int from = start + place;
-    int end = from + count;
-    while (from < end) {
-      int to = from - 1;
-      int run = Math.min(end - from, Math.min(BLOCK - (from & WITHIN), BLOCK - (to & WITHIN)));
-      System.arraycopy(blocks[from >> BITS], from & WITHIN, blocks[to >> BITS], to & WITHIN, run);
-      from += run;
-    }
-  }
-
-  /** Moves so many values from that place one place towards the end. */
-  private void moveUp(int place, int count) {
-    int begin = start + place;
-    int last = begin + count - 1;
-    while (last >= begin) {
-      int to = last + 1;
-      int run = Math.min(last - begin + 1, Math.min((last & WITHIN) + 1, (to & WITHIN) + 1));
-      System.arraycopy(
-          blocks[last >> BITS],
-          (last & WITHIN) - run + 1,
-          blocks[to >> BITS],
-          (to & WITHIN) - run + 1,
-          run);
-      last -= run;
     }
   }
 }

@@ -1,82 +1,53 @@
 package io.tern.state.queue;
 
-import io.tern.state.queue.QueueImage.GroupImage;
+import io.tern.state.HeldBytes;
+import io.tern.state.index.CachedRow;
+import io.tern.state.index.NumberSet;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
 
-/**
- * The messages of one group of a FIFO queue, in their order. A receive may take those before the
- * first one that is in flight or delayed; while the head is in flight the group is locked.
- */
-final class MessageGroup {
+/** The row of one message group. {@link MessageGroups} must hear of every change. */
+abstract sealed class MessageGroup extends CachedRow permits FifoGroup, FairGroup {
   private final String name;
-  private final NumberList messages;
-  private final NumberList hidden = new NumberList();
-  private boolean countedInFlight;
+  private final NumberSet messages;
 
-  MessageGroup(String name, NumberList messages) {
+  // As its queue has last counted them.
+  long listedFirst = Long.MAX_VALUE;
+  long listedMessages;
+
+  MessageGroup(RowSpace space, String name) {
+    super(space, name);
     this.name = name;
-    this.messages = messages;
+    this.messages = new NumberSet(space);
   }
 
-  String name() {
+  final String name() {
     return name;
   }
 
-  GroupImage image() {
-    return new GroupImage(name, messages.image(), 0, 0);
-  }
-
-  boolean isEmpty() {
-    return messages.isEmpty();
-  }
-
-  NumberList messages() {
+  /** All messages of a FIFO group, and the visible ones of a fair group. */
+  final NumberSet messages() {
     return messages;
   }
 
-  void hide(long number) {
-    hidden.add(number);
+  /** Whether the row is no longer needed. */
+  abstract boolean isUnused();
+
+  @Override
+  protected long heapBytes() {
+    return HeldBytes.GROUP + HeldBytes.of(name) + messages.heapBytes();
   }
 
-  void show(long number) {
-    hidden.remove(number);
+  @Override
+  protected void write(RowWriter out) {
+    out.number(listedFirst);
+    messages.write(out);
   }
 
-  boolean remove(long number) {
-    hidden.remove(number);
-    return messages.remove(number);
-  }
-
-  int removeUpTo(long number) {
-    hidden.removeUpTo(number);
-    return messages.removeUpTo(number);
-  }
-
-  /**
-   * What the queue's count of groups with messages in flight must change by since it last asked: 1,
-   * 0 or -1.
-   */
-  int inFlightChange() {
-    boolean before = countedInFlight;
-    countedInFlight = !hidden.isEmpty();
-    return (countedInFlight ? 1 : 0) - (before ? 1 : 0);
-  }
-
-  /** How many messages a receive may take, given the first delayed number of the queue. */
-  int deliverable(long firstDelayed) {
-    long blocked = Math.min(hidden.first(), firstDelayed);
-    return messages.first() >= blocked ? 0 : messages.below(blocked);
-  }
-
-  Presence presence(long number, long firstDelayed) {
-    if (!messages.contains(number)) {
-      return Presence.ABSENT;
-    }
-    if (hidden.contains(number)) {
-      return Presence.IN_FLIGHT;
-    }
-    if (number >= firstDelayed) {
-      return Presence.DELAYED;
-    }
-    return number > hidden.first() ? Presence.LOCKED : Presence.READY;
+  void read(RowReader in) {
+    listedFirst = in.number();
+    messages.read(in);
+    listedMessages = messages.size();
   }
 }

@@ -4,8 +4,15 @@ import io.tern.state.Change.MessageArrived;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.HeldBytes;
 import io.tern.state.QueueId;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
+import io.tern.state.queue.QueueImage.Attempt;
+import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.SentMark;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * partition's state alone changes it. Every message is in exactly one place: ready, or hidden.
  */
 public abstract sealed class MessageQueue implements QueueView permits StandardQueue, FifoQueue {
-  final TouchedMessages touched = new TouchedMessages();
-  final HiddenMessages hidden = new HiddenMessages();
+  final RowSpace space;
+  final TouchedMessages touched;
   final SentTimes sentTimes = new SentTimes();
   private final QueueId queue;
   private final List<MoveTask> tasks = new ArrayList<>();
@@ -26,28 +33,32 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   private long nextNumber = 1;
   private long purgedAtMillis = QueueImage.NEVER;
 
-  MessageQueue(QueueId queue, long version, QueueSettings settings) {
+  MessageQueue(IndexCache cache, QueueId queue, long version, QueueSettings settings) {
+    this.space = new RowSpace(cache, queue.number(), 'm');
+    this.touched = new TouchedMessages(space);
     this.queue = queue;
     this.version = version;
     this.settings = settings;
   }
 
   /** A new queue of the kind that the settings say. */
-  public static MessageQueue empty(QueueId queue, long version, QueueSettings settings) {
+  public static MessageQueue empty(
+      IndexCache cache, QueueId queue, long version, QueueSettings settings) {
     return settings.fifo()
-        ? new FifoQueue(queue, version, settings)
-        : new StandardQueue(queue, version, settings);
+        ? new FifoQueue(cache, queue, version, settings)
+        : new StandardQueue(cache, queue, version, settings);
   }
 
   /** The index a snapshot kept at that queue time. */
-  public static MessageQueue of(QueueImage image, long nowMillis) {
-    MessageQueue queue = empty(image.queue(), image.version(), image.settings());
+  public static MessageQueue of(IndexCache cache, QueueImage image, long nowMillis) {
+    MessageQueue queue = empty(cache, image.queue(), image.version(), image.settings());
     queue.nextNumber = image.nextNumber();
     queue.purgedAtMillis = image.purgedAtMillis();
     queue.tasks.addAll(image.tasks());
     for (SentMark mark : image.sentMarks()) {
       queue.sentTimes.append(mark);
     }
+    RowReader.fill(image.head(), queue::read);
     queue.load(image, nowMillis);
     return queue;
   }
@@ -55,8 +66,40 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   /** Fills the parts that the kinds do not share. */
   abstract void load(QueueImage image, long nowMillis);
 
-  /** The index as it is now; the lists change with it. */
+  /** The whole index as it is now; the lists change with it. */
   public abstract QueueImage image();
+
+  /** The same without what the rows hold. */
+  public abstract QueueImage imageBesideRows();
+
+  final QueueImage imageBesideRows(List<RememberedSend> sends, List<Attempt> attempts) {
+    return new QueueImage(
+        queue,
+        version,
+        settings,
+        nextNumber,
+        purgedAtMillis,
+        List.of(),
+        List.of(),
+        sentTimes.image(),
+        List.of(),
+        List.of(),
+        sends,
+        attempts,
+        tasks(),
+        RowWriter.encode(this::write));
+  }
+
+  /** Writes its counters, and where its maps begin. */
+  void write(RowWriter out) {
+    space.write(out);
+    touched.write(out);
+  }
+
+  void read(RowReader in) {
+    space.read(in);
+    touched.read(in);
+  }
 
   /** What the queue takes of the memory, about; {@link HeldBytes} says how it is known. */
   public abstract long heldBytes();
@@ -65,7 +108,7 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   public abstract QueueGauge gauge();
 
   /** Takes newer settings. */
-  public void configure(long newVersion, QueueSettings newSettings, long nowMillis) {
+  public final void configure(long newVersion, QueueSettings newSettings) {
     version = newVersion;
     settings = newSettings;
   }
@@ -84,14 +127,53 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   /** Notes a receive or a change of visibility; a time not later than now means ready. */
   public abstract void hide(MessageHidden receipt, long nowMillis);
 
-  /** Makes visible what is due by now. */
-  public abstract void releaseDue(long nowMillis);
+  /** Makes one message visible; {@link #nextVisibleAtMillis} must have passed. */
+  public abstract void releaseNext(long nowMillis);
 
   /** Takes one message out: deleted, parked or expired. */
   public abstract void remove(long number, long nowMillis);
 
   /** Takes all messages out up to this number. */
-  public abstract void removeUpTo(long number);
+  public final void removeUpTo(long number) {
+    if (isAll(number)) {
+      clear();
+    } else {
+      removeEachUpTo(number);
+    }
+  }
+
+  /** Its work grows with the entries that it removes. */
+  abstract void removeEachUpTo(long number);
+
+  /** Takes all messages out without reading a row. */
+  void clear() {
+    space.clear();
+    touched.clear();
+    sentTimes.forgetBelow(Long.MAX_VALUE);
+  }
+
+  /** Whether no message has a higher number. */
+  final boolean isAll(long upTo) {
+    return upTo >= nextNumber - 1;
+  }
+
+  /** At least the number of messages and intervals that have an entry of their own. */
+  abstract long entries();
+
+  /** The lowest number whose removal removes such an entry, or {@link Long#MAX_VALUE}. */
+  abstract long firstEntry();
+
+  @Override
+  public final long expiryWork(long upTo) {
+    return upTo == 0 || isAll(upTo) ? 0 : Math.clamp(upTo - firstEntry() + 1, 0, entries());
+  }
+
+  @Override
+  public final long expiryStep(long upTo) {
+    return expiryWork(upTo) <= IndexLimits.STEP_MESSAGES
+        ? upTo
+        : firstEntry() + IndexLimits.STEP_MESSAGES - 1;
+  }
 
   /** Takes all messages out up to this number, because the owner wants it so. */
   public void purge(long upTo, long atMillis) {
@@ -134,13 +216,13 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   }
 
   /** Messages that the index knows more of than that they are there, and that are not hidden. */
-  final int returned() {
-    return touched.size() - hidden.size();
+  final long returned() {
+    return touched.size() - touched.hidden();
   }
 
   /** What both kinds hold alike. */
   final long commonBytes() {
-    return HeldBytes.QUEUE + touched.heldBytes() + sentTimes.heldBytes();
+    return HeldBytes.QUEUE + space.heldBytes() + sentTimes.heldBytes();
   }
 
   final long nextMarkExpiryMillis() {
@@ -175,7 +257,7 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
 
   @Override
   public final int inFlight() {
-    return hidden.inFlight();
+    return touched.inFlight();
   }
 
   @Override
@@ -203,12 +285,8 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
 
   @Override
   public final int inFlightUpTo(long number) {
-    int count = 0;
-    for (Touched message : touched.upTo(number)) {
-      if (message.isInFlight()) {
-        count++;
-      }
-    }
-    return count;
+    return isAll(number)
+        ? inFlight()
+        : (int) touched.upTo(number).filter(Touched::isInFlight).count();
   }
 }

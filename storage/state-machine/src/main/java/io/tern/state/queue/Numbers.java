@@ -1,14 +1,51 @@
 package io.tern.state.queue;
 
+import io.tern.state.index.NumberSet;
+import java.util.PrimitiveIterator;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Some message numbers, ascending. Those of an image that is plain data never change; those of
  * {@link io.tern.state.ReplicatedMachine#currentImage} are the state's own.
  */
 public final class Numbers {
-  private final LongRow numbers;
+  private final int size;
+  private final IntToLongFunction numbers;
 
-  Numbers(LongRow numbers) {
+  private Numbers(int size, IntToLongFunction numbers) {
+    this.size = size;
     this.numbers = numbers;
+  }
+
+  /** It copies nothing, and is fast only when it is read in order. */
+  static Numbers viewOf(NumberSet set) {
+    return new Numbers(
+        Math.toIntExact(set.size()),
+        new IntToLongFunction() {
+          private PrimitiveIterator.@Nullable OfLong rest;
+          private int position;
+          private long number;
+
+          @Override
+          public long applyAsLong(int place) {
+            if (rest == null || place < position) {
+              rest = set.stream().iterator();
+              position = -1;
+            }
+            for (; position < place; position++) {
+              number = rest.nextLong();
+            }
+            return number;
+          }
+        });
+  }
+
+  void forEach(LongConsumer action) {
+    for (int i = 0; i < size; i++) {
+      action.accept(get(i));
+    }
   }
 
   public static Numbers of(long... numbers) {
@@ -35,18 +72,18 @@ public final class Numbers {
 
     /** What came in since the last call. */
     public Numbers toNumbers() {
-      Numbers all = new Numbers(numbers);
+      Numbers all = new Numbers(numbers.size(), numbers::get);
       numbers = new LongRow();
       return all;
     }
   }
 
   public int size() {
-    return numbers.size();
+    return size;
   }
 
   public long get(int place) {
-    return numbers.get(place);
+    return numbers.applyAsLong(place);
   }
 
   @Override

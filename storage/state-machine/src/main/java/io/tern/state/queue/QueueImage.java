@@ -1,6 +1,7 @@
 package io.tern.state.queue;
 
 import io.tern.state.Arrival;
+import io.tern.state.Bytes;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
 import io.tern.state.limits.QueueSettings;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param deduplication ascending by number
  * @param attempts the oldest first
  * @param tasks the newest first
+ * @param head counters and the roots of maps, if the messages are in rows instead of these lists;
+ *     otherwise no bytes
  */
 public record QueueImage(
     QueueId queue,
@@ -38,7 +41,39 @@ public record QueueImage(
     List<DelayedMessage> delayed,
     List<RememberedSend> deduplication,
     List<Attempt> attempts,
-    List<MoveTask> tasks) {
+    List<MoveTask> tasks,
+    Bytes head) {
+  /** A complete image, which needs no rows. */
+  public QueueImage(
+      QueueId queue,
+      long version,
+      QueueSettings settings,
+      long nextNumber,
+      long purgedAtMillis,
+      List<MessageRange> ready,
+      List<TouchedMessage> touched,
+      List<SentMark> sentMarks,
+      List<GroupImage> groups,
+      List<DelayedMessage> delayed,
+      List<RememberedSend> deduplication,
+      List<Attempt> attempts,
+      List<MoveTask> tasks) {
+    this(
+        queue,
+        version,
+        settings,
+        nextNumber,
+        purgedAtMillis,
+        ready,
+        touched,
+        sentMarks,
+        groups,
+        delayed,
+        deduplication,
+        attempts,
+        tasks,
+        Bytes.EMPTY);
+  }
 
   /**
    * The same as plain data, where lists were of the state's own or still being read; a group that
@@ -58,7 +93,8 @@ public record QueueImage(
         List.copyOf(delayed),
         List.copyOf(deduplication),
         List.copyOf(attempts),
-        tasks);
+        tasks,
+        head);
   }
 
   private static List<GroupImage> whole(List<GroupImage> pieces) {

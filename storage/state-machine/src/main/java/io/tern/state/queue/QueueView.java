@@ -49,6 +49,12 @@ public interface QueueView {
   /** All messages up to this number have outlived the retention period; 0 when none has. */
   long expiredUpTo(long retentionClockMillis);
 
+  /** At most so many messages have to be visited to remove all up to that number. */
+  long expiryWork(long upTo);
+
+  /** How far towards that number one bounded step can remove messages. */
+  long expiryStep(long upTo);
+
   /** Messages that came from other queues and have outlived the retention period since. */
   List<Long> expiredArrivals(long retentionClockMillis, int limit);
 
@@ -61,13 +67,16 @@ public interface QueueView {
   /**
    * The messages above the floor and up to a number that could be received: those a move task takes
    * next. Of a standard queue the oldest, whatever group they are of.
+   *
+   * @param isBounded whether a FIFO queue with many groups also goes by age, and so visits no later
+   *     group
    */
-  List<Candidate> movable(long floor, long upTo, int max);
+  List<Candidate> movable(long floor, long upTo, int max, boolean isBounded);
 
   /** The queue's move tasks, the newest first. */
   List<MoveTask> tasks();
 
-  /** Of a FIFO queue, the send remembered under that key, whenever it was; otherwise null. */
+  /** Of a FIFO queue, the send remembered under that key, which may be too old; otherwise null. */
   @Nullable RememberedSend remembered(Deduplication key);
 
   /** How many sends are remembered. */

@@ -1,10 +1,12 @@
 package io.tern.state.queue;
 
-import io.tern.state.Listing;
+import io.tern.state.index.PageFormat;
+import io.tern.state.index.PagedMap;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
 import io.tern.state.queue.QueueImage.MessageRange;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,121 +14,125 @@ import org.jspecify.annotations.Nullable;
  * interval however long it is.
  */
 final class ReadyRanges {
+  /** The key is an interval's last number, and the subkey its first. */
+  private final PagedMap<Boolean> ranges;
 
-  /** An interval; its first number is its key in the map and so never changes. */
-  private static final class Range {
-    final long first;
-    long last;
-
-    Range(long first, long last) {
-      this.first = first;
-      this.last = last;
-    }
-  }
-
-  private final TreeMap<Long, Range> byFirst = new TreeMap<>();
   private long count;
+
+  ReadyRanges(RowSpace space) {
+    this.ranges = new PagedMap<>(space, PageFormat.PAIRS);
+  }
 
   long count() {
     return count;
   }
 
-  int intervals() {
-    return byFirst.size();
+  long intervals() {
+    return ranges.size();
   }
 
   /** The lowest number, or {@link Long#MAX_VALUE} when there is none. */
   long first() {
-    return byFirst.isEmpty() ? Long.MAX_VALUE : byFirst.firstKey();
+    return ranges.isEmpty() ? Long.MAX_VALUE : ranges.first().subkey();
+  }
+
+  /** The last number of the first interval, or {@link Long#MAX_VALUE}. */
+  long endOfFirst() {
+    return ranges.firstKey();
   }
 
   boolean contains(long number) {
-    Range range = atOrBelow(number);
-    return range != null && range.last >= number;
+    return around(number) != null;
   }
 
   void add(long number) {
-    Range left = atOrBelow(number);
-    if (left != null && left.last >= number) {
+    if (contains(number)) {
       return;
     }
-    Range right = byFirst.remove(number + 1);
-    long last = right == null ? number : right.last;
-    if (left != null && left.last == number - 1) {
-      left.last = last;
-    } else {
-      byFirst.put(number, new Range(number, last));
-    }
-    count++;
+    MessageRange left = around(number - 1);
+    MessageRange right = around(number + 1);
+    append(
+        new MessageRange(
+            left == null ? number : left.first(), right == null ? number : right.last()));
+    drop(left);
+    drop(right);
   }
 
-  /** Adds an interval above all there is. */
+  /** Adds an interval without joining it to others. An empty one is left out. */
   void append(MessageRange added) {
-    byFirst.put(added.first(), new Range(added.first(), added.last()));
-    count += added.last() - added.first() + 1;
+    if (added.first() <= added.last()) {
+      ranges.put(added.last(), added.first(), true);
+      count += added.last() - added.first() + 1;
+    }
   }
 
   /** Takes the number out; false when it was not in. */
   boolean remove(long number) {
-    Range range = atOrBelow(number);
-    if (range == null || range.last < number) {
+    MessageRange range = around(number);
+    if (range == null) {
       return false;
     }
-    long last = range.last;
-    if (range.first == number) {
-      byFirst.remove(number);
-    } else {
-      range.last = number - 1;
-    }
-    if (last > number) {
-      byFirst.put(number + 1, new Range(number + 1, last));
-    }
-    count--;
+    append(new MessageRange(range.first(), number - 1));
+    append(new MessageRange(number + 1, range.last()));
+    drop(range);
     return true;
   }
 
   /** Takes out every number up to this one. */
   void removeUpTo(long number) {
-    while (!byFirst.isEmpty() && byFirst.firstKey() <= number) {
-      Range range = byFirst.pollFirstEntry().getValue();
-      count -= Math.min(range.last, number) - range.first + 1;
-      if (range.last > number) {
-        byFirst.put(number + 1, new Range(number + 1, range.last));
-      }
+    while (first() <= number) {
+      MessageRange range = rangeOf(ranges.first());
+      append(new MessageRange(number + 1, range.last()));
+      drop(range);
     }
   }
 
   /** Writes the lowest numbers above the floor into the array and says how many, at most max. */
   int lowestAbove(long floor, int max, long[] into) {
-    long from = floor + 1;
-    Range range = atOrBelow(from);
-    if (range == null || range.last < from) {
-      range = above(from);
-    }
     int found = 0;
-    while (range != null) {
-      for (long number = Math.max(range.first, from); number <= range.last; number++) {
-        if (found == max) {
-          return found;
-        }
+    for (var each = ranges.from(floor + 1); found < max && each.hasNext(); ) {
+      MessageRange range = rangeOf(each.next());
+      for (long number = Math.max(range.first(), floor + 1);
+          number <= range.last() && found < max;
+          number++) {
         into[found++] = number;
       }
-      range = found == max ? null : above(range.first);
     }
     return found;
   }
 
   List<MessageRange> image() {
-    return Listing.of(byFirst.values(), range -> new MessageRange(range.first, range.last));
+    return ranges.list(ReadyRanges::rangeOf);
   }
 
-  private @Nullable Range atOrBelow(long number) {
-    Map.Entry<Long, Range> entry = byFirst.floorEntry(number);
-    return entry == null ? null : entry.getValue();
+  void clear() {
+    ranges.clear();
+    count = 0;
   }
 
-  private @Nullable Range above(long number) {
-    Map.Entry<Long, Range> entry = byFirst.higherEntry(number);
-    return entry == null ? null : entry.getValue();
+  void write(RowWriter out) {
+    ranges.write(out);
+    out.number(count);
+  }
+
+  void read(RowReader in) {
+    ranges.read(in);
+    count = in.number();
+  }
+
+  private void drop(@Nullable MessageRange range) {
+    if (range != null) {
+      ranges.remove(range.last(), range.first());
+      count -= range.last() - range.first() + 1;
+    }
+  }
+
+  private @Nullable MessageRange around(long number) {
+    PagedMap.Entry<Boolean> next = ranges.ceiling(number);
+    return next == null || next.subkey() > number ? null : rangeOf(next);
+  }
+
+  private static MessageRange rangeOf(PagedMap.Entry<Boolean> entry) {
+    return new MessageRange(entry.subkey(), entry.key());
   }
 }

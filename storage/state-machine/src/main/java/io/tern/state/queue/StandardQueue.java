@@ -2,8 +2,12 @@ package io.tern.state.queue;
 
 import io.tern.state.Change.MessageArrived;
 import io.tern.state.Change.MessageHidden;
-import io.tern.state.HeldBytes;
 import io.tern.state.QueueId;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.PageFormat;
+import io.tern.state.index.PagedMap;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowWriter;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueImage.Attempt;
@@ -12,6 +16,8 @@ import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.TouchedMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * are kept as ranges; those with one by their group, so that no group holds up the others.
  */
 public final class StandardQueue extends MessageQueue {
-  private final ReadyRanges ready = new ReadyRanges();
-  private final FairGroups groups = new FairGroups();
+  private final ReadyRanges ready = new ReadyRanges(space);
+  private final FairGroups groups = new FairGroups(space);
 
   /** Messages from other queues by the time of their first send, which may be long ago. */
-  private final TimeHeap<Touched.Aging> arrivals = new TimeHeap<>();
+  private final PagedMap<Boolean> arrivals = new PagedMap<>(space, PageFormat.PAIRS);
 
-  StandardQueue(QueueId queue, long version, QueueSettings settings) {
-    super(queue, version, settings);
+  StandardQueue(IndexCache cache, QueueId queue, long version, QueueSettings settings) {
+    super(cache, queue, version, settings);
   }
 
   @Override
@@ -36,16 +42,37 @@ public final class StandardQueue extends MessageQueue {
     }
     groups.load(image.groups());
     for (TouchedMessage kept : image.touched()) {
-      Touched message = Touched.of(kept, touched);
-      touched.put(message);
-      age(message);
-      if (kept.visibleAtMillis() > nowMillis) {
-        hidden.add(message);
-        if (message.isInFlight() && !message.group().isEmpty()) {
-          groups.tookOff(message.group());
-        }
-      }
+      replace(null, Touched.of(kept, touched, nowMillis), nowMillis);
     }
+  }
+
+  @Override
+  void write(RowWriter out) {
+    super.write(out);
+    ready.write(out);
+    groups.write(out);
+    arrivals.write(out);
+  }
+
+  @Override
+  void read(RowReader in) {
+    super.read(in);
+    ready.read(in);
+    groups.read(in);
+    arrivals.read(in);
+  }
+
+  @Override
+  void clear() {
+    super.clear();
+    ready.clear();
+    groups.clear();
+    arrivals.clear();
+  }
+
+  @Override
+  public QueueImage imageBesideRows() {
+    return imageBesideRows(List.of(), List.of());
   }
 
   @Override
@@ -59,7 +86,7 @@ public final class StandardQueue extends MessageQueue {
         ready.image(),
         touched.image(),
         sentTimes.image(),
-        groups.image(),
+        groups.image(touched.upTo(Long.MAX_VALUE).filter(Touched::isInFlight).map(Touched::group)),
         List.of(),
         List.of(),
         List.of(),
@@ -68,7 +95,7 @@ public final class StandardQueue extends MessageQueue {
 
   @Override
   public long heldBytes() {
-    return commonBytes() + (long) ready.intervals() * HeldBytes.RANGE + groups.heldBytes();
+    return commonBytes();
   }
 
   @Override
@@ -80,7 +107,7 @@ public final class StandardQueue extends MessageQueue {
         visible(),
         inFlight(),
         delayed(),
-        hidden.nextVisibleAtMillis(),
+        nextVisibleAtMillis(),
         overLimit ? 0 : visible(),
         returned(),
         overLimit,
@@ -96,9 +123,9 @@ public final class StandardQueue extends MessageQueue {
     long inFlight = inFlight();
     long delayed = delayed();
     for (FairGroup group : noisy) {
-      visible -= group.ready().size();
-      inFlight -= group.inFlight();
-      delayed -= hidden.delayed(group.name());
+      visible -= group.messages().size();
+      inFlight -= group.inFlight;
+      delayed -= group.delayed;
     }
     return new QuietGauge(noisy.size(), visible, inFlight, delayed);
   }
@@ -110,12 +137,9 @@ public final class StandardQueue extends MessageQueue {
     sentTimes.sent(number, sentAtMillis, settings().retentionMillis());
     if (visibleAtMillis <= nowMillis) {
       show(number, group);
-      return;
+    } else {
+      replace(null, Touched.delayed(number, group, visibleAtMillis), nowMillis);
     }
-    Touched message = new Touched(number, group);
-    message.delayUntil(visibleAtMillis);
-    touched.put(message);
-    hidden.add(message);
   }
 
   /** It is visible at once. Its mark among the sent times is of now, its own age is its own. */
@@ -123,100 +147,91 @@ public final class StandardQueue extends MessageQueue {
   public void arrive(MessageArrived message, long retentionMillis, long nowMillis) {
     took(message.number());
     sentTimes.sent(message.number(), retentionMillis, settings().retentionMillis());
-    Touched trace =
-        new Touched(
-            message.number(),
-            message.group(),
-            touched.shared(message.arrival()),
-            message.retentionMillis());
-    touched.put(trace);
-    age(trace);
+    replace(null, Touched.arrived(message, touched.shared(message.arrival())), nowMillis);
     show(message.number(), message.group());
-  }
-
-  private void age(Touched message) {
-    Touched.Aging aging = message.aging();
-    if (aging != null) {
-      arrivals.set(aging, message.arrivedSentMillis());
-    }
   }
 
   @Override
   public void hide(MessageHidden receipt, long nowMillis) {
-    long number = receipt.number();
-    Touched known = touched.get(number);
-    Touched message = known == null ? new Touched(number, receipt.group()) : known;
-    if (known == null) {
-      touched.put(message);
-    }
-    boolean flew = message.isInFlight();
-    hidden.remove(message);
-    message.receive(
-        receipt.visibleAtMillis(),
-        receipt.receiveCount(),
-        receipt.receivedAtMillis(),
-        receipt.firstReceivedMillis());
-    if (receipt.visibleAtMillis() <= nowMillis) {
-      show(number, message.group());
+    Touched before = touched.get(receipt.number());
+    Touched message = Touched.received(before, receipt, nowMillis);
+    if (message.isHidden()) {
+      unshow(message.number(), message.group());
     } else {
-      unshow(number, message.group());
-      hidden.add(message);
+      show(message.number(), message.group());
     }
-    boolean flies = message.isInFlight();
-    if (flew && !flies) {
-      landed(message, nowMillis);
-    } else if (flies && !flew && !message.group().isEmpty()) {
-      groups.tookOff(message.group());
-    }
+    replace(before, message, nowMillis);
   }
 
   @Override
-  public void releaseDue(long nowMillis) {
-    Touched message = hidden.firstDue(nowMillis);
-    while (message != null) {
-      show(message.number(), message.group());
-      land(message, message.visibleAtMillis());
-      if (message.receiveCount() == 0) {
-        touched.remove(message.number());
-      }
-      message = hidden.firstDue(nowMillis);
-    }
+  public void releaseNext(long nowMillis) {
+    Touched message = touched.nextVisible();
+    show(message.number(), message.group());
+    replace(
+        message, message.receiveCount() == 0 ? null : message.shown(), message.visibleAtMillis());
   }
 
   @Override
   public void remove(long number, long nowMillis) {
-    Touched message = touched.remove(number);
-    if (message == null) {
-      ready.remove(number);
+    Touched message = touched.get(number);
+    if (message != null) {
+      if (!message.isHidden()) {
+        unshow(number, message.group());
+      }
+      replace(message, null, nowMillis);
+      if (!message.isHidden() && !message.group().isEmpty()) {
+        groups.left(message.group());
+      }
+    } else if (!ready.remove(number)) {
       groups.remove(number);
-    } else {
-      unshow(number, message.group());
-      land(message, nowMillis);
-      groups.left(message.group());
-      forgetAge(message);
     }
     forgetSentTimes();
   }
 
   @Override
-  public void removeUpTo(long number) {
+  void removeEachUpTo(long number) {
     ready.removeUpTo(number);
-    for (Touched message : touched.upTo(number)) {
-      land(message, message.receivedAtMillis());
-      forgetAge(message);
+    while (touched.firstNumber() <= number) {
+      replace(touched.first(), null, touched.first().receivedAtMillis());
+      space.cache().trim();
     }
-    touched.removeUpTo(number);
     groups.removeUpTo(number);
     forgetSentTimes();
   }
 
-  /** Takes a hidden message out of flight, or out of its delay. */
-  private void land(Touched message, long nowMillis) {
-    boolean flew = message.isInFlight();
-    hidden.remove(message);
-    if (flew) {
-      landed(message, nowMillis);
+  @Override
+  long entries() {
+    return touched.size() + groups.visible() + ready.intervals();
+  }
+
+  @Override
+  long firstEntry() {
+    return Math.min(Math.min(ready.endOfFirst(), groups.first()), touched.firstNumber());
+  }
+
+  /** Adds, replaces or removes a touched message, with its age and the counters of its group. */
+  private void replace(@Nullable Touched before, @Nullable Touched after, long nowMillis) {
+    touched.replace(before, after);
+    Touched message = Objects.requireNonNull(after == null ? before : after);
+    if (message.arrival() != null && before == null) {
+      arrivals.put(message.arrivedSentMillis(), message.number(), true);
+    } else if (message.arrival() != null && after == null) {
+      arrivals.remove(message.arrivedSentMillis(), message.number());
     }
+    int inFlight = count(after, Touched::isInFlight) - count(before, Touched::isInFlight);
+    int delayed = count(after, Touched::isHidden) - count(before, Touched::isHidden) - inFlight;
+    if (inFlight < 0) {
+      landed(message, nowMillis);
+    } else if (inFlight > 0 && !message.group().isEmpty()) {
+      groups.tookOff(message.group());
+    }
+    if (delayed != 0 && !message.group().isEmpty()) {
+      groups.countDelayed(message.group(), delayed);
+    }
+  }
+
+  private static int count(@Nullable Touched message, Predicate<Touched> state) {
+    return message != null && state.test(message) ? 1 : 0;
   }
 
   private void landed(Touched message, long nowMillis) {
@@ -244,30 +259,23 @@ public final class StandardQueue extends MessageQueue {
     }
   }
 
-  private void forgetAge(Touched message) {
-    Touched.Aging aging = message.aging();
-    if (aging != null) {
-      arrivals.set(aging, TimeHeap.NEVER);
-    }
-  }
-
   private void forgetSentTimes() {
     sentTimes.forgetBelow(oldestNumber());
   }
 
   @Override
   public long oldestNumber() {
-    return Math.min(Math.min(ready.first(), groups.first()), touched.first());
+    return Math.min(Math.min(ready.first(), groups.first()), touched.firstNumber());
   }
 
   @Override
   public long nextVisibleAtMillis() {
-    return hidden.nextVisibleAtMillis();
+    return touched.nextVisibleAtMillis();
   }
 
   @Override
   public long nextExpiryMillis() {
-    long first = arrivals.firstAtMillis();
+    long first = arrivals.firstKey();
     return Math.min(
         nextMarkExpiryMillis(),
         first == TimeHeap.NEVER ? TimeHeap.NEVER : first + settings().retentionMillis() + 1);
@@ -285,7 +293,7 @@ public final class StandardQueue extends MessageQueue {
 
   @Override
   public int delayed() {
-    return hidden.delayed();
+    return Math.toIntExact(touched.hidden() - inFlight());
   }
 
   @Override
@@ -306,25 +314,22 @@ public final class StandardQueue extends MessageQueue {
   @Override
   public List<Long> expiredArrivals(long retentionClockMillis, int limit) {
     long before = retentionClockMillis - settings().retentionMillis() - 1;
-    if (arrivals.firstAtMillis() > before) {
-      return List.of();
-    }
-    List<Long> expired = new ArrayList<>();
-    for (Touched.Aging old : arrivals.due(before, limit)) {
-      expired.add(old.number());
-    }
-    return expired;
+    return arrivals.firstKey() > before
+        ? List.of()
+        : arrivals.upTo(before).limit(limit).map(PagedMap.Entry::subkey).toList();
   }
 
   @Override
   public List<Candidate> candidates(long floor, int max, long nowMillis) {
     List<Candidate> lone = lone(floor, max);
-    return groups.isEmpty() ? lone : groups.candidates(floor, max, lone, inFlight(), nowMillis);
+    return groups.isEmpty() || isAll(floor)
+        ? lone
+        : groups.candidates(floor, max, lone, inFlight(), nowMillis);
   }
 
   @Override
-  public List<Candidate> movable(long floor, long upTo, int max) {
-    List<Candidate> found = groups.byAge(floor, max, lone(floor, max));
+  public List<Candidate> movable(long floor, long upTo, int max, boolean isBounded) {
+    List<Candidate> found = isAll(floor) ? List.of() : groups.byAge(floor, max, lone(floor, max));
     return found.stream().filter(candidate -> candidate.number() <= upTo).toList();
   }
 

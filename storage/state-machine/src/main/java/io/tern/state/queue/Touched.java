@@ -1,65 +1,89 @@
 package io.tern.state.queue;
 
 import io.tern.state.Arrival;
+import io.tern.state.Change.MessageArrived;
+import io.tern.state.Change.MessageHidden;
+import io.tern.state.HeldBytes;
+import io.tern.state.QueueName;
+import io.tern.state.index.PageFormat;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowWriter;
 import io.tern.state.queue.QueueImage.TouchedMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the index knows of a message that is more than ready: delayed, in flight, visible again
- * after a receive, or come from another queue. Rules read it; only its queue writes it.
+ * after a receive, or moved from another queue.
+ *
+ * @param group empty for none
+ * @param arrival its past in other queues, or null
+ * @param arrivedSentMillis when a message with such a past was first sent, on the retention clock;
+ *     otherwise 0
+ * @param visibleAtMillis queue time when it becomes or became visible
+ * @param receiveCount in all queues; 0 for a delayed message
+ * @param receivedAtMillis queue time of the newest receive
+ * @param firstReceivedMillis wall clock of the first receive
  */
-public final class Touched extends TimeHeap.Member {
-  private final String group;
-  private final @Nullable Arrival arrival;
-  private final long arrivedSentMillis;
-  private final @Nullable Aging aging;
-  private long visibleAtMillis;
-  private int receiveCount;
-  private long receivedAtMillis;
-  private long firstReceivedMillis;
+public record Touched(
+    long number,
+    String group,
+    @Nullable Arrival arrival,
+    long arrivedSentMillis,
+    long visibleAtMillis,
+    int receiveCount,
+    long receivedAtMillis,
+    long firstReceivedMillis,
+    boolean isHidden) {
+  static final PageFormat<Touched> FORMAT =
+      new PageFormat<>(1, null, Touched::write, Touched::read, Touched::heapBytes);
 
-  /** The place of an arrived message among those that grow old on their own. */
-  static final class Aging extends TimeHeap.Member {
-    private Aging(long number) {
-      super(number);
-    }
+  static Touched delayed(long number, String group, long untilMillis) {
+    return new Touched(number, group, null, 0, untilMillis, 0, 0, 0, true);
   }
 
-  Touched(long number, String group) {
-    super(number);
-    this.group = group;
-    arrival = null;
-    arrivedSentMillis = 0;
-    aging = null;
+  static Touched arrived(MessageArrived message, Arrival past) {
+    return new Touched(
+        message.number(),
+        message.group(),
+        past,
+        message.retentionMillis(),
+        0,
+        past.receiveCount(),
+        0,
+        past.firstReceivedMillis(),
+        false);
   }
 
-  /** A message with a past in another queue. */
-  Touched(long number, String group, Arrival arrival, long sentMillis) {
-    super(number);
-    this.group = group;
-    this.arrival = arrival;
-    arrivedSentMillis = sentMillis;
-    aging = new Aging(number);
-    receiveCount = arrival.receiveCount();
-    firstReceivedMillis = arrival.firstReceivedMillis();
+  /** After a receive or a change of visibility. */
+  static Touched received(@Nullable Touched before, MessageHidden receipt, long nowMillis) {
+    return new Touched(
+        receipt.number(),
+        before == null ? receipt.group() : before.group,
+        before == null ? null : before.arrival,
+        before == null ? 0 : before.arrivedSentMillis,
+        receipt.visibleAtMillis(),
+        receipt.receiveCount(),
+        receipt.receivedAtMillis(),
+        receipt.firstReceivedMillis(),
+        receipt.visibleAtMillis() > nowMillis);
   }
 
-  static Touched of(TouchedMessage image, TouchedMessages others) {
-    Arrival past = image.arrival() == null ? null : others.shared(image.arrival());
-    Touched message =
-        past == null
-            ? new Touched(image.number(), image.group())
-            : new Touched(image.number(), image.group(), past, image.arrivedSentMillis());
-    message.visibleAtMillis = image.visibleAtMillis();
-    message.receiveCount = image.receiveCount();
-    message.receivedAtMillis = image.receivedAtMillis();
-    message.firstReceivedMillis = image.firstReceivedMillis();
-    return message;
+  static Touched of(TouchedMessage image, TouchedMessages others, long nowMillis) {
+    return new Touched(
+        image.number(),
+        image.group(),
+        image.arrival() == null ? null : others.shared(image.arrival()),
+        image.arrivedSentMillis(),
+        image.visibleAtMillis(),
+        image.receiveCount(),
+        image.receivedAtMillis(),
+        image.firstReceivedMillis(),
+        image.visibleAtMillis() > nowMillis);
   }
 
   TouchedMessage image() {
     return new TouchedMessage(
-        number(),
+        number,
         visibleAtMillis,
         receiveCount,
         receivedAtMillis,
@@ -69,43 +93,22 @@ public final class Touched extends TimeHeap.Member {
         arrivedSentMillis);
   }
 
-  void delayUntil(long atMillis) {
-    visibleAtMillis = atMillis;
-  }
-
-  void receive(long untilMillis, int count, long atMillis, long firstMillis) {
-    visibleAtMillis = untilMillis;
-    receiveCount = count;
-    receivedAtMillis = atMillis;
-    firstReceivedMillis = firstMillis;
-  }
-
-  @Nullable Aging aging() {
-    return aging;
-  }
-
-  public boolean isHidden() {
-    return atMillis() != TimeHeap.NEVER;
+  Touched shown() {
+    return new Touched(
+        number,
+        group,
+        arrival,
+        arrivedSentMillis,
+        visibleAtMillis,
+        receiveCount,
+        receivedAtMillis,
+        firstReceivedMillis,
+        false);
   }
 
   /** Whether it is hidden because a receiver has it, and not because of a delay. */
   public boolean isInFlight() {
-    return isHidden() && receivesHere() > 0;
-  }
-
-  /** The message group, empty for none. */
-  public String group() {
-    return group;
-  }
-
-  /** Its past in other queues, or null. */
-  public @Nullable Arrival arrival() {
-    return arrival;
-  }
-
-  /** When an arrived message was first sent, in the retention clock; 0 of any other. */
-  public long arrivedSentMillis() {
-    return arrivedSentMillis;
+    return isHidden && receivesHere() > 0;
   }
 
   /**
@@ -116,28 +119,54 @@ public final class Touched extends TimeHeap.Member {
     return arrival != null && arrivedSentMillis < retentionClockMillis - periodMillis;
   }
 
-  /** Queue time when it becomes or became visible. */
-  public long visibleAtMillis() {
-    return visibleAtMillis;
-  }
-
-  /** How often it was received, in all queues; 0 for a delayed message. */
-  public int receiveCount() {
-    return receiveCount;
-  }
-
   /** How often it was received in this queue; a dead-letter policy counts these. */
   public int receivesHere() {
     return arrival == null ? receiveCount : receiveCount - arrival.receiveCount();
   }
 
-  /** Queue time of the newest receive. */
-  public long receivedAtMillis() {
-    return receivedAtMillis;
+  private long heapBytes() {
+    return HeldBytes.TOUCHED
+        + (group.isEmpty() ? 0 : HeldBytes.of(group))
+        + (arrival == null ? 0 : HeldBytes.ARRIVAL);
   }
 
-  /** Wall clock of the first receive. */
-  public long firstReceivedMillis() {
-    return firstReceivedMillis;
+  private void write(RowWriter out) {
+    out.text(group);
+    out.flag(arrival != null);
+    if (arrival != null) {
+      QueueName source = arrival.deadLetterSource();
+      out.flag(source != null);
+      if (source != null) {
+        out.text(source.account());
+        out.text(source.name());
+      }
+      out.number(arrival.receiveCount());
+      out.number(arrival.firstReceivedMillis());
+    }
+    out.number(arrivedSentMillis);
+    out.number(visibleAtMillis);
+    out.number(receiveCount);
+    out.number(receivedAtMillis);
+    out.number(firstReceivedMillis);
+    out.flag(isHidden);
+  }
+
+  private static Touched read(long number, RowReader in) {
+    String group = in.text();
+    Arrival arrival =
+        in.flag()
+            ? new Arrival(
+                in.flag() ? new QueueName(in.text(), in.text()) : null, in.count(), in.number())
+            : null;
+    return new Touched(
+        number,
+        group,
+        arrival,
+        in.number(),
+        in.number(),
+        in.count(),
+        in.number(),
+        in.number(),
+        in.flag());
   }
 }

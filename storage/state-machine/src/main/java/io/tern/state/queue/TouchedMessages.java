@@ -1,67 +1,90 @@
 package io.tern.state.queue;
 
 import io.tern.state.Arrival;
-import io.tern.state.HeldBytes;
-import io.tern.state.Listing;
 import io.tern.state.QueueName;
+import io.tern.state.index.PageFormat;
+import io.tern.state.index.PagedMap;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowSpace;
+import io.tern.state.index.RowWriter;
 import io.tern.state.queue.QueueImage.TouchedMessage;
-import java.util.Collection;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of one queue that are more than ready, by number, and what they take of memory. */
+/**
+ * The messages of one queue that are more than ready, by number, and the hidden ones by the time
+ * they become visible.
+ */
 final class TouchedMessages {
-  private final TreeMap<Long, Touched> byNumber = new TreeMap<>();
-  private long heldBytes;
+  private final PagedMap<Touched> byNumber;
+  private final PagedMap<Boolean> byTime;
+  private int inFlight;
   private @Nullable QueueName lastSource;
 
-  void put(Touched message) {
-    Touched before = byNumber.put(message.number(), message);
-    heldBytes += bytes(message) - (before == null ? 0 : bytes(before));
-  }
-
-  @Nullable Touched remove(long number) {
-    Touched message = byNumber.remove(number);
-    heldBytes -= message == null ? 0 : bytes(message);
-    return message;
+  TouchedMessages(RowSpace space) {
+    this.byNumber = new PagedMap<>(space, Touched.FORMAT);
+    this.byTime = new PagedMap<>(space, PageFormat.PAIRS);
   }
 
   @Nullable Touched get(long number) {
     return byNumber.get(number);
   }
 
-  boolean isEmpty() {
-    return byNumber.isEmpty();
+  /** Adds, replaces or removes a message. Null stands for one that is not here. */
+  void replace(@Nullable Touched before, @Nullable Touched after) {
+    if (before != null && before.isHidden()) {
+      byTime.remove(before.visibleAtMillis(), before.number());
+      inFlight -= before.isInFlight() ? 1 : 0;
+    }
+    if (after != null && after.isHidden()) {
+      byTime.put(after.visibleAtMillis(), after.number(), true);
+      inFlight += after.isInFlight() ? 1 : 0;
+    }
+    if (after != null) {
+      byNumber.put(after.number(), after);
+    } else if (before != null) {
+      byNumber.remove(before.number());
+    }
   }
 
-  int size() {
+  long size() {
     return byNumber.size();
   }
 
-  /** The lowest number, or {@link Long#MAX_VALUE}. */
-  long first() {
-    return byNumber.isEmpty() ? Long.MAX_VALUE : byNumber.firstKey();
+  long hidden() {
+    return byTime.size();
   }
 
-  Collection<Touched> upTo(long number) {
-    return byNumber.headMap(number, true).values();
+  int inFlight() {
+    return inFlight;
   }
 
-  void removeUpTo(long number) {
-    Collection<Touched> gone = upTo(number);
-    for (Touched message : gone) {
-      heldBytes -= bytes(message);
-    }
-    gone.clear();
+  /** {@link Long#MAX_VALUE} if there is none. */
+  long firstNumber() {
+    return byNumber.firstKey();
+  }
+
+  Touched first() {
+    return byNumber.first().value();
+  }
+
+  /** {@link TimeHeap#NEVER} if none is hidden. */
+  long nextVisibleAtMillis() {
+    return byTime.firstKey();
+  }
+
+  Touched nextVisible() {
+    return Objects.requireNonNull(get(byTime.first().subkey()));
+  }
+
+  Stream<Touched> upTo(long number) {
+    return byNumber.upTo(number).map(PagedMap.Entry::value);
   }
 
   List<TouchedMessage> image() {
-    return Listing.of(byNumber.values(), Touched::image);
-  }
-
-  long heldBytes() {
-    return heldBytes;
+    return byNumber.list(entry -> entry.value().image());
   }
 
   /** Dead letters come from few queues: they share the name, which each brings along. */
@@ -76,9 +99,21 @@ final class TouchedMessages {
     return new Arrival(lastSource, arrival.receiveCount(), arrival.firstReceivedMillis());
   }
 
-  private static long bytes(Touched message) {
-    return HeldBytes.TOUCHED
-        + (message.group().isEmpty() ? 0 : HeldBytes.of(message.group()))
-        + (message.arrival() == null ? 0 : HeldBytes.ARRIVAL);
+  void clear() {
+    byNumber.clear();
+    byTime.clear();
+    inFlight = 0;
+  }
+
+  void write(RowWriter out) {
+    byNumber.write(out);
+    byTime.write(out);
+    out.number(inFlight);
+  }
+
+  void read(RowReader in) {
+    byNumber.read(in);
+    byTime.read(in);
+    inFlight = in.count();
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.state.topic;
 
+import io.tern.state.Bytes;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
 import io.tern.state.limits.TopicSettings;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param holders queues that may hold notifications of kept bodies, by number
  * @param publishes what a FIFO topic remembers, ascending by number
  * @param replays by subscription
+ * @param head where the rows with further publishes begin; no bytes if the image is complete
  */
 public record TopicImage(
     TopicId topic,
@@ -34,7 +36,35 @@ public record TopicImage(
     List<SentMark> archiveMarks,
     List<Holder> holders,
     List<RememberedSend> publishes,
-    List<Replay> replays) {
+    List<Replay> replays,
+    Bytes head) {
+  /** A complete image, which needs no rows. */
+  public TopicImage(
+      TopicId topic,
+      long version,
+      @Nullable TopicSettings settings,
+      long nextBody,
+      long firstBody,
+      long archivedFrom,
+      long archivedSinceMillis,
+      List<SentMark> archiveMarks,
+      List<Holder> holders,
+      List<RememberedSend> publishes,
+      List<Replay> replays) {
+    this(
+        topic,
+        version,
+        settings,
+        nextBody,
+        firstBody,
+        archivedFrom,
+        archivedSinceMillis,
+        archiveMarks,
+        holders,
+        publishes,
+        replays,
+        Bytes.EMPTY);
+  }
 
   /** The same as plain data. */
   TopicImage plain() {
@@ -49,7 +79,8 @@ public record TopicImage(
         archiveMarks,
         holders,
         List.copyOf(publishes),
-        replays);
+        replays,
+        head);
   }
 
   /** The version of a topic that lives in another partition. */

@@ -1,16 +1,19 @@
 package io.tern.state.topic;
 
+import io.tern.state.Bytes;
 import io.tern.state.EntryTime;
 import io.tern.state.HeldBytes;
 import io.tern.state.QueueId;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicChange.BodyStored;
 import io.tern.state.TopicId;
-import io.tern.state.limits.Limits;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.RowReader;
+import io.tern.state.index.RowWriter;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.queue.Deduplication;
-import io.tern.state.queue.DeduplicationWindow;
 import io.tern.state.queue.QueueImage.RememberedSend;
+import io.tern.state.queue.RememberedSends;
 import io.tern.state.queue.TimeHeap;
 import io.tern.state.topic.TopicImage.Holder;
 import java.util.ArrayList;
@@ -28,7 +31,7 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
   private final TopicId topic;
   private final TreeMap<QueueId, BodyMarks> holders = new TreeMap<>();
   private final TreeMap<SubscriptionId, Replay> replays = new TreeMap<>();
-  private final DeduplicationWindow publishes = new DeduplicationWindow();
+  private final RememberedSends publishes;
   private final Archive archive = new Archive();
   private long version = TopicImage.NOT_HOME;
   private @Nullable TopicSettings settings;
@@ -36,15 +39,16 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
   private long firstBody;
   private long heldBytes;
 
-  TopicIndex(TopicId topic, long nextBody) {
+  TopicIndex(IndexCache cache, TopicId topic, long nextBody) {
     super(topic.number());
+    this.publishes = new RememberedSends(cache, topic.number());
     this.topic = topic;
     this.nextBody = nextBody;
     this.firstBody = nextBody;
   }
 
-  static TopicIndex of(TopicImage image) {
-    TopicIndex index = new TopicIndex(image.topic(), image.nextBody());
+  static TopicIndex of(IndexCache cache, TopicImage image) {
+    TopicIndex index = new TopicIndex(cache, image.topic(), image.nextBody());
     index.version = image.version();
     index.settings = image.settings();
     index.firstBody = image.firstBody();
@@ -52,16 +56,15 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
     for (Holder holder : image.holders()) {
       index.holders.put(holder.queue(), BodyMarks.of(holder));
     }
-    for (RememberedSend publish : image.publishes()) {
-      index.publishes.add(publish);
-    }
+    index.publishes.load(image.publishes());
+    RowReader.fill(image.head(), index.publishes::read);
     for (Replay replay : image.replays()) {
       index.replays.put(replay.subscription(), replay);
     }
     return index;
   }
 
-  TopicImage image() {
+  TopicImage image(boolean isComplete) {
     List<Holder> held = new ArrayList<>(holders.size());
     for (Map.Entry<QueueId, BodyMarks> holder : holders.entrySet()) {
       held.add(holder.getValue().image(holder.getKey()));
@@ -76,8 +79,9 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
         archive.sinceMillis(),
         archive.marks(),
         held,
-        publishes.image(),
-        replays());
+        publishes.image(isComplete),
+        replays(),
+        isComplete ? Bytes.EMPTY : RowWriter.encode(publishes::write));
   }
 
   void install(long newVersion, TopicSettings newSettings, EntryTime clock) {
@@ -162,7 +166,7 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
             + (long) holders.size() * HeldBytes.HOLDER
             + (long) replays.size() * HeldBytes.REPLAY
             + archive.heldBytes()
-            + publishes.bytes();
+            + publishes.heldBytes();
     return heldBytes - before;
   }
 
@@ -177,9 +181,7 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
 
   /** Queue time when publishes should be forgotten, or {@link TimeHeap#NEVER}. */
   long nextForgettingMillis() {
-    return publishes.size() == 0
-        ? TimeHeap.NEVER
-        : publishes.oldestMillis() + Limits.DEDUPLICATION_MILLIS + Limits.FORGETTING_MILLIS;
+    return publishes.nextForgettingMillis();
   }
 
   @Override
@@ -251,7 +253,7 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
 
   @Override
   public long forgettableUpTo(long nowMillis) {
-    return publishes.sentBefore(nowMillis - Limits.DEDUPLICATION_MILLIS);
+    return publishes.forgettableUpTo(nowMillis);
   }
 
   @Override

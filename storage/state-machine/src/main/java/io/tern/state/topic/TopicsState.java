@@ -15,6 +15,7 @@ import io.tern.state.TopicChange.ReplayRemoved;
 import io.tern.state.TopicChange.TopicInstalled;
 import io.tern.state.TopicChange.TopicRemoved;
 import io.tern.state.TopicId;
+import io.tern.state.index.IndexCache;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.TimeHeap;
@@ -31,6 +32,7 @@ public final class TopicsState implements TopicsView {
   private final TreeMap<TopicId, TopicIndex> keeping = new TreeMap<>();
   private final TimeHeap<TopicIndex> byForgetting = new TimeHeap<>();
   private final ToLongFunction<QueueId> oldestNumbers;
+  private final IndexCache cache;
   private long checkedMillis;
   private long checkedUpTo;
   private long freshBody;
@@ -39,21 +41,26 @@ public final class TopicsState implements TopicsView {
   /**
    * @param oldestNumbers of a queue the number below which it has no message
    */
-  public TopicsState(TopicsImage image, ToLongFunction<QueueId> oldestNumbers) {
+  public TopicsState(IndexCache cache, TopicsImage image, ToLongFunction<QueueId> oldestNumbers) {
+    this.cache = cache;
     this.oldestNumbers = oldestNumbers;
     checkedMillis = image.checkedMillis();
     checkedUpTo = image.checkedUpTo();
     freshBody = image.freshBody();
     for (TopicImage topic : image.topics()) {
-      TopicIndex index = TopicIndex.of(topic);
+      TopicIndex index = TopicIndex.of(cache, topic);
       topics.put(topic.topic(), index);
       place(index);
+      cache.trim();
     }
   }
 
-  public TopicsImage image() {
+  public TopicsImage image(boolean isComplete) {
     return new TopicsImage(
-        checkedMillis, checkedUpTo, freshBody, Listing.of(topics.values(), TopicIndex::image));
+        checkedMillis,
+        checkedUpTo,
+        freshBody,
+        Listing.of(topics.values(), topic -> topic.image(isComplete)));
   }
 
   /** Makes the fact true; of a notification only that its queue now needs the body. */
@@ -113,7 +120,7 @@ public final class TopicsState implements TopicsView {
   }
 
   private void known(TopicId topic) {
-    topics.computeIfAbsent(topic, fresh -> new TopicIndex(fresh, freshBody));
+    topics.computeIfAbsent(topic, fresh -> new TopicIndex(cache, fresh, freshBody));
   }
 
   private void on(TopicId topic, Consumer<TopicIndex> evolution) {

@@ -9,16 +9,23 @@ import io.tern.state.EntryRunner;
 import io.tern.state.Newest;
 import io.tern.state.PartitionId;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.index.StoredMachine;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueImage;
 import java.util.List;
 
-/** A partition's machine, a twin of it that never restarts, and the rows of its disk. */
+/**
+ * A partition's machine whose cache keeps nothing, a twin that caches all and never restarts, and
+ * the rows of its disk.
+ */
 final class Partition {
   final PartitionId id;
   final Rows rows = new Rows();
-  private PartitionMachine machine = Newest.partition();
-  private final PartitionMachine twin = Newest.partition();
+  private final StoredMachine uncached = new StoredMachine(Newest.partition().image(), 0);
+  private final StoredMachine cached =
+      new StoredMachine(Newest.partition().image(), Long.MAX_VALUE);
+  private PartitionMachine machine = uncached.machine();
+  private final PartitionMachine twin = cached.machine();
 
   Partition(PartitionId id) {
     this.id = id;
@@ -29,7 +36,9 @@ final class Partition {
   }
 
   void restart() {
-    machine = PartitionMachine.of(machine.image());
+    assertThat(uncached.rows()).isEqualTo(cached.rows());
+    uncached.restart();
+    machine = uncached.machine();
   }
 
   AppliedEntry apply(Entry entry) {

@@ -194,7 +194,8 @@ class HeldBytesTest {
   }
 
   private static long usedBytes() {
-    for (int i = 0; i < 3; i++) {
+    // The serial collector leaves some garbage in place, except in every fourth run.
+    for (int i = 0; i < 4; i++) {
       System.gc();
     }
     Runtime runtime = Runtime.getRuntime();

@@ -6,11 +6,14 @@ import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.Reply;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QueueImage;
@@ -40,6 +43,20 @@ class IndexSizeTest {
     assertThat(image.touched()).isEmpty();
     assertThat(image.sentMarks()).hasSizeLessThan(10);
     assertThat(usedBytes() - before).isLessThan(4_000_000);
+  }
+
+  @Test
+  void delayedMessagesAreCappedUntilTheIndexHasRows() {
+    PartitionMachine machine = machineWith(1);
+    Command send = new Command.SendMessage(ORDERS, 1_000, "", null, Bytes.EMPTY);
+    for (int i = 0; i < Limits.DELAYED_MESSAGES; i++) {
+      run(machine, send);
+    }
+    assertThat(machine.decide(send, EntryTime.ZERO).reply()).isInstanceOf(Reply.Rejected.class);
+
+    run(machine, new Command.AdvanceLogic(Logic.INDEX_ROWS.level()));
+    assertThat(machine.decide(send, EntryTime.ZERO).reply())
+        .isInstanceOf(Reply.MessageAccepted.class);
   }
 
   @Test

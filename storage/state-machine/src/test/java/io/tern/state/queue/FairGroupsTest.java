@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.property.Input;
 import io.tern.property.Property;
+import io.tern.state.index.MapRows;
+import io.tern.state.index.RowSpace;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueImage.GroupImage;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ class FairGroupsTest {
 
   @Test
   void quietGroupsComeByTheirOldestMessages() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     groups.show("a", 1);
     groups.show("b", 2);
     groups.show("a", 3);
@@ -31,7 +33,7 @@ class FairGroupsTest {
 
   @Test
   void aNoisyGroupComesAfterQuietOnesAndIsNotForgotten() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     fly(groups, "noisy", Limits.FAIR_LEAST_IN_FLIGHT);
     groups.show("noisy", 100);
     groups.show("quiet", 101);
@@ -41,7 +43,7 @@ class FairGroupsTest {
 
   @Test
   void aTenthIsNotMoreThanATenth() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     fly(groups, "big", Limits.FAIR_LEAST_IN_FLIGHT);
     groups.show("big", 100);
     groups.show("small", 101);
@@ -51,7 +53,7 @@ class FairGroupsTest {
 
   @Test
   void ofNoisyGroupsTheOneWithTheFewestInFlightComesFirst() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     fly(groups, "a", 40);
     fly(groups, "b", 30);
     groups.show("a", 100);
@@ -61,7 +63,7 @@ class FairGroupsTest {
 
   @Test
   void aDrainedGroupIsForgotten() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     groups.show("a", 1);
     groups.unshow("a", 1);
     groups.tookOff("a");
@@ -71,7 +73,7 @@ class FairGroupsTest {
 
   @Test
   void aGroupWhoseLastVisibleMessageLeavesIsForgotten() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     groups.show("a", 1);
     groups.unshow("a", 1);
     groups.left("a");
@@ -84,7 +86,7 @@ class FairGroupsTest {
 
   @Test
   void consumerTimeFades() {
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     groups.show("slow", 1);
     groups.show("slow", 2);
     groups.unshow("slow", 1);
@@ -99,7 +101,7 @@ class FairGroupsTest {
   @Property(tries = 200)
   void everyVisibleMessageIsACandidateOnce(Input in) {
     Random random = new Random(in.seed());
-    FairGroups groups = new FairGroups();
+    FairGroups groups = empty();
     TreeMap<Long, String> visible = new TreeMap<>();
     Map<String, Integer> inFlight = new HashMap<>();
     long now = 0;
@@ -140,14 +142,14 @@ class FairGroupsTest {
     assertThat(told).isEqualTo(visible);
     assertThat(groups.visible()).isEqualTo(visible.size());
     assertThat(groups.first()).isEqualTo(visible.isEmpty() ? Long.MAX_VALUE : visible.firstKey());
-    FairGroups copy = new FairGroups();
-    copy.load(groups.image());
+    FairGroups copy = empty();
+    copy.load(image(groups, inFlight));
     inFlight.forEach((name, count) -> {
       for (int i = 0; i < count; i++) {
         copy.tookOff(name);
       }
     });
-    assertThat(copy.image()).isEqualTo(groups.image());
+    assertThat(image(copy, inFlight)).isEqualTo(image(groups, inFlight));
     assertThat(copy.candidates(0, 1_000, List.of(), flying, now)).isEqualTo(found);
     checkNoisy(groups, copy, inFlight, flying, now);
     checkNoisy(groups, copy, inFlight, flying, now + Limits.FAIR_SLICE_MILLIS);
@@ -158,9 +160,8 @@ class FairGroupsTest {
       FairGroups groups, FairGroups copy, Map<String, Integer> inFlight, int flying, long now) {
     long allUsed = 0;
     List<String> noisy = new ArrayList<>();
-    for (GroupImage image : groups.image()) {
-      FairGroup group = new FairGroup("", new NumberList(), image.usedMillis(), image.usedSlice());
-      long used = group.usedMillis(now);
+    for (GroupImage image : image(groups, inFlight)) {
+      long used = new ConsumerTime(image.usedMillis(), image.usedSlice()).millisAt(now);
       if (image.group().isEmpty()) {
         allUsed = used;
       } else if (inFlight.getOrDefault(image.group(), 0) >= Math.max(30, flying / 10 + 1)
@@ -174,6 +175,15 @@ class FairGroupsTest {
 
   private static List<String> names(List<FairGroup> groups) {
     return groups.stream().map(FairGroup::name).sorted().toList();
+  }
+
+  private static FairGroups empty() {
+    return new FairGroups(new RowSpace(new MapRows().cache(0), 1, 'm'));
+  }
+
+  private static List<GroupImage> image(FairGroups groups, Map<String, Integer> inFlight) {
+    return groups.image(
+        inFlight.entrySet().stream().filter(each -> each.getValue() > 0).map(Map.Entry::getKey));
   }
 
   private static void fly(FairGroups groups, String name, int count) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.property.Input;
 import io.tern.property.Property;
+import io.tern.state.index.MapRows;
+import io.tern.state.index.RowSpace;
 import io.tern.state.queue.QueueImage.MessageRange;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +19,7 @@ class ReadyRangesTest {
 
   @Test
   void numbersInOrderMakeOneInterval() {
-    ReadyRanges ranges = new ReadyRanges();
+    ReadyRanges ranges = empty();
     for (long number = 1; number <= 1_000_000; number++) {
       ranges.add(number);
     }
@@ -28,7 +30,7 @@ class ReadyRangesTest {
 
   @Test
   void aNumberBetweenTwoIntervalsJoinsThem() {
-    ReadyRanges ranges = new ReadyRanges();
+    ReadyRanges ranges = empty();
     for (long number : new long[] {1, 2, 4, 5, 3}) {
       ranges.add(number);
     }
@@ -38,7 +40,7 @@ class ReadyRangesTest {
   @Property(tries = 300)
   void behavesLikeASet(Input in) {
     Random random = new Random(in.seed());
-    ReadyRanges ranges = new ReadyRanges();
+    ReadyRanges ranges = empty();
     TreeSet<Long> set = new TreeSet<>();
     for (int step = 0; step < 200; step++) {
       long number = 1L + random.nextInt(40);
@@ -58,6 +60,10 @@ class ReadyRangesTest {
     }
   }
 
+  private static ReadyRanges empty() {
+    return new ReadyRanges(new RowSpace(new MapRows().cache(0), 1, 'm'));
+  }
+
   private static void assertSame(ReadyRanges ranges, NavigableSet<Long> set, long floor, int max) {
     assertThat(ranges.count()).isEqualTo(set.size());
     assertThat(ranges.first()).isEqualTo(set.isEmpty() ? Long.MAX_VALUE : set.first());
@@ -67,7 +73,7 @@ class ReadyRangesTest {
     List<Long> expected = set.tailSet(floor, false).stream().limit(max).toList();
     assertThat(Arrays.stream(lowest).limit(found).boxed().toList()).isEqualTo(expected);
     long before = Long.MIN_VALUE;
-    ReadyRanges copy = new ReadyRanges();
+    ReadyRanges copy = empty();
     for (MessageRange range : ranges.image()) {
       assertThat(range.first()).isGreaterThan(before + 1).isLessThanOrEqualTo(range.last());
       before = range.last();

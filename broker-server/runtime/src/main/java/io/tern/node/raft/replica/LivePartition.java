@@ -18,6 +18,8 @@ import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.IndexFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,7 +92,9 @@ public final class LivePartition implements AutoCloseable {
       long verifyBytes) {
     Path checkpoint = newest.map(Checkpoints.Kept::directory).orElse(null);
     PartitionStore store = PartitionStore.open(live, checkpoint, ports.rocks(), verifyBytes);
-    Opened opened = open(store, checkpoint, image -> ports.machines().make(partition, image));
+    IndexCache cache = new IndexCache(store.index(), ports.memory()::indexCacheBytes);
+    Opened opened =
+        open(store, checkpoint, image -> ports.machines().make(partition, image, cache));
     return new LivePartition(
         store,
         opened.machine(),
@@ -109,7 +113,7 @@ public final class LivePartition implements AutoCloseable {
     try {
       MachineImage image = store.storedImage().orElse(null);
       return new Opened(machines.apply(image), clockOf(image));
-    } catch (StorageFailure | UnreadableBytes failure) {
+    } catch (StorageFailure | UnreadableBytes | IndexFailure failure) {
       store.close();
       if (checkpoint != null && DiskFault.of(failure).orElse(null) == DiskFault.DAMAGED) {
         throw new DamagedCheckpoint(checkpoint, "its state image cannot be read", failure);

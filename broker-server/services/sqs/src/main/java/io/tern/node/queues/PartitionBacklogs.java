@@ -65,7 +65,7 @@ final class PartitionBacklogs implements QueueListener {
 
   /** The queues follow with the first entry, after which all gauges count as changed. */
   void begin(PartitionMachine machine) {
-    isIndexInMemory = machine.logic() <= Logic.DELIVERY_SHARES.level();
+    isIndexInMemory = !Logic.INDEX_ROWS.in(machine.logic());
     changed.addAll(queues.keySet());
     machine.topicsWithBodies().forEach(topic -> update(topic.topic(), machine));
   }

@@ -1,0 +1,24 @@
+package io.tern.state.limits;
+
+/** The limits of the index of messages, once it is stored in rows. */
+public final class IndexLimits {
+  /**
+   * Messages that expire or become visible in one step. Replicas must agree, so a change needs a
+   * level.
+   */
+  public static final int STEP_MESSAGES = 1_000;
+
+  /** Deduplication IDs that a queue or topic forgets in one step. A change needs a level too. */
+  public static final int STEP_SENDS = 16_000;
+
+  /** The entries of one page. */
+  public static final int PAGE_ENTRIES = 64;
+
+  /** The heap of a partition's changed rows, which a checkpoint has to write. */
+  public static final long DIRTY_BYTES = 1 << 20;
+
+  /** So much of an index that was all in memory is written with each entry. */
+  public static final long MIGRATION_BYTES = 512 << 10;
+
+  private IndexLimits() {}
+}
