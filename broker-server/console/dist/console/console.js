@@ -499,7 +499,7 @@ var SHAPES = {
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], checkpoint: [""], owner: [""], leaseCounter: [""] },
   ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""] },
-  Account: { id: [""], name: [""] },
+  Account: { id: [""], name: [""], maxBytes: [0] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
   User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], callsPerSecond: [0], bytesPerSecond: [0], id: [""], inlinePolicies: [{}] },

@@ -166,13 +166,13 @@ public final class Limits {
   /** Commands that may wait for a partition's leader before callers are refused. */
   public static final int WAITING_COMMANDS = 65_536;
 
-  /** Messages of a queue that may be delayed at once; they are held in memory. */
+  /** Messages of a queue that may be delayed at once, until the index has rows. */
   public static final int DELAYED_MESSAGES = 1_000_000;
 
-  /** Messages of a FIFO queue; all of them are in the index, eight bytes each. */
+  /** Messages of a FIFO queue, until the index has rows. */
   public static final long FIFO_MESSAGES = 20_000_000;
 
-  /** Sends that a FIFO queue remembers; at 56 bytes each. */
+  /** Sends that a FIFO queue remembers, until the index has rows. */
   public static final int REMEMBERED_SENDS = 4_000_000;
 
   /** Sends that are forgotten later than they could be, so that it happens in few steps. */
