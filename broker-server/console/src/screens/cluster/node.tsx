@@ -85,7 +85,7 @@ function Resources({ node }: { node: Member }) {
       </Fact>
       {indexLimitBytes > 0 && (
         <Fact label="Message index">
-          <span title="Heap used to track queues, in-flight messages and FIFO backlogs. At the limit, sends are rejected.">
+          <span title="Heap used to track queues, topics and other resources. At the limit, new ones are rejected.">
             {indexBytes > MOST_INDEX * indexLimitBytes ? <Status severity="LOOK">{index}</Status> : index}
           </span>
         </Fact>
