@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill backlog scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -36,6 +36,9 @@ conformance: ## Runs the conformance cases of make test on both one node and thr
 
 fill: ## Fills the memory of one node and of three with everything that clients can make grow: make fill SECONDS=600 HEAP=512m
 	@$(TEST) --no-setup 'MemoryTest' $(SHOW) -Dtern.fill.cluster=true -Dtern.fill.seconds=$(or $(SECONDS),600) -Dtern.fill.heap=$(or $(HEAP),512m) $(ARGS)
+
+backlog: ## Fills a small node with each kind of backlog, kills it and drains it: make backlog MESSAGES=5000000 HEAP=256m KINDS=fifo+delayed
+	@$(TEST) --no-setup 'LargeBacklogTest$(if $(KINDS),#$(KINDS))' $(SHOW) $(FULL_SPEED) -Dtern.backlog.measures=true -Dtern.backlog.messages=$(or $(MESSAGES),5000000) -Dtern.backlog.heap=$(or $(HEAP),256m) $(ARGS)
 
 scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
 	@$(TEST) --no-setup 'script.ScriptTest#scripts' $(SHOW) -Dscripts.rewrite=true $(ARGS)

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Looks at the log segments in a node's data folder, to see what was purged. For CatchUpTest. */
+/** Looks at the log segments in a node's data folder, to see what was purged. */
 final class RaftLogFiles {
   // How Ratis names its segments: log_0-41, log_inprogress_42.
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NewCheckpoints;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.client.TernClient;

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** What kind of cluster a suite wants. {@link TernCluster} starts it. */
 public record ClusterSpec(String name, int nodeCount, List<String> extraFlags) {
+  /** A flag of the JVM with which nearly every use of the message index reads or writes rows. */
+  public static final String TINY_INDEX_CACHE = "-Dtern.test.indexCacheBytes=4096";
+
   private static final String PARTITIONS = "--partitions";
 
   /**

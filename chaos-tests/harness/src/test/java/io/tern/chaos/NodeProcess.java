@@ -116,6 +116,16 @@ public final class NodeProcess {
     return get("/metrics").body();
   }
 
+  /** The highest value among the series that begin with this text; 0 if there is none. */
+  public double metric(String series) {
+    return metrics()
+        .lines()
+        .filter(line -> line.startsWith(series))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .max()
+        .orElse(0);
+  }
+
   /** kill -9; returns when the process is gone. */
   public void kill() {
     Process running = running();

@@ -10,7 +10,8 @@ import java.util.Map;
 public enum Release {
   FIRST("90938bb5"),
   SECOND("2b34d369"),
-  THIRD("c0cdcc6d");
+  THIRD("c0cdcc6d"),
+  FOURTH("482bce3e");
 
   private final String commit;
 

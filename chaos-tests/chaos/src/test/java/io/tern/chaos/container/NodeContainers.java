@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.HostConfig;
 import io.tern.chaos.ClusterSecrets;
+import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.Security;
 import io.tern.chaos.workload.FirehoseWorkload;
 import java.io.IOException;
@@ -159,6 +160,7 @@ final class NodeContainers {
             : null;
     ShiftedClock clock = clock(place.folder().resolve("clock"));
     List<String> flags = new ArrayList<>(SMALL);
+    flags.add(ClusterSpec.TINY_INDEX_CACHE);
     flags.addAll(options.jvmFlags());
     hosts.put(HostNames.of(place.address()), place.address());
     List<String> command =

@@ -23,6 +23,10 @@ import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 final class Filling {
   static final String IN_ORDER = "in-order.fifo";
   static final String PLAIN = "plain";
+
+  /** The kinds that take heap, so that a full node must refuse them. */
+  static final List<String> DEFINITIONS = List.of("queues", "subscriptions", "platform endpoints");
+
   private static final int BATCH = 10;
   private static final String LONG = "x".repeat(100);
 
@@ -162,9 +166,9 @@ final class Filling {
     return sqs.sendMessageBatch(r -> r.queueUrl(url).entries(entries)).successful().size();
   }
 
-  /** Adds of every kind until each was refused. */
+  /** Adds of every kind until each kind of definition was refused. */
   void untilFull(long mostMillis) throws InterruptedException {
-    run(mostMillis, () -> refusals.retryable().size() == kinds.size());
+    run(mostMillis, () -> refusals.retryable().keySet().containsAll(DEFINITIONS));
   }
 
   /** Adds of every kind for so long, whatever is refused. */
@@ -205,16 +209,21 @@ final class Filling {
     return count == null ? 0 : count.get();
   }
 
-  List<String> kinds() {
-    return kinds.stream().map(Kind::name).toList();
-  }
-
   Map<String, AtomicLong> added() {
     return added;
   }
 
   Refusals refusals() {
     return refusals;
+  }
+
+  /** Frees the memory of the subscriptions, whose filters take the most. */
+  static void deleteTopics(URI endpoint) {
+    try (SnsClient sns = SnsSdkClient.of(endpoint)) {
+      sns.listTopicsPaginator()
+          .topics()
+          .forEach(topic -> sns.deleteTopic(r -> r.topicArn(topic.topicArn())));
+    }
   }
 
   /** Receives and deletes everything of a queue until so many are gone, or none is there. */

@@ -15,9 +15,9 @@ public enum Mutation {
               "checkpointIsDue(threshold(partition), intervalOver)",
               "checkpointIsDue(32_768, intervalOver)"),
           new Edit(
-              "storage/disk/src/main/java/io/tern/disk/QueueImageReader.java",
-              "sends(database, id, id.toString(), row.getDeduplication()),",
-              "List.of(),"))),
+              "storage/state-machine/src/main/java/io/tern/state/queue/RememberedSends.java",
+              "byNumber.read(in);",
+              "byNumber.read(in); byNumber.clear();"))),
 
   /**
    * What a relay brings is taken whatever was taken before; and outboxes are settled so late that a
@@ -112,6 +112,16 @@ public enum Mutation {
               "storage/state-machine/src/main/java/io/tern/state/Logic.java",
               "    return newest;",
               "    return newest + KNOWN_TO_COME;"))),
+
+  /**
+   * Not a bug: a new leader skips 15 minutes, which ends all delays and deduplication intervals.
+   */
+  SKIPPED_TIME(
+      List.of(
+          new Edit(
+              "broker-server/runtime/src/main/java/io/tern/node/partition/EntryClock.java",
+              "= lastQueueMillis;",
+              "= lastQueueMillis + 900_000;"))),
 
   /** Leases run on the leader's wall clock, wherever it jumps. */
   CLOCK_NOT_CLAMPED(

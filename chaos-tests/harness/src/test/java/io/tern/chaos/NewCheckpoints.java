@@ -1,10 +1,7 @@
-package io.tern.example;
+package io.tern.chaos;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tern.chaos.NodeProcess;
-import io.tern.chaos.SdkClient;
-import io.tern.chaos.TernCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

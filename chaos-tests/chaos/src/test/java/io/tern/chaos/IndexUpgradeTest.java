@@ -1,0 +1,172 @@
+package io.tern.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tern.chaos.mutation.MutantJar;
+import io.tern.chaos.mutation.Mutation;
+import io.tern.commandline.Tern;
+import io.tern.setup.Release;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades from the last release that kept the whole message index in its heap. */
+@Tag("upgrade")
+class IndexUpgradeTest {
+  private static final String INDEX = "tern_index_bytes";
+  private static final int OLD_LEVEL = 25;
+
+  /** An image splits a group of more than 16,384 messages into several rows. */
+  private static final int LONG_GROUP = 17_000;
+
+  private final Map<NodeProcess, List<String>> usualLines = new HashMap<>();
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void aFullNodeRollsBackAndThenMigratesDespiteAKill() {
+    Path skipsTime = folder.resolve(MutantJar.write(Mutation.SKIPPED_TIME, folder));
+    try (TernCluster cluster = startOld(1)) {
+      NodeProcess node = cluster.node(0);
+      NumberedQueue line = new NumberedQueue(cluster, "line.fifo", 1, NumberedQueue.FIFO);
+      NumberedQueue fair = new NumberedQueue(cluster, "fair", 1_000, Map.of());
+      NumberedQueue delayed =
+          new NumberedQueue(cluster, "delayed", 100, Map.of("DelaySeconds", "900"));
+      NumberedQueue dead = new NumberedQueue(cluster, "dead", NumberedQueue.NO_GROUPS, Map.of());
+      NumberedQueue orders =
+          new NumberedQueue(cluster, "orders.fifo", Integer.MAX_VALUE, NumberedQueue.FIFO);
+      line.send(LONG_GROUP);
+      fair.send(3_000);
+      delayed.send(3_000);
+      dead.sendAsDeadLetters(2_000);
+      fillIndex(node, orders);
+
+      restart(node, this::useNew);
+      line.consume(100, 0);
+      orders.consume(100, 0);
+      NewCheckpoints.force(cluster, cluster.nodes());
+      restart(node, this::useOld);
+      line.consume(100, 0);
+      fillIndex(node, orders);
+
+      restart(node, this::useNew);
+      double fullBytes = node.metric(INDEX);
+      finalizeAndKill(cluster, node);
+      node.start();
+      node.awaitReady();
+      awaitMigration(node, fullBytes);
+      orders.repeatRecentSends();
+      orders.awaitSize();
+      NewCheckpoints.force(cluster, cluster.nodes());
+
+      node.kill();
+      node.startWith("-javaagent:" + skipsTime);
+      node.awaitReady();
+      List.of(orders, line, fair, delayed).forEach(queue -> queue.drain(0));
+      dead.drain(1);
+      assertThat(node.metric(INDEX)).isLessThan(fullBytes / 100);
+      int repeated = orders.repeatRecentSends();
+      assertThat(orders.size()).as("sends with expired deduplication IDs").isEqualTo(repeated);
+    }
+  }
+
+  @Test
+  void oldAndNewNodesFetchEachOthersCheckpoints() {
+    try (TernCluster cluster = startOld(3)) {
+      NumberedQueue orders = new NumberedQueue(cluster, "orders.fifo", 8_000, NumberedQueue.FIFO);
+      useNew(cluster.node(2));
+      CheckpointFetch.force(cluster, cluster.node(2), () -> orders.send(5_000));
+
+      restart(cluster.node(1), this::useNew);
+      CheckpointFetch.force(cluster, cluster.node(0), () -> orders.send(5_000));
+      orders.consume(1_000, 0);
+      ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
+
+      restart(cluster.node(0), this::useNew);
+      double fullBytes = cluster.node(0).metric(INDEX);
+      finalizeUpgrade(cluster);
+      cluster.nodes().forEach(node -> awaitMigration(node, fullBytes));
+      orders.repeatRecentSends();
+      orders.drain(0);
+      ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
+    }
+  }
+
+  /** Stops just short of the limit, at which a producer would wait until its timeout. */
+  private static void fillIndex(NodeProcess node, NumberedQueue queue) {
+    double limit = node.metric("tern_index_limit_bytes");
+    for (double held = node.metric(INDEX); held < 0.99 * limit; held = node.metric(INDEX)) {
+      queue.send((int) ((limit - held) / 600));
+    }
+  }
+
+  private static void finalizeAndKill(TernCluster cluster, NodeProcess node) {
+    double full = node.metric(INDEX);
+    finalizeUpgrade(cluster);
+    double left =
+        await("the migration has begun")
+            .atMost(NumberedQueue.PATIENCE)
+            .pollInterval(Duration.ofMillis(10))
+            .until(() -> node.metric(INDEX), held -> held < 0.9 * full);
+    node.kill();
+    System.out.printf("Killed with %,.0f of %,.0f bytes left to migrate%n", left, full);
+  }
+
+  private static void finalizeUpgrade(TernCluster cluster) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() ->
+            assertThat(tern(cluster).run("cluster", "finalize").out())
+                .contains("rose from " + OLD_LEVEL));
+  }
+
+  /** Old deduplication IDs stay in the heap until they expire. */
+  private static void awaitMigration(NodeProcess node, double fullBytes) {
+    await("the index has left the heap")
+        .atMost(NumberedQueue.PATIENCE)
+        .until(() -> node.metric(INDEX) < fullBytes / 2);
+  }
+
+  private static Tern tern(TernCluster cluster) {
+    return Tern.inProcess(cluster.grpcTargets().getFirst());
+  }
+
+  private TernCluster startOld(int nodes) {
+    ClusterSpec spec =
+        ClusterSpec.ofNodes("index-upgrade", nodes)
+            .partitions(1)
+            .heap("256m")
+            .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
+            .leavesAtOnce()
+            .withFlags("--manual-finalize");
+    TernCluster cluster = TernCluster.startAfter(spec, all -> all.nodes().forEach(this::useOld));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() ->
+            tern(cluster).run("cluster", "status", "--output=json").json().get("logic").asInt()
+                == OLD_LEVEL);
+    return cluster;
+  }
+
+  private static void restart(NodeProcess node, Consumer<NodeProcess> version) {
+    var _ = node.stop();
+    version.accept(node);
+    node.start();
+    node.awaitReady();
+  }
+
+  private void useOld(NodeProcess node) {
+    node.reconfigure(
+        line -> Release.FOURTH.insteadOfTheBuild(usualLines.computeIfAbsent(node, _ -> line)));
+  }
+
+  private void useNew(NodeProcess node) {
+    node.reconfigure(line -> usualLines.getOrDefault(node, line));
+  }
+}
