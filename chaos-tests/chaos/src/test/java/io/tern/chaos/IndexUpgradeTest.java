@@ -16,11 +16,13 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.sqs.model.RequestThrottledException;
 
 /** Upgrades from the last release that kept the whole message index in its heap. */
 @Tag("upgrade")
 class IndexUpgradeTest {
   private static final String INDEX = "tern_index_bytes";
+  private static final String LIMIT = "tern_index_limit_bytes";
   private static final int OLD_LEVEL = 25;
 
   /** An image splits a group of more than 16,384 messages into several rows. */
@@ -46,11 +48,15 @@ class IndexUpgradeTest {
       delayed.send(3_000);
       dead.sendAsDeadLetters(2_000);
       fillIndex(node, orders);
+      printMemory("Old", node);
 
       restart(node, this::useNew);
+      printMemory("New", node);
       line.consume(100, 0);
-      orders.consume(100, 0);
-      NewCheckpoints.force(cluster, cluster.nodes());
+      while (node.metric(INDEX) > 0.95 * node.metric(LIMIT)) {
+        orders.consume(5_000, 0);
+      }
+      forceCheckpoint(cluster);
       restart(node, this::useOld);
       line.consume(100, 0);
       fillIndex(node, orders);
@@ -63,7 +69,7 @@ class IndexUpgradeTest {
       awaitMigration(node, fullBytes);
       orders.repeatRecentSends();
       orders.awaitSize();
-      NewCheckpoints.force(cluster, cluster.nodes());
+      forceCheckpoint(cluster);
 
       node.kill();
       node.startWith("-javaagent:" + skipsTime);
@@ -100,10 +106,24 @@ class IndexUpgradeTest {
 
   /** Stops just short of the limit, at which a producer would wait until its timeout. */
   private static void fillIndex(NodeProcess node, NumberedQueue queue) {
-    double limit = node.metric("tern_index_limit_bytes");
+    double limit = node.metric(LIMIT);
     for (double held = node.metric(INDEX); held < 0.99 * limit; held = node.metric(INDEX)) {
       queue.send((int) ((limit - held) / 600));
     }
+  }
+
+  /** A node that was full takes a moment to notice that it has room again. */
+  private static void forceCheckpoint(TernCluster cluster) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .ignoreException(RequestThrottledException.class)
+        .untilAsserted(() -> NewCheckpoints.force(cluster, cluster.nodes()));
+  }
+
+  private static void printMemory(String version, NodeProcess node) {
+    System.out.printf(
+        "%s version: index %,.0f of %,.0f bytes, %s%n",
+        version, node.metric(INDEX), node.metric(LIMIT), ServerMemory.of(node));
   }
 
   private static void finalizeAndKill(TernCluster cluster, NodeProcess node) {
