@@ -6,6 +6,7 @@ import io.tern.state.QueueId;
 import io.tern.state.TopicChange.BodiesChecked;
 import io.tern.state.TopicChange.BodiesForgotten;
 import io.tern.state.TopicChange.PublishesForgotten;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueView;
 import io.tern.state.topic.TopicView;
@@ -22,10 +23,15 @@ final class BodyRules {
 
   static void tick(PartitionView state, List<Change> changes) {
     long now = state.clock().queueMillis();
+    long publishes = 0;
     for (TopicView topic : state.topics().withForgettable(now, Limits.TICK_QUEUES)) {
       long upTo = topic.forgettableUpTo(now);
       if (upTo > 0) {
         changes.add(new PublishesForgotten(topic.topic(), upTo));
+      }
+      publishes += topic.rememberedPublishes();
+      if (state.hasIndexRows() && publishes >= IndexLimits.STEP_SENDS) {
+        break;
       }
     }
     if (state.topics().nextCheckMillis() <= now) {

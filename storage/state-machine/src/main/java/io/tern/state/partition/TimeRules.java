@@ -25,10 +25,15 @@ final class TimeRules {
         break;
       }
     }
+    long sends = 0;
     for (QueueView queue : state.queuesWithForgettable(Limits.TICK_QUEUES)) {
       long upTo = queue.forgettableUpTo(state.clock().queueMillis());
       if (upTo > 0) {
         changes.add(new DeduplicationForgotten(queue.queue(), upTo));
+      }
+      sends += queue.rememberedSends();
+      if (state.hasIndexRows() && sends >= IndexLimits.STEP_SENDS) {
+        break;
       }
     }
     BodyRules.tick(state, changes);

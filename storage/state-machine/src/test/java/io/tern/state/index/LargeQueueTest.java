@@ -16,6 +16,7 @@ import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.queue.MoveTask;
@@ -116,7 +117,30 @@ class LargeQueueTest {
         .hasMessageContaining("missing");
   }
 
+  @Test
+  void manyQueuesForgetTheirSendsInSeveralSteps() {
+    List<QueueId> queues = List.of(QUEUE, new QueueId(2), new QueueId(3));
+    for (QueueId queue : queues) {
+      install(queue, true, 0);
+      send(queue, IndexLimits.STEP_SENDS / 2);
+    }
+    nowMillis += HOUR / 2;
+    run(new Command.Tick());
+    assertThat(queues).map(this::rememberedSends).containsExactly(0, 0, IndexLimits.STEP_SENDS / 2);
+    assertThat(replica.machine().hasOverdueWork()).isTrue();
+    advance(0);
+    assertThat(queues).map(this::rememberedSends).containsOnly(0);
+  }
+
+  private int rememberedSends(QueueId queue) {
+    return Objects.requireNonNull(replica.machine().queue(queue)).rememberedSends();
+  }
+
   private void install(boolean fifo, long delayMillis) {
+    install(QUEUE, fifo, delayMillis);
+  }
+
+  private void install(QueueId queue, boolean fifo, long delayMillis) {
     QueueSettings settings =
         new QueueSettings(new QueueName("1", "q"), 30_000, delayMillis, HOUR, fifo, null);
     installs++;
@@ -125,15 +149,19 @@ class LargeQueueTest {
             PartitionId.CATALOGUE,
             installs - 1,
             List.of(
-                new OutboxEntry(installs, new Crossing.InstallQueue(QUEUE, installs, settings)))));
+                new OutboxEntry(installs, new Crossing.InstallQueue(queue, installs, settings)))));
   }
 
   private void send(int count) {
+    send(QUEUE, count);
+  }
+
+  private void send(QueueId queue, int count) {
     for (int i = 0; i < count; i++) {
       sent++;
       run(
           new Command.SendMessage(
-              QUEUE,
+              queue,
               Command.QUEUE_DEFAULT,
               "g" + sent,
               new Deduplication(1, sent, new MessageId(1, sent)),
