@@ -58,7 +58,7 @@ public final class AdmissionControl {
   public static final Reply.Rejected MEMORY_REFUSAL =
       new Reply.Rejected(
           State.MEMORY_FULL.code,
-          "The memory of the node is full: new data is rejected until messages are deleted.");
+          "The memory of the node is full: new data is rejected until resources or messages are deleted.");
 
   /** How the refusal for a single queue or topic begins. */
   public static final String BACKLOG_REFUSAL = "New messages are throttled for ";

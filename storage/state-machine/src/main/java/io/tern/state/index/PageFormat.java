@@ -39,8 +39,13 @@ public record PageFormat<V>(
     return new PageFormat<>(keyNumbers, true, (_, _) -> {}, (_, _) -> true, _ -> 0);
   }
 
+  /** A name counts half, because it is usually shared with the row of that name. */
   private static PageFormat<String> names(int keyNumbers) {
     return new PageFormat<>(
-        keyNumbers, null, (name, out) -> out.text(name), (_, in) -> in.text(), HeldBytes::of);
+        keyNumbers,
+        null,
+        (name, out) -> out.text(name),
+        (_, in) -> in.text(),
+        name -> HeldBytes.of(name) / 2);
   }
 }

@@ -20,6 +20,7 @@ import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +61,16 @@ class HeldBytesTest {
   void groupsOfOneMessage() {
     install(QUEUE, true);
     measure(COUNT, i -> send("group-" + i, true));
+  }
+
+  @Test
+  void aGroupCountsNoMoreThanBeforeAnUpgrade() {
+    install(QUEUE, true);
+    for (int i = 0; i < COUNT; i++) {
+      send(new UUID(0, i).toString(), true);
+    }
+
+    assertThat(machine.heldBytes() / COUNT).isLessThanOrEqualTo(464);
   }
 
   @Test
