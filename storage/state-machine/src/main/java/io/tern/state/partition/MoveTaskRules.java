@@ -121,7 +121,7 @@ final class MoveTaskRules {
     MoveTask before = task;
     int max = Math.clamp(maxMessages, 1, Limits.MOVES_PER_STEP);
     long floor = queue.expiredUpTo(state.retentionMillis());
-    if (state.expiryStep(queue, floor) < floor) {
+    if (state.isBehindWithExpiry(queue, floor)) {
       return Decision.reply(new MoveTaskStands(task, List.of()));
     }
     boolean more = false;

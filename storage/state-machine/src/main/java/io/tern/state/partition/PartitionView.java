@@ -4,6 +4,7 @@ import io.tern.state.EntryTime;
 import io.tern.state.Logic;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.CrossingView;
+import io.tern.state.limits.IndexLimits;
 import io.tern.state.queue.QueueView;
 import io.tern.state.topic.TopicsView;
 import java.util.List;
@@ -26,9 +27,9 @@ public interface PartitionView {
     return Logic.INDEX_ROWS.in(logic());
   }
 
-  /** How far towards that number this entry may expire the queue's messages. */
-  default long expiryStep(QueueView queue, long expiredUpTo) {
-    return hasIndexRows() ? queue.expiryStep(expiredUpTo) : expiredUpTo;
+  /** Whether more of the queue's messages have expired than one step may remove or skip. */
+  default boolean isBehindWithExpiry(QueueView queue, long expiredUpTo) {
+    return hasIndexRows() && queue.expiryWork(expiredUpTo) > IndexLimits.STEP_MESSAGES;
   }
 
   /** The number that the first message of a new queue gets. */

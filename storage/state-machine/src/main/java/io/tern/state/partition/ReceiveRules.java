@@ -64,7 +64,7 @@ final class ReceiveRules {
       }
     }
     long expiredUpTo = queue.expiredUpTo(state.retentionMillis());
-    if (state.expiryStep(queue, expiredUpTo) < expiredUpTo) {
+    if (state.isBehindWithExpiry(queue, expiredUpTo)) {
       // Too many expired messages are in the way; ticks are removing them.
       return NOTHING;
     }

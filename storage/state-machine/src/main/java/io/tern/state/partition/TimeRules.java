@@ -19,8 +19,13 @@ final class TimeRules {
   static Decision tick(PartitionView state) {
     List<Change> changes = new ArrayList<>();
     long work = 0;
-    for (QueueView queue : state.queuesWithExpired(Limits.TICK_QUEUES)) {
-      work += expire(state, queue, changes);
+    List<QueueView> expired = state.queuesWithExpired(Limits.TICK_QUEUES);
+    int share =
+        state.hasIndexRows()
+            ? IndexLimits.STEP_MESSAGES / Math.clamp(expired.size(), 1, IndexLimits.STEP_QUEUES)
+            : Integer.MAX_VALUE;
+    for (QueueView queue : expired) {
+      work += expire(state, queue, share, changes);
       if (state.hasIndexRows() && work > IndexLimits.STEP_MESSAGES) {
         break;
       }
@@ -41,13 +46,15 @@ final class TimeRules {
   }
 
   /** Returns how many messages it has to visit. */
-  private static long expire(PartitionView state, QueueView queue, List<Change> changes) {
-    long upTo = state.expiryStep(queue, queue.expiredUpTo(state.retentionMillis()));
+  private static long expire(
+      PartitionView state, QueueView queue, int share, List<Change> changes) {
+    long upTo = queue.expiryStep(queue.expiredUpTo(state.retentionMillis()), share);
     long work = queue.expiryWork(upTo);
     if (upTo > 0) {
       changes.add(new MessagesExpired(queue.queue(), upTo));
     }
-    for (long number : queue.expiredArrivals(state.retentionMillis(), Limits.TICK_QUEUES)) {
+    for (long number :
+        queue.expiredArrivals(state.retentionMillis(), Math.min(share, Limits.TICK_QUEUES))) {
       if (number > upTo) {
         changes.add(new MessageRemoved(queue.queue(), number));
         work++;

@@ -8,7 +8,6 @@ import io.tern.state.index.IndexCache;
 import io.tern.state.index.RowReader;
 import io.tern.state.index.RowSpace;
 import io.tern.state.index.RowWriter;
-import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueImage.Attempt;
@@ -169,10 +168,8 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   }
 
   @Override
-  public final long expiryStep(long upTo) {
-    return expiryWork(upTo) <= IndexLimits.STEP_MESSAGES
-        ? upTo
-        : firstEntry() + IndexLimits.STEP_MESSAGES - 1;
+  public final long expiryStep(long upTo, int most) {
+    return expiryWork(upTo) <= most ? upTo : firstEntry() + most - 1;
   }
 
   /** Takes all messages out up to this number, because the owner wants it so. */

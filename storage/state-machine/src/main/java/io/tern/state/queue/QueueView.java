@@ -52,8 +52,8 @@ public interface QueueView {
   /** At most so many messages have to be visited to remove all up to that number. */
   long expiryWork(long upTo);
 
-  /** How far towards that number one bounded step can remove messages. */
-  long expiryStep(long upTo);
+  /** How far towards that number messages can be removed by visiting at most so many. */
+  long expiryStep(long upTo, int most);
 
   /** Messages that came from other queues and have outlived the retention period since. */
   List<Long> expiredArrivals(long retentionClockMillis, int limit);
