@@ -2,7 +2,7 @@ package io.tern.state;
 
 import io.tern.state.crossing.CrossingImage;
 
-/** The whole index of a machine as plain data: what a snapshot keeps and a start reads back. */
+/** A machine's index as plain data. That of a checkpoint leaves out what index rows hold. */
 public sealed interface MachineImage permits PartitionImage, CatalogueImage {
 
   /** Outboxes and inboxes. */

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Things ordered by a time; each can be moved or taken out at once, so nothing stale gathers. A
- * binary heap whose members know their place. Used for hidden messages by their queue, and for
- * queues by their partition.
+ * binary heap whose members know their place. A partition uses it for its queues and topics.
  *
  * <p>Ties are ordered by number, so every answer is the same on each replica, whatever the heap's
  * inner layout.
@@ -60,11 +59,6 @@ public final class TimeHeap<T extends TimeHeap.Member> {
   /** When the first member is due, or {@link #NEVER}. */
   public long firstAtMillis() {
     return size == 0 ? NEVER : at(0).atMillis;
-  }
-
-  /** The first member if it is due by then. */
-  public @Nullable T firstDue(long nowMillis) {
-    return firstAtMillis() <= nowMillis && size > 0 ? typed(at(0)) : null;
   }
 
   /** The members due by then, in order, at most so many. */

@@ -38,7 +38,6 @@ class TimeHeapTest {
       long now = random.nextInt(22);
       int limit = random.nextInt(10);
       List<Thing> due = sorted.stream().filter(t -> t.atMillis() <= now).toList();
-      assertThat(heap.firstDue(now)).isEqualTo(due.isEmpty() ? null : due.getFirst());
       assertThat(heap.due(now, limit)).isEqualTo(due.stream().limit(limit).toList());
     }
   }
