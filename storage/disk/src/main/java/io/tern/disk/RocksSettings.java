@@ -138,6 +138,8 @@ public final class RocksSettings implements AutoCloseable {
         .setAllowConcurrentMemtableWrite(false)
         .setEnablePipelinedWrite(false)
         .setAvoidFlushDuringShutdown(true)
+        // Otherwise a read on the apply thread may have to delete compacted files.
+        .setAvoidUnnecessaryBlockingIO(true)
         .setSkipStatsUpdateOnDbOpen(true)
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0)
@@ -152,7 +154,7 @@ public final class RocksSettings implements AutoCloseable {
   private ColumnFamilyOptions tableOptions(Table table) {
     return switch (table) {
       case MESSAGES, BODIES -> common(true, budget.memtableBytesPerTable());
-      case INDEX -> forRandomReads(common(true, budget.memtableBytesPerTable() / 2));
+      case INDEX -> forRandomKeys(common(true, budget.memtableBytesPerTable()));
       case DELIVERIES, SERVICES -> common(true, budget.memtableBytesPerTable() / 2);
       // Whole messages pass through an outbox, but nobody looks for one that is not there.
       case OUTBOX, DEDUPLICATION -> common(false, budget.memtableBytesPerTable() / 2);
@@ -161,18 +163,16 @@ public final class RocksSettings implements AutoCloseable {
     };
   }
 
-  /** With tiny rows, the filter of a whole file would not fit into a shard of the block cache. */
-  private static ColumnFamilyOptions forRandomReads(ColumnFamilyOptions options) {
+  /** Every flush of random keys overlaps the whole next level, so levels and files are small. */
+  private static ColumnFamilyOptions forRandomKeys(ColumnFamilyOptions options) {
     BlockBasedTableConfig blocks = (BlockBasedTableConfig) options.tableFormatConfig();
     return options
+        .setMaxBytesForLevelBase(4 * options.writeBufferSize())
+        .setMaxBytesForLevelMultiplier(6)
+        .setTargetFileSizeBase(16 * MEBIBYTE)
         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_RATIO)
         .setMemtableWholeKeyFiltering(true)
-        .setTableFormatConfig(
-            blocks
-                .setBlockSize(4 * KIBIBYTE)
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
-                .setPinTopLevelIndexAndFilter(true));
+        .setTableFormatConfig(blocks.setBlockSize(4 * KIBIBYTE));
   }
 
   private ColumnFamilyOptions common(boolean large, long memtableBytes) {
@@ -184,7 +184,12 @@ public final class RocksSettings implements AutoCloseable {
             .setCacheIndexAndFilterBlocks(true)
             .setPinL0FilterAndIndexBlocksInCache(true);
     if (large) {
-      blocks.setFilterPolicy(new BloomFilter(BLOOM_BITS_PER_KEY));
+      // With small rows, the filter of a whole file would not fit into a shard of the block cache.
+      blocks
+          .setFilterPolicy(new BloomFilter(BLOOM_BITS_PER_KEY))
+          .setIndexType(IndexType.kTwoLevelIndexSearch)
+          .setPartitionFilters(true)
+          .setPinTopLevelIndexAndFilter(true);
     }
     return options
         .setWriteBufferSize(memtableBytes)
