@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 /**
@@ -28,6 +30,8 @@ final class NumberedQueue {
   static final Duration PATIENCE = Duration.ofMinutes(10);
   static final Map<String, String> FIFO = Map.of("FifoQueue", "true");
   static final int NO_GROUPS = 0;
+
+  private static final int FAILING_QUEUES = 8;
   private static final String VISIBLE = "ApproximateNumberOfMessages";
   private static final List<String> ALL_STATES =
       List.of(VISIBLE, VISIBLE + "NotVisible", VISIBLE + "Delayed");
@@ -64,17 +68,32 @@ final class NumberedQueue {
     sent += count;
   }
 
-  /** Has the next numbers arrive as dead letters of a new queue. */
+  /** Has the next numbers arrive as dead letters of several new queues. */
   void sendAsDeadLetters(int count) {
     String policy =
         "{\"deadLetterTargetArn\":\"%s\",\"maxReceiveCount\":1}"
             .formatted(attributes(List.of("QueueArn")).get("QueueArn"));
-    NumberedQueue source =
-        new NumberedQueue(cluster, "failing", groups, Map.of("RedrivePolicy", policy));
-    source.produce(IntStream.range(sent, sent + count));
+    int first = sent;
     sent += count;
-    // The receives of the open stream move the last messages.
-    source.rejectEach(count, this::awaitSize);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      IntStream.range(0, FAILING_QUEUES)
+          .mapToObj(part ->
+              CompletableFuture.runAsync(
+                  () -> {
+                    NumberedQueue source =
+                        new NumberedQueue(
+                            cluster, "failing-" + part, groups, Map.of("RedrivePolicy", policy));
+                    int from = first + count * part / FAILING_QUEUES;
+                    int end = first + count * (part + 1) / FAILING_QUEUES;
+                    source.produce(IntStream.range(from, end));
+                    // The receives of the open stream move the last messages.
+                    source.rejectEach(end - from, source::awaitSize);
+                  },
+                  threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    awaitSize();
   }
 
   /** Sends a sample of the newest messages again; returns how many those are. */

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folder of one partition's checkpoints, each in a directory named {@code term_index}. The
- * replica asks it for the newest one and has it delete the older ones, from one thread.
+ * replica asks it for the newest one and has it delete the older ones.
  */
 public final class Checkpoints {
 
@@ -58,15 +58,16 @@ public final class Checkpoints {
     return Optional.empty();
   }
 
-  /**
-   * Deletes all that is older than the newest complete checkpoints, and what was left half written.
-   * Never called while a checkpoint is being written.
-   */
-  public void deleteOld() {
+  /** Deletes what was left half written. Never called while a checkpoint is being written. */
+  public void deletePartial() throws IOException {
+    for (Path leftover : leftovers()) {
+      Folders.delete(leftover);
+    }
+  }
+
+  /** Deletes all that is older than the newest complete checkpoints. */
+  public synchronized void deleteOld() {
     try {
-      for (Path leftover : leftovers()) {
-        Folders.delete(leftover);
-      }
       int complete = 0;
       for (Kept kept : byName().reversed()) {
         if (complete == KEPT) {
@@ -91,7 +92,7 @@ public final class Checkpoints {
   }
 
   /** Deletes all checkpoints of earlier entries. */
-  public void deleteBefore(AppliedIndex applied) {
+  public synchronized void deleteBefore(AppliedIndex applied) {
     try {
       for (Kept kept : allBefore(applied)) {
         Folders.delete(kept.directory());

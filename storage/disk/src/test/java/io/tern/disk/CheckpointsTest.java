@@ -129,7 +129,7 @@ class CheckpointsTest {
     Files.createDirectories(partialOfRocks);
     assertThat(checkpoints().newest()).contains(new Checkpoints.Kept(place(10), at(10)));
 
-    checkpoints().deleteOld();
+    checkpoints().deletePartial();
 
     assertThat(partial).doesNotExist();
     assertThat(partialOfRocks).doesNotExist();

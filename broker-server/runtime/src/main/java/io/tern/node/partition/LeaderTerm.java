@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public final class LeaderTerm implements TimedWork {
   private final CommandBatcher batcher;
   private final OutboxRelay relay;
   private final ConcurrentLinkedQueue<Inspection<?>> inspections = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean awaitsEntry = new AtomicBoolean();
   private final ScheduledFuture<?> housekeeping;
   private volatile boolean hasOverdueWork;
   private volatile long nextWakeUpMillis = Long.MAX_VALUE;
@@ -186,14 +188,18 @@ public final class LeaderTerm implements TimedWork {
   public <T> CompletableFuture<T> inspect(Function<ReplicatedMachine, T> question) {
     Inspection<T> inspection = new Inspection<>(question, new CompletableFuture<>());
     inspections.add(inspection);
-    var _ =
-        batcher
-            .submit(new Command.Tick())
-            .whenComplete((_, failure) -> {
-              if (failure != null) {
-                inspection.answer().completeExceptionally(failure);
-              }
-            });
+    // Questions share one tick, because each tick may do a whole step of expiry.
+    if (!awaitsEntry.getAndSet(true)) {
+      var _ =
+          batcher
+              .submit(new Command.Tick())
+              .whenComplete((_, failure) -> {
+                awaitsEntry.set(false);
+                if (failure != null) {
+                  failInspections(failure);
+                }
+              });
+    }
     return inspection.answer();
   }
 
@@ -206,6 +212,7 @@ public final class LeaderTerm implements TimedWork {
     relay.applied(applied.changes());
     hasOverdueWork = machine.hasOverdueWork();
     nextWakeUpMillis = machine.nextWakeUpMillis();
+    awaitsEntry.set(false);
     for (Inspection<?> next = inspections.poll(); next != null; next = inspections.poll()) {
       next.answer(machine);
     }
@@ -243,8 +250,12 @@ public final class LeaderTerm implements TimedWork {
     leaderTasks.reversed().forEach(LeaderTask::close);
     relay.close();
     batcher.close();
+    failInspections(RaftFailure.notLeader(null));
+  }
+
+  private void failInspections(Throwable failure) {
     for (Inspection<?> left = inspections.poll(); left != null; left = inspections.poll()) {
-      left.answer().completeExceptionally(RaftFailure.notLeader(null));
+      left.answer().completeExceptionally(failure);
     }
   }
 

@@ -3,6 +3,7 @@ package io.tern.node.raft;
 import io.tern.disk.StoreClosed;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.checkpoints.CheckpointThreshold;
+import io.tern.node.raft.checkpoints.ReplicaFolders;
 import io.tern.node.raft.disk.DiskReserve;
 import io.tern.node.raft.log.LogRetention;
 import io.tern.node.raft.replica.Replica;
@@ -111,7 +112,7 @@ final class RaftMaintenance implements AutoCloseable {
         takenNanos.put(partition, nowNanos);
         checkpoint(partition).join();
       }
-      purgeLog(partition);
+      deleteObsolete(partition);
     } catch (IOException | RuntimeException failure) {
       if (closing) {
         return;
@@ -135,13 +136,16 @@ final class RaftMaintenance implements AutoCloseable {
   CompletableFuture<Void> takeCheckpoint(PartitionId partition) {
     return CompletableFuture.completedFuture(partition)
         .thenComposeAsync(this::checkpoint, timer)
-        .thenRunAsync(() -> purgeLog(partition), timer);
+        .thenRunAsync(() -> deleteObsolete(partition), timer);
   }
 
-  private void purgeLog(PartitionId partition) {
+  private void deleteObsolete(PartitionId partition) {
     node.division(partition)
-        .ifPresent(
-            division -> retention.purge(partition, division, node.replica(partition).shelf()));
+        .ifPresent(division -> {
+          ReplicaFolders folders = node.replica(partition).shelf();
+          folders.deleteOldCheckpoints();
+          retention.purge(partition, division, folders);
+        });
   }
 
   private CompletableFuture<Void> checkpoint(PartitionId partition) {
@@ -170,7 +174,7 @@ final class RaftMaintenance implements AutoCloseable {
           && node.replica(partition)
               .checkpointIsDue(ClusterLimits.LAST_CHECKPOINT_LOG_BYTES, false)) {
         checkpoint(partition).join();
-        purgeLog(partition);
+        deleteObsolete(partition);
       }
     }
   }

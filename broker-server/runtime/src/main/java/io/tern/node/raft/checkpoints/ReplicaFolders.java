@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class ReplicaFolders {
   private final CheckpointFetcher fetcher;
   private final WallClock clock;
   private final AtomicInteger pins = new AtomicInteger();
+  private final AtomicBoolean hasOldCheckpoints = new AtomicBoolean();
   private final OutgoingTransfers transfers;
   private final SegmentCatchUp catchUp;
   private volatile AppliedIndex newest = AppliedIndex.NONE;
@@ -151,7 +153,8 @@ public final class ReplicaFolders {
     AppliedIndex before = newest;
     newest = index;
     previous = before;
-    checkpoints.deleteOld();
+    checkpoints.deletePartial();
+    hasOldCheckpoints.set(true);
     // A replica that advances by the log has no more use for the rest of a broken transfer.
     if (usingIncoming.tryAcquire()) {
       try {
@@ -160,6 +163,13 @@ public final class ReplicaFolders {
       } finally {
         usingIncoming.release();
       }
+    }
+  }
+
+  /** Not for the apply thread: an old checkpoint may hold the last links to gigabytes. */
+  public void deleteOldCheckpoints() {
+    if (hasOldCheckpoints.getAndSet(false)) {
+      checkpoints.deleteOld();
     }
   }
 
