@@ -147,12 +147,15 @@ final class ProduceFlow {
   /** Does whatever can be done now, and sees to it that somebody comes back in time. */
   private void pump() {
     long now = Ticker.millis();
-    TernClientException late =
-        new TernClientException(
-            TernClientException.TIMEOUT,
-            "the message was not accepted within the delivery timeout",
-            true);
-    buffer.takeExpired(now).forEach(message -> fail(message, late));
+    List<PendingMessage> expired = buffer.takeExpired(now);
+    if (!expired.isEmpty()) {
+      TernClientException late =
+          new TernClientException(
+              TernClientException.TIMEOUT,
+              "the message was not accepted within the delivery timeout",
+              true);
+      expired.forEach(message -> fail(message, late));
+    }
     ProduceStream open = stream;
     if (open != null && open.isLeft()) {
       stream = null;

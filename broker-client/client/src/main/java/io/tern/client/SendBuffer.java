@@ -31,6 +31,9 @@ final class SendBuffer {
   private int readyMessages;
   private long readyBytes;
 
+  /** No waiting message times out earlier. Without it, every send would visit every group. */
+  private long earliestEndMillis = Long.MAX_VALUE;
+
   SendBuffer(boolean ordered, int batchMessages, int batchBytes, long lingerMillis) {
     this.ordered = ordered;
     this.batchMessages = batchMessages;
@@ -59,6 +62,7 @@ final class SendBuffer {
     Line line = lineOf(message);
     withdraw(line);
     line.waiting.addLast(message);
+    noteEnd(message);
     line.bytes += message.bytes();
     offer(line);
   }
@@ -119,6 +123,7 @@ final class SendBuffer {
       Line line = lineOf(message);
       withdraw(line);
       line.waiting.addFirst(message);
+      noteEnd(message);
       line.bytes += message.bytes();
       offer(line);
     }
@@ -129,7 +134,9 @@ final class SendBuffer {
 
   /** Takes out what waits beyond its time. */
   List<PendingMessage> takeExpired(long nowMillis) {
-    return take(message -> message.endMillis() <= nowMillis);
+    return nowMillis < earliestEndMillis
+        ? List.of()
+        : take(message -> message.endMillis() <= nowMillis);
   }
 
   /** Takes out all that waits. */
@@ -139,12 +146,14 @@ final class SendBuffer {
 
   private List<PendingMessage> take(Predicate<PendingMessage> wanted) {
     List<PendingMessage> taken = new ArrayList<>();
+    earliestEndMillis = Long.MAX_VALUE;
     for (Line line : List.copyOf(lines.values())) {
       withdraw(line);
       Iterator<PendingMessage> oldestFirst = line.waiting.iterator();
       while (oldestFirst.hasNext()) {
         PendingMessage message = oldestFirst.next();
         if (!wanted.test(message)) {
+          noteEnd(message);
           break;
         }
         oldestFirst.remove();
@@ -155,6 +164,10 @@ final class SendBuffer {
       forgetIfIdle(line);
     }
     return taken;
+  }
+
+  private void noteEnd(PendingMessage message) {
+    earliestEndMillis = Math.min(earliestEndMillis, message.endMillis());
   }
 
   private Line lineOf(PendingMessage message) {
