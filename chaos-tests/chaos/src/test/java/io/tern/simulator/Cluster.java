@@ -2,6 +2,7 @@ package io.tern.simulator;
 
 import io.tern.state.Bytes;
 import io.tern.state.Command;
+import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -16,6 +17,9 @@ final class Cluster implements Door {
   private static final int DATA_PARTITIONS = 2;
   private static final long TICK_MILLIS = 1_000;
   private static final long COURIER_MILLIS = 60;
+
+  /** The level rises within this time, so that a history meets the old rules and the new. */
+  private static final int UPGRADE_MILLIS = 30_000;
 
   private final Agenda agenda;
   private final Random random;
@@ -46,6 +50,9 @@ final class Cluster implements Door {
           new Courier(source, partition, agenda, network, random, COURIER_MILLIS * pace).start();
         }
         new Mover(this::someCatalogue, partition, agenda, random, pace).start();
+        agenda.after(
+            (long) pace * random.nextInt(UPGRADE_MILLIS),
+            () -> partition.ask(new Command.AdvanceLogic(Logic.newest()), _ -> {}));
       }
     }
     initialize();

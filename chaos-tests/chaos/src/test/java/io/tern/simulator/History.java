@@ -70,7 +70,7 @@ final class History implements Judge {
     switch (command) {
       case Command.SendMessage c -> sent(c, decision, now);
       case Command.ReceiveMessages c -> received(partition, c, decision, now);
-      case Command.DeleteMessage c -> deleted(c, decision.reply(), now);
+      case Command.DeleteMessage c -> deleted(c, decision, now);
       case Command.ChangeVisibility c -> changed(c, decision.reply(), now);
       case Command.PurgeQueue c -> purged(c, decision.reply());
       case Command.TakeOut c -> moves.takenOut(partition, c, decision, now);
@@ -251,9 +251,9 @@ final class History implements Judge {
     return message.receipts - message.past >= maxReceives(message.queue);
   }
 
-  private void deleted(Command.DeleteMessage c, Reply reply, long now) {
+  private void deleted(Command.DeleteMessage c, Decision decision, long now) {
     Tracked message = queue(c.queue()).messages.get(c.number());
-    if (reply instanceof Reply.Done && message != null && message.receipts == c.receiveCount()) {
+    if (message != null && message.isDeletedBy(c.receiveCount(), decision, now)) {
       assertThat(!isFifo(c.queue()) || message.isHidden(now)).as("deleted too late").isTrue();
       end(message);
     }

@@ -3,7 +3,6 @@ package io.tern.simulator;
 import io.tern.simulator.SimulatedReplica.Snapshot;
 import io.tern.state.Decision;
 import io.tern.state.Entry;
-import io.tern.state.index.IndexCache;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ final class RaftMember {
     this.group = group;
     this.node = node;
     this.random = random;
-    this.replica = new SimulatedReplica(group.id(), bug, node.number(), IndexCache::inMemory);
+    this.replica = new SimulatedReplica(group.id(), bug, node.number());
     node.memory().add(replica);
     this.syncsLate = bug == PlantedBug.FSYNC_OFF;
     if (syncsLate) {

@@ -8,7 +8,6 @@ import io.tern.state.Entry;
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
-import io.tern.state.index.IndexCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -31,6 +30,7 @@ final class SimulatedPartition implements CheckedPartition {
   private final Random random;
   private final Network network;
   private final Judge judge;
+  private final @Nullable CacheComparison caches;
   private final List<SimulatedReplica> replicas = new ArrayList<>();
   private final List<Entry> log = new ArrayList<>();
   private final List<Long> hashes = new ArrayList<>();
@@ -50,13 +50,9 @@ final class SimulatedPartition implements CheckedPartition {
     this.random = random;
     this.network = network;
     this.judge = judge;
+    this.caches = id.isCatalogue() || bug != PlantedBug.NONE ? null : new CacheComparison();
     for (int number = 0; number < REPLICAS; number++) {
-      replicas.add(
-          new SimulatedReplica(
-              id,
-              bug,
-              number,
-              number == 1 ? SimulatedIndex::withoutCaching : IndexCache::inMemory));
+      replicas.add(new SimulatedReplica(id, bug, number));
     }
     elect();
   }
@@ -141,6 +137,9 @@ final class SimulatedPartition implements CheckedPartition {
     if (index == hashes.size()) {
       hashes.add(replica.hash());
       judge.applied(id, log.get(index), decisions);
+      if (caches != null) {
+        caches.apply(log.get(index), decisions);
+      }
     } else {
       assertThat(replica.hash())
           .as("replicas disagree: %s at entry %s", id, index)
@@ -225,6 +224,9 @@ final class SimulatedPartition implements CheckedPartition {
     for (SimulatedReplica replica : replicas) {
       restart(replica);
       catchUp(replica);
+    }
+    if (caches != null) {
+      caches.compareCheckpoints();
     }
   }
 }

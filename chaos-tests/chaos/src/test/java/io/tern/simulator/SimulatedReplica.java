@@ -14,12 +14,10 @@ import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
-import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.service.HostedService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One node's copy of a partition: a machine, its rows, how far it applied, and its snapshot. */
@@ -34,7 +32,6 @@ final class SimulatedReplica {
   private final PartitionId partition;
   private final PlantedBug bug;
   private final int number;
-  private final Supplier<IndexCache> caches;
   private @Nullable ReplicatedMachine machine;
   private SimulatedRows rows = new SimulatedRows();
   private int applied;
@@ -42,8 +39,7 @@ final class SimulatedReplica {
   private long mostBytes;
   private Snapshot snapshot = new Snapshot(0, null, new SimulatedRows());
 
-  SimulatedReplica(PartitionId partition, PlantedBug bug, int number, Supplier<IndexCache> caches) {
-    this.caches = caches;
+  SimulatedReplica(PartitionId partition, PlantedBug bug, int number) {
     this.partition = partition;
     this.bug = bug;
     this.number = number;
@@ -167,7 +163,7 @@ final class SimulatedReplica {
   private ReplicatedMachine load(@Nullable MachineImage image) {
     return switch (image) {
       case null -> partition.isCatalogue() ? CatalogueMachine.empty() : load(PartitionImage.EMPTY);
-      case PartitionImage data -> PartitionMachine.of(data, services(), caches.get());
+      case PartitionImage data -> PartitionMachine.of(data, services());
       case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
     };
   }

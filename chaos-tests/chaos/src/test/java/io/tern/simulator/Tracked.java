@@ -1,7 +1,9 @@
 package io.tern.simulator;
 
 import io.tern.state.Bytes;
+import io.tern.state.Decision;
 import io.tern.state.QueueId;
+import io.tern.state.Reply;
 
 /** A message as the promises see it, from its send to its end, in whatever queue it is. */
 final class Tracked {
@@ -35,6 +37,12 @@ final class Tracked {
     this.number = number;
     this.group = group;
     this.cameMillis = cameMillis;
+  }
+
+  /** The newest receipt must delete it. An older one may, unless the message is in flight. */
+  boolean isDeletedBy(int receiveCount, Decision decision, long now) {
+    return decision.reply() instanceof Reply.Done
+        && (receiveCount == receipts || (!isHidden(now) && !decision.changes().isEmpty()));
   }
 
   boolean isDelayed(long now) {
