@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Waiting deliveries on a node whose share for a rule or a schedule group is 1 MiB. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -40,6 +44,24 @@ class BacklogTest {
   @AfterAll
   void stop() {
     node.close();
+  }
+
+  @Test
+  void aResetLiftsTheLimitOfAFullAccountAtOnce(@TempDir Path folder) throws IOException {
+    String access = "{format: tern, access: {accounts: {'000000000000': {maxBytes: 1}}}}";
+    Path file = Files.writeString(folder.resolve("access.yaml"), "---\n" + access);
+    node.tern("access", "apply", file.toString());
+    Runnable send = () -> aws.sqs().sendMessage(r -> r.queueUrl("q").messageBody("one"));
+    var _ = aws.queue("q");
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(
+            () -> assertThatThrownBy(send::run).hasMessageContaining("its account has reached"));
+
+    node.reset();
+
+    var _ = aws.queue("q");
+    send.run();
   }
 
   @Test

@@ -122,7 +122,9 @@ public final class BacklogMonitor implements Tenant {
         LOG.warn("backlogs could not be measured partition={}", turn, failure);
       }
     }
-    throttles = new Throttles(reports.endRound());
+    throttles =
+        new Throttles(
+            reports.endRound(), account -> MaximumSize.bytesOfAccount(node.mirror(), account) > 0);
   }
 
   private void measure(LeaderTerm term, Headroom own) {

@@ -16,18 +16,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Which queues and topics of the cluster are throttled, by the leaders' reports. It never changes.
- */
+/** Which queues and topics of the cluster are throttled, by the leaders' reports. */
 final class Throttles {
-  static final Throttles NONE = new Throttles(List.of());
+  static final Throttles NONE = new Throttles(List.of(), _ -> false);
 
   private final Shortage disk;
   private final Shortage memory;
   private final Map<Long, Throttled> byId = new HashMap<>();
   private final Set<String> fullAccounts;
+  private final Predicate<String> hasMaximum;
 
-  Throttles(Collection<BacklogReport> reports) {
+  /**
+   * @param hasMaximum whether an account still has a maximum size, which the reports tell late
+   */
+  Throttles(Collection<BacklogReport> reports, Predicate<String> hasMaximum) {
+    this.hasMaximum = hasMaximum;
     disk = Shortage.ofDisk(reports);
     memory = Shortage.ofMemory(reports);
     for (BacklogReport report : reports) {
@@ -58,7 +61,7 @@ final class Throttles {
 
   /** For a queue or topic of that name, whatever it holds itself. */
   Optional<Throttled> ofAccount(String account, String name) {
-    return fullAccounts.contains(account)
+    return fullAccounts.contains(account) && hasMaximum.test(account)
         ? Optional.of(new Throttled(account, name, Reason.ACCOUNT_MAXIMUM))
         : Optional.empty();
   }
@@ -87,7 +90,9 @@ final class Throttles {
   }
 
   Optional<Throttled> find(long id) {
-    return Optional.ofNullable(byId.get(id));
+    return Optional.ofNullable(byId.get(id))
+        .filter(
+            found -> found.reason() != Reason.ACCOUNT_MAXIMUM || hasMaximum.test(found.account()));
   }
 
   Optional<Throttled> ofSendsTo(QueueDefinition queue) {

@@ -76,7 +76,7 @@ class ThrottlesTest {
   }
 
   static Throttles of(BacklogReport... reports) {
-    return new Throttles(List.of(reports));
+    return new Throttles(List.of(reports), _ -> true);
   }
 
   private static List<String> throttled(BacklogReport... reports) {
