@@ -210,8 +210,13 @@ public final class LeaderTerm implements TimedWork {
     }
     // After the leader tasks: they know of a crossing before they are asked for its payload.
     relay.applied(applied.changes());
+    boolean hadOverdueWork = hasOverdueWork;
     hasOverdueWork = machine.hasOverdueWork();
     nextWakeUpMillis = machine.nextWakeUpMillis();
+    if (hasOverdueWork && !hadOverdueWork) {
+      // Receives may be waiting for it.
+      keepHouse();
+    }
     awaitsEntry.set(false);
     for (Inspection<?> next = inspections.poll(); next != null; next = inspections.poll()) {
       next.answer(machine);
