@@ -85,7 +85,7 @@ final class FlippedBit implements Nemesis {
    * As if a day had passed. Small reads go to the leader, so only the scrub finds damage in a small
    * shard of a follower.
    */
-  private static void makeScrubDue(Path segment) {
+  static void makeScrubDue(Path segment) {
     String file = segment.toString();
     Path position =
         Path.of(file.substring(0, file.lastIndexOf("/segments/")), "segments", "scrub.position");

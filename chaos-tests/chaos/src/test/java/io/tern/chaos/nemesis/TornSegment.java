@@ -42,6 +42,10 @@ final class TornSegment implements Nemesis {
       file.setLength(kept);
       file.seek(kept);
       file.write(garbage);
+      if (kept < segment.length() && file.length() >= segment.length()) {
+        // A start compares only lengths, so this is like a flipped bit.
+        FlippedBit.makeScrubDue(segment.file());
+      }
       return " torn at byte %d; the checkpoint needs %d".formatted(kept, segment.length());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
