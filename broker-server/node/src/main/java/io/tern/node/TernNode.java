@@ -146,6 +146,7 @@ public final class TernNode {
     this.raft =
         new RaftNode(
             RaftSettings.of(config), self, Peer.members(config, self), List.of(), raftPorts());
+    mirror.recipients().onFailure(cause -> raft.replica(PartitionId.CATALOGUE).fail(cause));
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
     this.tenants = tenants(keys);

@@ -9,6 +9,7 @@ import io.tern.state.Decision;
 import io.tern.state.Entry;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
+import io.tern.state.RecipientChange;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicChange;
@@ -106,7 +107,7 @@ final class FanOuts implements Judge {
               Set.copyOf(of(c.definition().topic())));
       case TopicDefinitionChange.TopicUndefined _ -> {}
       case TopicDefinitionChange.ResourceDefined _, TopicDefinitionChange.ResourceUndefined _ -> {}
-      case TopicDefinitionChange.SigningKeyAdded _ -> {}
+      case TopicDefinitionChange.SigningKeyAdded _, RecipientChange _ -> {}
     }
   }
 

@@ -33,6 +33,11 @@ record SimulatedIndex(SortedMap<String, String> rows) implements IndexRows {
   }
 
   @Override
+  public List<byte[]> scan(byte[] from, byte[] end, int limit, boolean isDescending) {
+    throw new AssertionError("the index of messages needs no scan");
+  }
+
+  @Override
   public void put(byte[] key, byte[] value) {
     rows.put(HEX.formatHex(key), HEX.formatHex(value));
   }

@@ -5,6 +5,7 @@ import io.tern.state.Change;
 import io.tern.state.Logic;
 import io.tern.state.MembershipChange;
 import io.tern.state.QueueId;
+import io.tern.state.RecipientChange;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicId;
@@ -266,6 +267,8 @@ final class ChangeWriter implements AutoCloseable {
           batch.delete(database.family(Table.RESOURCES), Keys.resource(undefined.key()));
       // The image alone holds the keys, as it does the sealing key.
       case TopicDefinitionChange.SigningKeyAdded _ -> {}
+      // The machine writes these rows itself.
+      case RecipientChange _ -> {}
     }
   }
 

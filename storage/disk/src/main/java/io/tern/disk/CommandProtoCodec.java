@@ -63,6 +63,7 @@ final class CommandProtoCodec {
       case PUBLISH -> TopicCommandCodec.publish(Known.all(words.getPublish()));
       case GIVE_UP_MESSAGE -> TopicCommandCodec.giveUp(Known.all(words.getGiveUpMessage()));
       case ADVANCE_REPLAY -> TopicCommandCodec.advance(Known.all(words.getAdvanceReplay()));
+      case ADVANCE_BROADCAST -> TopicCommandCodec.broadcast(Known.all(words.getAdvanceBroadcast()));
       case INSPECT_TOPIC -> TopicCommandCodec.inspect(Known.all(words.getInspectTopic()));
       case CREATE_QUEUE -> CatalogueCommandCodec.create(Known.all(words.getCreateQueue()));
       case DELETE_QUEUE -> CatalogueCommandCodec.delete(Known.all(words.getDeleteQueue()));

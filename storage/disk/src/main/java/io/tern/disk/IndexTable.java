@@ -3,14 +3,19 @@ package io.tern.disk;
 import io.tern.state.Bytes;
 import io.tern.state.index.IndexFailure;
 import io.tern.state.index.IndexRows;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 
 /**
- * The rows of {@link Table#INDEX}, for the machine on the apply thread. They bypass the entry's
- * batch, because the same entry may read them.
+ * The rows of {@link Table#INDEX}, which the machine writes on the apply thread. They bypass the
+ * entry's batch, because the same entry may read them.
  */
 record IndexTable(Database database, RocksSettings settings, StoreSpace space)
     implements IndexRows {
@@ -23,6 +28,37 @@ record IndexTable(Database database, RocksSettings settings, StoreSpace space)
   public byte @Nullable [] get(byte[] key) {
     try {
       return database.get(Table.INDEX, key);
+    } catch (RuntimeException failure) {
+      throw new IndexFailure(failure);
+    }
+  }
+
+  @Override
+  public List<byte[]> scan(byte[] from, byte[] end, int limit, boolean isDescending) {
+    try {
+      return database.use(
+          "scan the index",
+          open -> {
+            List<byte[]> values = new ArrayList<>();
+            if (!database.has(Table.INDEX)) {
+              return values;
+            }
+            try (Slice lower = new Slice(from);
+                Slice upper = new Slice(end);
+                ReadOptions options =
+                    RocksSettings.scanOptionsUpTo(upper)
+                        .setIterateLowerBound(lower)
+                        .setFillCache(true);
+                RocksIterator rows = open.newIterator(database.family(Table.INDEX), options)) {
+              Runnable start = isDescending ? rows::seekToLast : rows::seekToFirst;
+              Runnable step = isDescending ? rows::prev : rows::next;
+              for (start.run(); rows.isValid() && values.size() < limit; step.run()) {
+                values.add(rows.value());
+              }
+              rows.status();
+            }
+            return values;
+          });
     } catch (RuntimeException failure) {
       throw new IndexFailure(failure);
     }

@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import io.tern.proto.content.BroadcastProgress;
 import io.tern.proto.content.NotificationContent;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What a row holds of a published message, to and from bytes; the schema is NotificationContent of
  * internal/content.proto. Used by the codecs of rows and by {@link StoredContent}.
  */
-final class NotificationCodec {
+public final class NotificationCodec {
 
   /** More than a reference takes in memory, or as an element of what is carried. */
   static final int REFERENCE_BYTES = 64;
@@ -28,7 +29,12 @@ final class NotificationCodec {
     if (notification.topic().number() == 0) {
       throw new IllegalArgumentException("A notification of no topic: " + notification);
     }
-    return Bytes.of(
+    return Bytes.of(content(notification).build().toByteArray());
+  }
+
+  /** The notification without its message. */
+  public static NotificationContent.Builder content(Notification notification) {
+    NotificationContent.Builder content =
         NotificationContent.newBuilder()
             .setTopic(notification.topic().number())
             .setBody(notification.body())
@@ -36,8 +42,14 @@ final class NotificationCodec {
             .setProtocol(notification.protocol())
             .setRaw(notification.raw())
             .setSequence(notification.sequence())
-            .build()
-            .toByteArray());
+            .setListVersion(notification.listVersion());
+    return notification.progress().size() == 0
+        ? content
+        : content.setProgress(
+            RowCodec.parse(
+                BroadcastProgress.parser(),
+                ByteBuffer.wrap(notification.progress().array()),
+                "broadcast"));
   }
 
   /** Whether the content is a notification, with the message or without. Moves no position. */
@@ -57,7 +69,7 @@ final class NotificationCodec {
     }
   }
 
-  /** Fields lie in the order of their numbers, so the message comes last and stays unread. */
+  /** The message stays unread. */
   private static @Nullable Notification reference(CodedInputStream in) throws IOException {
     long topic = 0;
     long body = 0;
@@ -65,6 +77,8 @@ final class NotificationCodec {
     long subscription = 0;
     String protocol = "";
     boolean raw = false;
+    long listVersion = 0;
+    Bytes progress = Bytes.EMPTY;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (tag >>> 3) {
         case NotificationContent.TOPIC_FIELD_NUMBER -> topic = in.readUInt64();
@@ -73,6 +87,8 @@ final class NotificationCodec {
         case NotificationContent.SUBSCRIPTION_FIELD_NUMBER -> subscription = in.readUInt64();
         case NotificationContent.PROTOCOL_FIELD_NUMBER -> protocol = in.readStringRequireUtf8();
         case NotificationContent.RAW_FIELD_NUMBER -> raw = in.readBool();
+        case NotificationContent.LIST_VERSION_FIELD_NUMBER -> listVersion = in.readUInt64();
+        case NotificationContent.PROGRESS_FIELD_NUMBER -> progress = Bytes.of(in.readByteArray());
         case NotificationContent.MESSAGE_FIELD_NUMBER -> {
           return null;
         }
@@ -80,7 +96,14 @@ final class NotificationCodec {
       }
     }
     return new Notification(
-        new TopicId(topic), body, sequence, new SubscriptionId(subscription), protocol, raw);
+        new TopicId(topic),
+        body,
+        sequence,
+        new SubscriptionId(subscription),
+        protocol,
+        raw,
+        listVersion,
+        progress);
   }
 
   /** The same notification with its message: the message's field is the last one. */

@@ -1,5 +1,6 @@
 package io.tern.disk;
 
+import io.tern.proto.log.AdvanceBroadcast;
 import io.tern.proto.log.AdvanceReplay;
 import io.tern.proto.log.GiveUpMessage;
 import io.tern.proto.log.InspectTopic;
@@ -11,6 +12,7 @@ import io.tern.state.QueueId;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
+import io.tern.state.topic.Notification;
 import io.tern.state.topic.ReplayedMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ final class TopicCommandCodec {
       case TopicCommand.Publish publish -> words.setPublish(words(publish));
       case TopicCommand.GiveUpMessage giveUp -> words.setGiveUpMessage(words(giveUp));
       case TopicCommand.AdvanceReplay advance -> words.setAdvanceReplay(words(advance));
+      case TopicCommand.AdvanceBroadcast advance -> words.setAdvanceBroadcast(words(advance));
       case TopicCommand.InspectTopic inspect ->
           words.setInspectTopic(InspectTopic.newBuilder().setTopic(inspect.topic().number()));
     }
@@ -69,6 +72,38 @@ final class TopicCommandCodec {
       words.addMessages(TopicCodec.replayed(message));
     }
     return words.build();
+  }
+
+  private static AdvanceBroadcast words(TopicCommand.AdvanceBroadcast advance) {
+    AdvanceBroadcast.Builder words =
+        AdvanceBroadcast.newBuilder()
+            .setQueue(advance.queue().number())
+            .setNumber(advance.number())
+            .setReceiveCount(advance.receiveCount());
+    for (TopicCommand.Successor each : advance.successors()) {
+      words
+          .addSuccessorsBuilder()
+          .setQueue(each.queue().number())
+          .setDelayMillis(each.delayMillis())
+          .setNotification(CommonCodec.bytes(NotificationCodec.reference(each.notification())));
+    }
+    return words.build();
+  }
+
+  static Command broadcast(AdvanceBroadcast words) {
+    List<TopicCommand.Successor> successors = new ArrayList<>();
+    for (AdvanceBroadcast.Successor each : words.getSuccessorsList()) {
+      Notification notification =
+          NotificationCodec.reference(Known.all(each).getNotification().asReadOnlyByteBuffer());
+      if (notification == null) {
+        throw new UnreadableBytes("A step of a broadcast lacks a notification.");
+      }
+      successors.add(
+          new TopicCommand.Successor(
+              new QueueId(each.getQueue()), each.getDelayMillis(), notification));
+    }
+    return new TopicCommand.AdvanceBroadcast(
+        new QueueId(words.getQueue()), words.getNumber(), words.getReceiveCount(), successors);
   }
 
   static Command publish(Publish words) {

@@ -19,6 +19,7 @@ import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.RecipientChange;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
@@ -104,6 +105,9 @@ class PairTest {
             new EntryTime(1, 1), List.of(new Command.InitializeCluster(Samples.text("key"), 3)));
     run(new Random(seed), CatalogueMachine.empty(), initialize);
 
+    // RecipientRowsTest covers the changes of subscriber lists and endpoints.
+    kinds.addAll(CodecTest.records(RecipientChange.class));
+
     assertThat(kinds)
         .containsAll(CodecTest.records(Change.CatalogueChange.class))
         .contains(
@@ -169,7 +173,7 @@ class PairTest {
     return switch (image) {
       case PartitionImage partition ->
           PartitionMachine.of(partition, List.of(), new IndexCache(store.index(), () -> 0, 4));
-      case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
+      case CatalogueImage catalogue -> CatalogueMachine.of(catalogue, store.index());
     };
   }
 

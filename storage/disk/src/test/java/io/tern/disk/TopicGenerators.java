@@ -9,6 +9,7 @@ import static io.tern.property.Generators.strings;
 
 import io.tern.property.Generator;
 import io.tern.property.Generators;
+import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -27,6 +28,7 @@ import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.topic.DeadLetterTarget;
 import io.tern.state.topic.FanOutTarget;
+import io.tern.state.topic.Notification;
 import io.tern.state.topic.Replay;
 import io.tern.state.topic.ReplayStatus;
 import io.tern.state.topic.ReplayedMessage;
@@ -125,6 +127,24 @@ final class TopicGenerators {
                 in.draw(LONGS),
                 in.draw(REPLAYED.list(4)),
                 in.draw(BOOLEANS))),
+        generator(in ->
+            new TopicCommand.AdvanceBroadcast(
+                in.draw(CodecGenerators.QUEUES),
+                in.draw(LONGS),
+                in.draw(INTEGERS),
+                List.of(
+                    new TopicCommand.Successor(
+                        in.draw(CodecGenerators.QUEUES),
+                        in.draw(LONGS),
+                        new Notification(
+                            new TopicId(1),
+                            in.draw(LONGS),
+                            0,
+                            in.draw(SUBSCRIPTIONS),
+                            "sms",
+                            false,
+                            in.draw(LONGS),
+                            Bytes.of(new byte[] {8, 1})))))),
         TOPICS.map(TopicCommand.InspectTopic::new));
   }
 

@@ -129,6 +129,9 @@ public final class ChangeHash {
     mix(notification.topic().number(), notification.body(), notification.sequence());
     mix(notification.subscription().number(), notification.protocol().hashCode());
     mix(notification.raw() ? 1 : 0);
+    if (notification.listVersion() > 0 || notification.progress().size() > 0) {
+      mix(notification.listVersion(), notification.progress().hashCode());
+    }
   }
 
   private void replay(Replay replay) {

@@ -74,7 +74,11 @@ public enum Logic {
   INDEX_ROWS(
       28,
       "2027-01-01",
-      "The index of messages is stored in rows, queues have no caps, and time changes them in bounded steps.");
+      "The index of messages is stored in rows, queues have no caps, and time changes them in bounded steps."),
+  SUBSCRIBER_LISTS(
+      29,
+      "2027-01-01",
+      "Platform endpoints and subscriber lists are stored in rows, and the log may hold the steps of broadcasts.");
 
   private final int level;
   private final String since;

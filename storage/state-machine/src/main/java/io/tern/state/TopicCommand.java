@@ -2,6 +2,7 @@ package io.tern.state;
 
 import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.FanOutTarget;
+import io.tern.state.topic.Notification;
 import io.tern.state.topic.ReplayedMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,16 @@ public sealed interface TopicCommand extends Command.PartitionCommand {
       List<ReplayedMessage> messages,
       boolean ended)
       implements TopicCommand {}
+
+  /**
+   * Ends a step of a broadcast, if the receipt is its newest: the notification is replaced by one
+   * with the new cursor, and one for each failed delivery.
+   */
+  record AdvanceBroadcast(QueueId queue, long number, int receiveCount, List<Successor> successors)
+      implements TopicCommand {}
+
+  /** A notification that {@link AdvanceBroadcast} stores. It refers to the same body. */
+  record Successor(QueueId queue, long delayMillis, Notification notification) {}
 
   /** Asks how a topic's archive and replays stand. */
   record InspectTopic(TopicId topic) implements TopicCommand {}

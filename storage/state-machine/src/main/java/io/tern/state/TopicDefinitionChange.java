@@ -7,7 +7,15 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 
 /** One fact about topics that became true in the catalogue. */
-public sealed interface TopicDefinitionChange extends Change.CatalogueChange {
+public sealed interface TopicDefinitionChange extends Change.CatalogueChange
+    permits RecipientChange,
+        TopicDefinitionChange.TopicDefined,
+        TopicDefinitionChange.TopicUndefined,
+        TopicDefinitionChange.SubscriptionDefined,
+        TopicDefinitionChange.SubscriptionUndefined,
+        TopicDefinitionChange.ResourceDefined,
+        TopicDefinitionChange.ResourceUndefined,
+        TopicDefinitionChange.SigningKeyAdded {
 
   /** A topic's definition is as given here. */
   record TopicDefined(TopicDefinition definition) implements TopicDefinitionChange {}

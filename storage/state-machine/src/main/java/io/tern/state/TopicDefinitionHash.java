@@ -44,11 +44,35 @@ record TopicDefinitionHash(LongConsumer mix) {
         mix.accept(55);
         key(c.key());
       }
+      case RecipientChange c -> recipient(c);
       case TopicDefinitionChange.SigningKeyAdded c -> {
         mix.accept(56);
         text(c.key().id());
         mix.accept(c.key().privateKey().hashCode());
         text(c.key().certificate());
+      }
+    }
+  }
+
+  private void recipient(RecipientChange change) {
+    switch (change) {
+      case RecipientChange.MemberStored c -> {
+        mix.accept(90);
+        subscription(c.member().definition());
+        mix.accept(c.member().sinceVersion());
+      }
+      case RecipientChange.MemberRemoved c -> {
+        mix.accept(91);
+        mix.accept(c.member().number());
+      }
+      case RecipientChange.ListRowsFreed _ -> mix.accept(92);
+      case RecipientChange.EndpointStored c -> {
+        mix.accept(93);
+        add(new TopicDefinitionChange.ResourceDefined(c.definition()));
+      }
+      case RecipientChange.EndpointsRemoved c -> {
+        mix.accept(94);
+        key(c.key());
       }
     }
   }

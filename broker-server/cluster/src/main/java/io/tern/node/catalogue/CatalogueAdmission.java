@@ -7,6 +7,7 @@ import io.tern.state.MemoryPressure;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.limits.BacklogLimits;
 import io.tern.state.limits.QueueAttributes;
 import java.util.Optional;
@@ -46,6 +47,16 @@ final class CatalogueAdmission implements LeaderTask {
     }
     baselineBytes = isCounting ? Math.min(baselineBytes, heldBytes) : heldBytes;
     grownBytes = heldBytes - baselineBytes;
+  }
+
+  /** Only the disk limits platform endpoints and the members of subscriber lists. */
+  @Override
+  public boolean fillsDisk(Command command) {
+    return (command instanceof TopicDefinitionCommand.Subscribe subscribe
+            && SubscriberLists.takes(subscribe.protocol()))
+        || (command instanceof TopicDefinitionCommand.PutResource put
+            && put.key().kind() == ResourceKind.PLATFORM_ENDPOINT
+            && put.expectedRevision() == 0);
   }
 
   @Override

@@ -9,11 +9,13 @@ import io.tern.state.Change;
 import io.tern.state.MembershipChange;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
+import io.tern.state.RecipientChange;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -28,7 +30,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -47,14 +48,12 @@ import java.util.stream.Stream;
  * requests without a network call; one that must not miss anything passes a barrier first.
  */
 public final class CatalogueMirror {
-  private record Waiter(PartitionId destination, long number, CompletableFuture<Void> settled) {}
 
   private final ConcurrentSkipListMap<QueueName, QueueDefinition> byName =
       new ConcurrentSkipListMap<>();
   private final DeadLetterSources deadLetterSources = new DeadLetterSources(byName::containsKey);
   private final QueueSpread spread = new QueueSpread();
-  private final Map<PartitionId, Long> settled = new HashMap<>();
-  private final List<Waiter> waiters = new ArrayList<>();
+  private final SettledOutboxes outboxes = new SettledOutboxes();
 
   private final AtomicLong queueChanges = new AtomicLong();
 
@@ -66,6 +65,8 @@ public final class CatalogueMirror {
   private final ResourceMirror resources = new ResourceMirror();
   private final ClusterMirror cluster = new ClusterMirror();
 
+  private final StoredRecipients recipients =
+      new StoredRecipients(subscriptions, resources, cluster);
   private volatile long index;
 
   /** Of the entry that is being applied; only its thread knows it. */
@@ -83,8 +84,9 @@ public final class CatalogueMirror {
 
   /** Called by the catalogue's apply thread after a start and when a checkpoint was installed. */
   public void opened(ReplicatedMachine machine) {
-    if (machine.image() instanceof CatalogueImage image) {
-      load(image);
+    if (machine instanceof CatalogueMachine catalogue) {
+      recipients.opened(catalogue.topics().rows());
+      load(catalogue.image());
     }
   }
 
@@ -186,6 +188,10 @@ public final class CatalogueMirror {
     return subscriptions;
   }
 
+  public StoredRecipients recipients() {
+    return recipients;
+  }
+
   public ResourceMirror resources() {
     return resources;
   }
@@ -244,22 +250,7 @@ public final class CatalogueMirror {
 
   /** Completed when the destination has taken the catalogue's outbox up to that number. */
   public CompletableFuture<Void> settled(PartitionId destination, long number) {
-    synchronized (waiters) {
-      if (settled.getOrDefault(destination, 0L) >= number) {
-        return CompletableFuture.completedFuture(null);
-      }
-      CompletableFuture<Void> future = new CompletableFuture<>();
-      Waiter waiter = new Waiter(destination, number, future);
-      waiters.add(waiter);
-      var _ = future.whenComplete((done, failure) -> forget(waiter));
-      return future;
-    }
-  }
-
-  private void forget(Waiter waiter) {
-    synchronized (waiters) {
-      waiters.remove(waiter);
-    }
+    return outboxes.reached(destination, number);
   }
 
   private void note(Change change) {
@@ -271,7 +262,7 @@ public final class CatalogueMirror {
         initialized(initialized.sealingKey());
       }
       case Change.KeyringReplaced replaced -> initialized(replaced.keyring());
-      case Change.OutboxSettled done -> settle(done.destination(), done.upTo());
+      case Change.OutboxSettled done -> outboxes.settle(done.destination(), done.upTo());
       case TopicDefinitionChange topic -> note(topic);
       case MembershipChange membership -> cluster.changed(membership);
       case Change.LogicAdvanced advanced -> cluster.advanced(advanced.level());
@@ -297,6 +288,7 @@ public final class CatalogueMirror {
       case TopicDefinitionChange.ResourceDefined c -> resources.define(c.definition());
       case TopicDefinitionChange.ResourceUndefined c -> resources.undefine(c.key());
       case TopicDefinitionChange.SigningKeyAdded c -> resources.add(c.key());
+      case RecipientChange _ -> {}
     }
   }
 
@@ -356,7 +348,7 @@ public final class CatalogueMirror {
           outbox.waiting().isEmpty()
               ? outbox.lastNumber()
               : outbox.waiting().getFirst().number() - 1;
-      settle(outbox.destination(), upTo);
+      outboxes.settle(outbox.destination(), upTo);
     }
   }
 
@@ -375,20 +367,5 @@ public final class CatalogueMirror {
     subscriptions.retain(left);
     topics.load(image.topics());
     topics.entryEnded();
-  }
-
-  private void settle(PartitionId destination, long upTo) {
-    List<Waiter> done = new ArrayList<>();
-    synchronized (waiters) {
-      settled.merge(destination, upTo, Math::max);
-      for (Iterator<Waiter> all = waiters.iterator(); all.hasNext(); ) {
-        Waiter waiter = all.next();
-        if (waiter.destination().equals(destination) && waiter.number() <= upTo) {
-          all.remove();
-          done.add(waiter);
-        }
-      }
-    }
-    done.forEach(waiter -> waiter.settled().complete(null));
   }
 }

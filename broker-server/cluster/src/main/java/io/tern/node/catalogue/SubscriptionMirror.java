@@ -5,6 +5,7 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
@@ -90,7 +91,9 @@ public final class SubscriptionMirror {
 
   /** By the last part of its ARN; of every state. */
   public Optional<SubscriptionDefinition> find(UUID id) {
-    return Optional.ofNullable(byId.get(id)).flatMap(this::find);
+    return Optional.ofNullable(byId.get(id))
+        .flatMap(this::find)
+        .filter(found -> !SubscriberLists.isList(found));
   }
 
   /** Those whose topics were deleted a moment ago; found by nothing else here. */
@@ -218,8 +221,7 @@ public final class SubscriptionMirror {
     deliver(before, after);
     endpoints.add(subscription);
     feeds.replace(before == null ? null : before.definition(), subscription);
-    count(before, -1);
-    count(after, 1);
+    count(subscription.topic(), before, after);
   }
 
   synchronized void undefine(SubscriptionId subscription) {
@@ -240,7 +242,7 @@ public final class SubscriptionMirror {
     deliver(known, null);
     endpoints.remove(known.definition());
     feeds.replace(known.definition(), null);
-    count(known, -1);
+    count(known.definition().topic(), known, null);
   }
 
   /**
@@ -251,7 +253,7 @@ public final class SubscriptionMirror {
   void undefine(TopicDefinition topic, long wallMillis) {
     for (SubscriptionDefinition subscription : of(topic.topic()).values()) {
       Known known = byNumber.get(subscription.subscription());
-      if (known != null && known.id() != null) {
+      if (known != null && known.id() != null && !SubscriberLists.isList(subscription)) {
         orphans.add(known.id(), new OrphanedSubscriptions.Orphan(topic, subscription, wallMillis));
       }
       undefine(subscription.subscription());
@@ -283,15 +285,23 @@ public final class SubscriptionMirror {
     }
   }
 
-  private void count(@Nullable Known known, int by) {
-    if (known != null) {
-      SubscriptionDefinition definition = known.definition();
-      counts.compute(
-          definition.topic(),
-          (_, now) -> {
-            Counts next = (now == null ? Counts.NONE : now).plus(definition.state(), by);
-            return next.equals(Counts.NONE) ? null : next;
-          });
+  /** In one step, so that no reader misses a whole list. */
+  private void count(TopicId topic, @Nullable Known before, @Nullable Known after) {
+    counts.compute(
+        topic,
+        (_, now) -> {
+          Counts next = plus(plus(now == null ? Counts.NONE : now, before, -1), after, 1);
+          return next.equals(Counts.NONE) ? null : next;
+        });
+  }
+
+  private static Counts plus(Counts counts, @Nullable Known known, int by) {
+    if (known == null) {
+      return counts;
     }
+    SubscriptionDefinition definition = known.definition();
+    return counts.plus(
+        definition.state(),
+        SubscriberLists.isList(definition) ? by * SubscriberLists.size(definition) : by);
   }
 }

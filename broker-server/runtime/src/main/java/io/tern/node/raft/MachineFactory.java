@@ -37,9 +37,9 @@ public interface MachineFactory {
         switch (image) {
           case null ->
               partition.isCatalogue()
-                  ? CatalogueMachine.empty()
+                  ? CatalogueMachine.empty(cache.rows())
                   : PartitionMachine.of(PartitionImage.EMPTY, hosted(all, partition), cache);
-          case CatalogueImage catalogue -> CatalogueMachine.of(catalogue);
+          case CatalogueImage catalogue -> CatalogueMachine.of(catalogue, cache.rows());
           case PartitionImage data -> PartitionMachine.of(data, hosted(all, partition), cache);
         };
   }

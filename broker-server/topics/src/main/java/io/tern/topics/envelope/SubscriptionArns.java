@@ -9,6 +9,7 @@ import io.tern.state.TopicName;
 import java.nio.ByteBuffer;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -21,6 +22,7 @@ public final class SubscriptionArns {
   private static final String ALGORITHM = "HmacSHA256";
   private static final byte[] PURPOSE = "subscription".getBytes(US_ASCII);
 
+  private static final byte[] MASK = "listed subscription".getBytes(US_ASCII);
   private static final long VERSION_MASK = 0xFFFF_FFFF_FFFF_0FFFL;
   private static final long VERSION_FOUR = 0x4000L;
   private static final long VARIANT_MASK = 0x3FFF_FFFF_FFFF_FFFFL;
@@ -40,13 +42,27 @@ public final class SubscriptionArns {
 
   /** The id of the subscription with that number, always the same in one cluster. */
   public UUID id(SubscriptionId subscription) {
-    Mac mac = copy();
-    mac.update(PURPOSE);
-    mac.update(ByteBuffer.allocate(Long.BYTES).putLong(subscription.number()).array());
-    ByteBuffer digest = ByteBuffer.wrap(mac.doFinal());
+    ByteBuffer digest = digest(PURPOSE, subscription.number());
     long high = (digest.getLong() & VERSION_MASK) | VERSION_FOUR;
-    long low = (digest.getLong() & VARIANT_MASK) | VARIANT_TWO;
-    return new UUID(high, low);
+    long low =
+        subscription.isListed()
+            ? subscription.number() ^ digest(MASK, high).getLong()
+            : digest.getLong();
+    return new UUID(high, (low & VARIANT_MASK) | VARIANT_TWO);
+  }
+
+  /** The id of a subscription in a list holds its number, encrypted; empty for any other id. */
+  public Optional<SubscriptionId> listed(UUID id) {
+    long number =
+        id.getLeastSignificantBits() ^ digest(MASK, id.getMostSignificantBits()).getLong();
+    return Optional.of(new SubscriptionId(number & VARIANT_MASK))
+        .filter(found -> found.isListed() && id(found).equals(id));
+  }
+
+  private ByteBuffer digest(byte[] purpose, long number) {
+    Mac mac = copy();
+    mac.update(purpose);
+    return ByteBuffer.wrap(mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
   }
 
   public String of(TopicName topic, SubscriptionId subscription) {

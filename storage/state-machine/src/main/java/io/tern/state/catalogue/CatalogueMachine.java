@@ -18,6 +18,8 @@ import io.tern.state.RestoreRules;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.OutboxRules;
+import io.tern.state.index.IndexRows;
+import io.tern.state.index.MemoryRows;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +31,33 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogueMachine implements ReplicatedMachine {
   private final CatalogueState state;
 
-  private CatalogueMachine(CatalogueImage image) {
-    state = new CatalogueState(image);
+  private CatalogueMachine(CatalogueImage image, IndexRows rows) {
+    state = new CatalogueState(image, rows);
   }
 
   /** A catalogue at the beginning of its log. */
   public static CatalogueMachine empty() {
-    return of(CatalogueState.emptyImage());
+    return empty(new MemoryRows());
   }
 
-  /** A catalogue as a snapshot kept it. */
+  /** The same with storage, as every replica has it. */
+  public static CatalogueMachine empty(IndexRows rows) {
+    return of(CatalogueState.emptyImage(), rows);
+  }
+
+  /** A catalogue as a snapshot kept it, without what its rows held. */
   public static CatalogueMachine of(CatalogueImage image) {
-    return new CatalogueMachine(image);
+    return of(image, new MemoryRows());
+  }
+
+  /** The same with the rows of that image. */
+  public static CatalogueMachine of(CatalogueImage image, IndexRows rows) {
+    return new CatalogueMachine(image, rows);
+  }
+
+  @Override
+  public boolean hasOverdueWork() {
+    return ListRules.hasWork(state);
   }
 
   @Override
@@ -117,6 +134,9 @@ public final class CatalogueMachine implements ReplicatedMachine {
   /** Queue time when a tick would forget something, or {@link Long#MAX_VALUE}. */
   @Override
   public long nextWakeUpMillis() {
+    if (hasOverdueWork()) {
+      return state.clock().queueMillis();
+    }
     List<Deletion> oldest = state.deletionsUpTo(Long.MAX_VALUE, 1);
     long deletion =
         oldest.isEmpty()

@@ -21,9 +21,11 @@ import io.tern.state.MembershipChange;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.RecipientChange;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.CrossingState;
+import io.tern.state.index.IndexRows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,7 +62,7 @@ final class CatalogueState implements CatalogueView {
   private final TopicDefinitions topics;
   private final CrossingState crossing;
 
-  CatalogueState(CatalogueImage image) {
+  CatalogueState(CatalogueImage image, IndexRows rows) {
     clock = image.clock();
     retentionMillis = image.retentionMillis();
     hash = new ChangeHash(image.hash());
@@ -72,7 +74,7 @@ final class CatalogueState implements CatalogueView {
     load =
         new PartitionLoad(
             dataPartitions + membership.addedPartitions(), this::isOpen, this::isBusy);
-    topics = new TopicDefinitions(load, definitionBytes);
+    topics = new TopicDefinitions(load, definitionBytes, new RecipientRows(rows));
     nextQueue = image.nextQueue();
     restored = image.restored();
     crossing = CrossingState.of(image.crossing());
@@ -210,10 +212,12 @@ final class CatalogueState implements CatalogueView {
       case TopicDefinitionChange.TopicDefined c -> c.definition().topic().number();
       case TopicDefinitionChange.SubscriptionDefined c -> {
         QueueId queue = c.definition().deliveryQueue();
-        long number = c.definition().subscription().number();
+        long number = c.definition().subscription().counter();
         yield queue == null ? number : Math.max(number, queue.number());
       }
+      case RecipientChange.MemberStored c -> c.member().sinceVersion();
       case TopicDefinitionChange.TopicUndefined _,
+          RecipientChange _,
           TopicDefinitionChange.SubscriptionUndefined _,
           TopicDefinitionChange.ResourceDefined _,
           TopicDefinitionChange.ResourceUndefined _,

@@ -51,6 +51,7 @@ final class ClusterRules {
       changes.add(new DeletionForgotten(deletion.name()));
     }
     changes.addAll(SubscriptionRules.forget(state));
+    changes.addAll(ListRules.tick(state));
     return Decision.done(changes);
   }
 }

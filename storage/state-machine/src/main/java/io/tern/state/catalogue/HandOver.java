@@ -7,6 +7,7 @@ import io.tern.state.Effect.OutboxGrew;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.RecipientChange;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionChange.SubscriptionDefined;
@@ -80,11 +81,16 @@ final class HandOver {
     changes.add(new SubscriptionUndefined(subscription.subscription(), subscription.topic()));
   }
 
+  void add(RecipientChange change) {
+    changes.add(change);
+  }
+
   /** Hands over the queue that the subscription's deliveries wait in, when it has one. */
   void installQueue(SubscriptionDefinition subscription) {
     QueueId queue = subscription.deliveryQueue();
     if (queue != null) {
-      hand(new Crossing.InstallQueue(queue, 1, deliverySettings(topic, subscription)));
+      long version = SubscriberLists.isBroadcasts(subscription) ? subscription.revision() : 1;
+      hand(new Crossing.InstallQueue(queue, version, deliverySettings(topic, subscription)));
     }
   }
 
@@ -136,7 +142,14 @@ final class HandOver {
   /** The subscription stands as asked; it may still be on its way to its topic's home. */
   static Decision confirmed(
       CatalogueView state, TopicDefinition topic, SubscriptionDefinition subscription) {
-    return Decision.reply(reply(topic, subscription, waiting(state, topic)));
+    SubscriptionDefinition list = ListRules.listOf(state, subscription);
+    long forList =
+        list == null
+            ? 0
+            : state
+                .crossing()
+                .waitingFor(topic.partition(), SubscriberLists.queueOf(list.subscription()));
+    return Decision.reply(reply(topic, subscription, Math.max(waiting(state, topic), forList)));
   }
 
   private static SubscriptionTaken reply(
@@ -180,8 +193,10 @@ final class HandOver {
   /** No caller can name such a queue: there is a slash in it. */
   private static QueueSettings deliverySettings(
       TopicDefinition topic, SubscriptionDefinition subscription) {
+    String prefix =
+        SubscriberLists.isBroadcasts(subscription) ? SubscriberLists.QUEUE_PREFIX : "sns/";
     return new QueueSettings(
-        new QueueName(topic.name().account(), "sns/" + subscription.subscription().number()),
+        new QueueName(topic.name().account(), prefix + subscription.subscription().number()),
         Limits.DELIVERY_VISIBILITY_MILLIS,
         0,
         Limits.DELIVERY_RETENTION_MILLIS,

@@ -3,6 +3,7 @@ package io.tern.state.catalogue;
 import io.tern.state.CatalogueImage;
 import io.tern.state.PartitionId;
 import io.tern.state.crossing.Crossing;
+import io.tern.state.index.MemoryRows;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public final class Reinstallation {
   private Reinstallation() {}
 
   public static List<Crossing> of(CatalogueImage image, PartitionId partition) {
-    CatalogueView state = new CatalogueState(image);
+    CatalogueView state = new CatalogueState(image, new MemoryRows());
     List<Crossing> crossings = new ArrayList<>();
     for (QueueDefinition queue : image.queues()) {
       for (int part = 0; part < queue.partitions().size(); part++) {

@@ -4,6 +4,7 @@ import io.tern.state.Change;
 import io.tern.state.Decision;
 import io.tern.state.Logic;
 import io.tern.state.PartitionId;
+import io.tern.state.RecipientChange;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionChange.ResourceDefined;
@@ -53,6 +54,9 @@ final class ResourceRules {
             command.key(),
             revision + 1,
             Collections.unmodifiableSortedMap(new TreeMap<>(command.attributes())));
+    if (command.key().application() != null && Logic.SUBSCRIBER_LISTS.in(state.logic())) {
+      return Decision.done(ListRules.stored(next));
+    }
     return command.key().kind() == ResourceKind.SERVICE_DEFINITION
         ? ServiceDefinitionRules.put(state, next, known)
         : Decision.done(List.of(new ResourceDefined(next)));
@@ -73,6 +77,11 @@ final class ResourceRules {
         return ServiceDefinitionRules.remove(state, command.key(), home.get());
       }
       changes.add(new ResourceUndefined(command.key()));
+      if (Logic.SUBSCRIBER_LISTS.in(state.logic())
+          && (command.key().application() != null
+              || command.key().kind() == ResourceKind.PLATFORM_APPLICATION)) {
+        changes.add(new RecipientChange.EndpointsRemoved(command.key()));
+      }
     }
     if (command.key().kind() == ResourceKind.PLATFORM_APPLICATION) {
       for (ResourceDefinition endpoint : state.topics().endpoints(command.key())) {

@@ -5,12 +5,12 @@ import io.tern.state.Decision;
 import io.tern.state.QueueId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
-import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange.SubscriptionUndefined;
 import io.tern.state.TopicDefinitionCommand.ConfirmSubscription;
 import io.tern.state.TopicDefinitionCommand.ReplaceSubscription;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
 import io.tern.state.TopicDefinitionCommand.Unsubscribe;
+import io.tern.state.limits.BroadcastLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.SubscriptionAttributes;
@@ -63,7 +63,7 @@ final class SubscriptionRules {
     long number = state.nextQueue();
     SubscriptionDefinition pending =
         new SubscriptionDefinition(
-            new SubscriptionId(number),
+            ListRules.nextId(state, topic, command.protocol(), attributes),
             topic.topic(),
             command.protocol(),
             command.endpoint(),
@@ -90,7 +90,7 @@ final class SubscriptionRules {
     SubscriptionDefinition confirmed =
         pending.confirmed(
             true, false, deliveryQueue(pending, number + 1), state.clock().queueMillis());
-    return confirm(handOver, topic, confirmed);
+    return confirm(state, handOver, topic, confirmed);
   }
 
   static Decision confirm(CatalogueView state, ConfirmSubscription command) {
@@ -138,12 +138,18 @@ final class SubscriptionRules {
             protectedUnsubscribe,
             deliveryQueue(subscription, state.nextQueue()),
             state.clock().queueMillis());
-    return confirm(new HandOver(state, topic), topic, confirmed);
+    return confirm(state, new HandOver(state, topic), topic, confirmed);
   }
 
   /** What it needs is there before a publish can match it. */
   private static Decision confirm(
-      HandOver handOver, TopicDefinition topic, SubscriptionDefinition confirmed) {
+      CatalogueView state,
+      HandOver handOver,
+      TopicDefinition topic,
+      SubscriptionDefinition confirmed) {
+    if (ListRules.isMember(confirmed)) {
+      return ListRules.join(state, handOver, topic, confirmed);
+    }
     handOver.define(confirmed);
     handOver.installQueue(confirmed);
     handOver.replay(null, confirmed);
@@ -159,6 +165,9 @@ final class SubscriptionRules {
         || topic == null
         || (subscription.state() == SubscriptionState.DELETED && command.restorable())) {
       return Decision.reply(new Reply.Done());
+    }
+    if (ListRules.isMember(subscription)) {
+      return ListRules.leave(state, topic, subscription, command.restorable());
     }
     HandOver handOver = new HandOver(state, topic);
     SubscriptionDefinition deleted = subscription.deleted(state.clock().queueMillis());
@@ -204,6 +213,9 @@ final class SubscriptionRules {
       TopicDefinition topic,
       SubscriptionDefinition subscription,
       SubscriptionDefinition next) {
+    if (ListRules.isMember(next)) {
+      return ListRules.change(state, topic, next);
+    }
     HandOver handOver = new HandOver(state, topic);
     handOver.define(next);
     if (next.state() == SubscriptionState.CONFIRMED) {
@@ -246,8 +258,10 @@ final class SubscriptionRules {
         TopicAttributes.isFifo(topic.attributes())
             ? Limits.FIFO_TOPIC_SUBSCRIPTIONS
             : Limits.TOPIC_SUBSCRIPTIONS;
+    SubscriptionCounts counts = state.topics().counts(topic.topic());
     boolean full =
-        state.topics().counts(topic.topic()).all() >= most
+        counts.all() >= BroadcastLimits.TOPIC_SUBSCRIBERS
+            || (!subscription.subscription().isListed() && counts.all() - counts.listed() >= most)
             || state.topics().subscriptions() >= Limits.SUBSCRIPTIONS
             || hasAllStreams(state, subscription)
             || (!confirmed

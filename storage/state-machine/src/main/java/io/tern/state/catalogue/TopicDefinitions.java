@@ -1,5 +1,6 @@
 package io.tern.state.catalogue;
 
+import io.tern.state.RecipientChange;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicId;
@@ -40,7 +41,12 @@ final class TopicDefinitions implements TopicDefinitionsView {
   private final PartitionLoad load;
   private final DefinitionBytes bytes;
 
-  TopicDefinitions(PartitionLoad load, DefinitionBytes bytes) {
+  private final RecipientRows rows;
+  private boolean hasDeletedLists;
+
+  TopicDefinitions(PartitionLoad load, DefinitionBytes bytes, RecipientRows rows) {
+    this.rows = rows;
+    this.hasDeletedLists = rows.hasDeletedLists();
     this.load = load;
     this.bytes = bytes;
   }
@@ -54,6 +60,11 @@ final class TopicDefinitions implements TopicDefinitionsView {
       case TopicDefinitionChange.ResourceDefined c -> define(c.definition());
       case TopicDefinitionChange.ResourceUndefined c -> forget(c.key());
       case TopicDefinitionChange.SigningKeyAdded c -> add(c.key());
+      case RecipientChange.ListRowsFreed c -> {
+        rows.evolve(c);
+        hasDeletedLists = rows.hasDeletedLists();
+      }
+      case RecipientChange c -> rows.evolve(c);
     }
   }
 
@@ -70,6 +81,10 @@ final class TopicDefinitions implements TopicDefinitionsView {
   private void forget(TopicId topic) {
     for (SubscriptionDefinition subscription : List.copyOf(subscriptions.ofTopic(topic))) {
       forget(subscription.subscription());
+      if (SubscriberLists.isBroadcasts(subscription)) {
+        rows.deleteList(subscription.subscription());
+        hasDeletedLists = true;
+      }
     }
     remove(topic);
   }
@@ -156,13 +171,48 @@ final class TopicDefinitions implements TopicDefinitionsView {
 
   @Override
   public @Nullable SubscriptionDefinition subscription(SubscriptionId subscription) {
-    return subscriptions.find(subscription);
+    SubscriptionDefinition known = subscriptions.find(subscription);
+    return known != null
+        ? known
+        : rows.member(subscription).map(ListMember::definition).orElse(null);
   }
 
   @Override
   public @Nullable SubscriptionDefinition subscription(
       TopicId topic, String protocol, String endpoint) {
-    return subscriptions.find(topic, protocol, endpoint);
+    SubscriptionDefinition known = subscriptions.find(topic, protocol, endpoint);
+    SubscriptionDefinition list = listFor(topic, protocol, endpoint);
+    return known != null || list == null
+        ? known
+        : rows.member(list.subscription(), endpoint).map(ListMember::definition).orElse(null);
+  }
+
+  @Override
+  public @Nullable SubscriptionDefinition listFor(TopicId topic, String protocol, String endpoint) {
+    return subscriptions.find(topic, protocol, SubscriberLists.nameFor(protocol, endpoint));
+  }
+
+  @Override
+  public RecipientRows rows() {
+    return rows;
+  }
+
+  @Override
+  public boolean hasDeletedLists() {
+    return hasDeletedLists;
+  }
+
+  @Override
+  public List<ResourceDefinition> endpointsInMemory(int limit) {
+    List<ResourceDefinition> found = new ArrayList<>();
+    for (ResourceDefinition each :
+        resources.tailMap(new ResourceKey(ResourceKind.PLATFORM_ENDPOINT, "", "", "")).values()) {
+      if (found.size() == limit || each.key().application() == null) {
+        break;
+      }
+      found.add(each);
+    }
+    return found;
   }
 
   @Override
@@ -192,7 +242,10 @@ final class TopicDefinitions implements TopicDefinitionsView {
 
   @Override
   public @Nullable ResourceDefinition resource(ResourceKey key) {
-    return resources.get(key);
+    ResourceDefinition known = resources.get(key);
+    return known != null || key.kind() != ResourceKind.PLATFORM_ENDPOINT
+        ? known
+        : rows.endpoint(key).orElse(null);
   }
 
   @Override

@@ -23,7 +23,18 @@ public interface TopicDefinitionsView {
   /** The newest subscription of that endpoint, of every state. */
   @Nullable SubscriptionDefinition subscription(TopicId topic, String protocol, String endpoint);
 
-  /** The topic's subscriptions of every state, by number. */
+  /** The stand-in of the subscriber list that such an endpoint would join. */
+  @Nullable SubscriptionDefinition listFor(TopicId topic, String protocol, String endpoint);
+
+  RecipientRows rows();
+
+  /** Whether rows of deleted subscriber lists remain. */
+  boolean hasDeletedLists();
+
+  /** Platform endpoints that are not in rows yet. */
+  List<ResourceDefinition> endpointsInMemory(int limit);
+
+  /** The topic's subscriptions of every state, by number, with stand-ins for its lists. */
   Collection<SubscriptionDefinition> subscriptions(TopicId topic);
 
   /** Subscriptions of the topic that are not deleted, and those of them with a filter policy. */

@@ -103,7 +103,8 @@ public final class IndexCache {
     return row.isDirty ? dirty : clean;
   }
 
-  IndexRows rows() {
+  /** For the catalogue, which bypasses the cache because other threads read its rows. */
+  public IndexRows rows() {
     return Objects.requireNonNull(rows, "this machine has no storage");
   }
 

@@ -1,5 +1,6 @@
 package io.tern.state.index;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface IndexRows {
   byte @Nullable [] get(byte[] key);
+
+  /** The values of the first rows of a range, or of its last rows in descending order. */
+  List<byte[]> scan(byte[] from, byte[] end, int limit, boolean isDescending);
 
   void put(byte[] key, byte[] value);
 

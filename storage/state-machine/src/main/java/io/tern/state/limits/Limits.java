@@ -104,7 +104,7 @@ public final class Limits {
 
   // Promised to ourselves.
 
-  /** Subscriptions of a topic; Amazon has more. */
+  /** Subscriptions of a topic outside its subscriber lists. */
   public static final int TOPIC_SUBSCRIPTIONS = 10_000;
 
   /** Subscriptions the catalogue defines, of every state. */

@@ -226,7 +226,14 @@ final class FanOutRules {
             state.retentionMillis(),
             settings.fifo() || !ofFifoTopic ? group : "",
             new Notification(
-                topic, body, sequence, target.subscription(), target.protocol(), target.raw())));
+                topic,
+                body,
+                sequence,
+                target.subscription(),
+                target.protocol(),
+                target.raw(),
+                BroadcastRules.listVersion(state, target.queue(), settings),
+                Bytes.EMPTY)));
     Deduplication key = target.deduplication();
     if (settings.fifo() && key != null) {
       changes.add(new DeduplicationRemembered(target.queue(), number, key, now));

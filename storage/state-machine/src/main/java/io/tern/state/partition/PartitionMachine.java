@@ -111,6 +111,7 @@ public final class PartitionMachine implements ReplicatedMachine {
       case TopicCommand.Publish c -> PublishRules.publish(state, c);
       case TopicCommand.GiveUpMessage c -> SettleRules.giveUp(state, c);
       case TopicCommand.AdvanceReplay c -> ReplayRules.advance(state, c);
+      case TopicCommand.AdvanceBroadcast c -> BroadcastRules.advance(state, c);
       case TopicCommand.InspectTopic c -> TopicRules.inspect(state, c);
       case Command.AcceptDeliveries c -> CrossingRules.accept(state, services, c);
       case Command.SettleOutbox c -> OutboxRules.settle(state.crossing(), c);

@@ -31,6 +31,11 @@ public final class MapRows implements IndexRows {
   }
 
   @Override
+  public List<byte[]> scan(byte[] from, byte[] end, int limit, boolean isDescending) {
+    throw new AssertionError("the index of messages needs no scan");
+  }
+
+  @Override
   public void put(byte[] key, byte[] value) {
     counted().put(key, value);
   }

@@ -2,6 +2,7 @@ package io.tern.state.script;
 
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
+import io.tern.state.RecipientChange;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
@@ -30,6 +31,7 @@ final class TopicDefinitionTelling {
               + " r"
               + c.definition().revision();
       case TopicDefinitionChange.ResourceUndefined c -> "undefined " + c.key().name();
+      case RecipientChange c -> c.getClass().getSimpleName();
       case TopicDefinitionChange.SigningKeyAdded c -> "added the signing key " + c.key().id();
     };
   }

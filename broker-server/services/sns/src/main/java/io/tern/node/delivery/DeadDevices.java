@@ -1,10 +1,11 @@
 package io.tern.node.delivery;
 
-import io.tern.node.catalogue.ResourceMirror;
+import io.tern.node.catalogue.StoredRecipients;
 import io.tern.node.outbound.Outcome;
 import io.tern.state.Command.CatalogueCommand;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.catalogue.ResourceDefinition;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,12 +20,12 @@ final class DeadDevices {
   private static final int GONE = 410;
   private static final String ENABLED = "Enabled";
 
-  private final ResourceMirror resources;
+  private final StoredRecipients recipients;
   private final Function<CatalogueCommand, CompletableFuture<Reply>> catalogue;
 
   DeadDevices(
-      ResourceMirror resources, Function<CatalogueCommand, CompletableFuture<Reply>> catalogue) {
-    this.resources = resources;
+      StoredRecipients recipients, Function<CatalogueCommand, CompletableFuture<Reply>> catalogue) {
+    this.recipients = recipients;
     this.catalogue = catalogue;
   }
 
@@ -34,14 +35,19 @@ final class DeadDevices {
         || (status != NOT_FOUND && status != GONE)) {
       return;
     }
-    PhoneAndPush.device(push.endpoint())
-        .flatMap(resources::find)
-        .filter(device -> push.token().equals(device.attributes().get("Token")))
-        .ifPresent(device -> {
-          SortedMap<String, String> attributes = new TreeMap<>(device.attributes());
-          if (!"false".equals(attributes.put(ENABLED, "false"))) {
-            var _ = catalogue.apply(new PutResource(device.key(), device.revision(), attributes));
-          }
-        });
+    var _ =
+        recipients
+            .read(() -> PhoneAndPush.device(push.endpoint()).flatMap(recipients::endpoint))
+            .thenAccept(found ->
+                found
+                    .filter(device -> push.token().equals(device.attributes().get("Token")))
+                    .ifPresent(this::disable));
+  }
+
+  private void disable(ResourceDefinition device) {
+    SortedMap<String, String> attributes = new TreeMap<>(device.attributes());
+    if (!"false".equals(attributes.put(ENABLED, "false"))) {
+      var _ = catalogue.apply(new PutResource(device.key(), device.revision(), attributes));
+    }
   }
 }

@@ -83,7 +83,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
     this.captured = new CapturedMessages(clock);
     Sender sender = deliveryStreams.before(isTest ? captured.before(senders) : senders);
     DoubleSupplier chance = isTest ? () -> NO_JITTER : Deliveries::chance;
-    DeadDevices devices = new DeadDevices(mirror.resources(), catalogue);
+    DeadDevices devices = new DeadDevices(mirror.recipients(), catalogue);
     // What waits here is at most a step of each lane and of each delivery under way.
     this.work =
         new ThreadPoolExecutor(

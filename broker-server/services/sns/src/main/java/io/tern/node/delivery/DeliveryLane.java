@@ -38,7 +38,7 @@ final class DeliveryLane {
   private final LedQueues queues;
   private final DeliveryPorts ports;
   private final DeliveryTargets targets;
-  private final NotificationWriter writer;
+  private final LaneAttempts laneAttempts;
   private final OldestDeliveries oldest = new OldestDeliveries();
   private final Settlement settlement;
   private final Runnable wakeUp = this::wake;
@@ -67,10 +67,11 @@ final class DeliveryLane {
     this.queues = queues;
     this.ports = ports;
     this.targets = targets;
-    this.writer = writer;
+
     this.slots = new LaneSlots(ports, this::takeNext);
     this.memory = new LaneMemory(queue, queues, ports);
     this.settlement = new Settlement(queue, queues, ports, oldest);
+    this.laneAttempts = new LaneAttempts(ports, writer, settlement, this::isClosed);
     this.throttle = new Throttle(ports.clock().monotonicNanos());
   }
 
@@ -91,7 +92,10 @@ final class DeliveryLane {
 
   /** What waits, what failed last, and when the next attempt is due after that. */
   synchronized DeliveryReading read() {
-    DeliveryReading.Builder reading = settlement.lastFailure().toBuilder().setWaiting(backlog());
+    DeliveryReading.Builder reading =
+        settlement.lastFailure().toBuilder()
+            .setWaiting(backlog())
+            .addAllBroadcasts(laneAttempts.broadcasts());
     QueueGauge known = gauge;
     if (known != null && reading.getFailing() && reading.getWaiting() > 0) {
       boolean isDue =
@@ -282,28 +286,17 @@ final class DeliveryLane {
       DeliveryMetrics.@Nullable OfSubscription counted,
       CompletableFuture<Void> done) {
     var _ =
-        attempt(to, message)
-            .exceptionally(bug -> new Outcome.Retry(0, "no attempt could be made: " + bug))
-            .thenAccept(outcome -> {
+        laneAttempts
+            .make(to, message, counted)
+            .thenAccept(attempt -> {
               unsettled.incrementAndGet();
-              ended(outcome instanceof Outcome.Delivered);
+              ended(attempt.keepsUp());
               done.complete(null);
               // Refused when the node stops: the queue keeps the message for the next leader.
               execute(() -> {
-                var _ =
-                    settlement
-                        .settle(to, message, outcome, counted)
-                        .whenComplete((_, _) -> unsettled.decrementAndGet());
+                var _ = attempt.settle().get().whenComplete((_, _) -> unsettled.decrementAndGet());
               });
             });
-  }
-
-  private CompletableFuture<Outcome> attempt(DeliveryTarget to, ReceivedNotification message) {
-    if (isClosed()) {
-      return CompletableFuture.completedFuture(
-          new Outcome.Retry(0, "this node no longer leads the partition"));
-    }
-    return ports.attempt(writer, to, message);
   }
 
   private synchronized boolean isClosed() {

@@ -17,6 +17,7 @@ import io.tern.node.topics.TopicTraffic;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
+import io.tern.state.limits.BroadcastLimits;
 import io.tern.state.limits.DeliveryLimits;
 import io.tern.topics.policy.Protocol;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +53,13 @@ public record DeliveryPorts(
     Permits permits) {
 
   /** How many deliveries the node may have under way, each kind by itself, and their memory. */
-  record Permits(CallSlots mails, CallSlots streamRecords, CallSlots others, MemoryShare memory) {}
+  record Permits(
+      CallSlots mails,
+      CallSlots streamRecords,
+      CallSlots others,
+      CallSlots broadcasts,
+      CallSlots broadcastMails,
+      MemoryShare memory) {}
 
   public DeliveryPorts(
       CatalogueMirror mirror,
@@ -91,6 +98,8 @@ public record DeliveryPorts(
                 DeliveryLimits.STREAM_RECORDS_UNDER_WAY, DeliveryLimits.STREAM_RECORDS_UNDER_WAY),
             new CallSlots(
                 DeliveryLimits.DELIVERIES_UNDER_WAY, DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST),
+            new CallSlots(4 * BroadcastLimits.GATEWAY_REQUESTS, BroadcastLimits.GATEWAY_REQUESTS),
+            new CallSlots(DeliveryLimits.MAILS_UNDER_WAY, DeliveryLimits.MAIL_CONNECTIONS - 1),
             new MemoryShare(HeapBudget.ofThisNode().notificationBytes())));
   }
 
@@ -110,7 +119,7 @@ public record DeliveryPorts(
     }
   }
 
-  private CompletableFuture<Outcome> send(Written written, ReceivedNotification message) {
+  CompletableFuture<Outcome> send(Written written, ReceivedNotification message) {
     return switch (written) {
       case Written.Ready(RenderedDelivery delivery) ->
           send(message.content().getMessage(), delivery);

@@ -2,11 +2,14 @@ package io.tern.node.delivery;
 
 import io.tern.node.outbound.WebAddress;
 import io.tern.state.QueueName;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.HttpPolicy;
 import io.tern.topics.policy.Protocol;
 import io.tern.topics.policy.RetrySchedule;
+import io.tern.topics.policy.SubscriptionAttributeChecks;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,25 @@ record DeliveryTarget(
 
   /** The same for all subscriptions whose deliveries share their connections. */
   Object destination() {
+    // Broadcasts and their retries must leave a sign-in code its slots.
+    return SubscriberLists.isList(subscription)
+        ? List.of(server(), SubscriberLists.isRetries(subscription))
+        : server();
+  }
+
+  /** The same for a member of the list that this stands in for. */
+  DeliveryTarget forMember(SubscriptionDefinition member) {
+    return new DeliveryTarget(
+        member,
+        topic,
+        protocol,
+        policy,
+        retries,
+        feedback,
+        SubscriptionAttributeChecks.deadLetterOf(member.attributes()));
+  }
+
+  private Object server() {
     return switch (protocol) {
       case HTTP, HTTPS ->
           WebAddress.parse(subscription.endpoint()).map(WebAddress::authority).orElse("");

@@ -46,7 +46,9 @@ public final class DeliveryTask implements LeaderTask, QueueListener, TopicListe
     this.targets = new DeliveryTargets(ports.mirror(), home);
     this.writer =
         new NotificationWriter(
-            ports.notifications(), new PhoneAndPush(ports.mirror().resources(), ports.clock()));
+            ports.notifications(),
+            new PhoneAndPush(
+                ports.mirror().resources(), ports.mirror().recipients()::endpoint, ports.clock()));
   }
 
   @Override

@@ -53,8 +53,7 @@ final class LaneMemory {
                 room.isDone() ? Runnable::run : ports.work())
             .exceptionally(_ -> List.of())
             .thenCompose(messages -> {
-              long bytes =
-                  messages.stream().mapToLong(each -> each.content().getSerializedSize()).sum();
+              long bytes = messages.stream().mapToLong(LaneMemory::sentBytes).sum();
               // Records may wait for a batch that is larger than their share. Batches have their
               // own limit.
               memory.reduceTo(
@@ -72,6 +71,11 @@ final class LaneMemory {
     } else {
       health.failed();
     }
+  }
+
+  private static long sentBytes(ReceivedNotification message) {
+    long copies = message.content().getListVersion() > 0 ? BroadcastStep.mostAtOnce(message) : 1;
+    return copies * message.content().getSerializedSize();
   }
 
   private static long largestBytes(DeliveryTarget to) {

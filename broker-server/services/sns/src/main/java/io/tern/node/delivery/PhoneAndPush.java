@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Writes notifications for telephones and apps, with the settings of the catalogue's resources.
@@ -30,9 +31,14 @@ final class PhoneAndPush {
   private static final int PATH_PARTS = 4;
 
   private final ResourceMirror resources;
+  private final Function<ResourceKey, Optional<ResourceDefinition>> devices;
   private final WallClock clock;
 
-  PhoneAndPush(ResourceMirror resources, WallClock clock) {
+  PhoneAndPush(
+      ResourceMirror resources,
+      Function<ResourceKey, Optional<ResourceDefinition>> devices,
+      WallClock clock) {
+    this.devices = devices;
     this.resources = resources;
     this.clock = clock;
   }
@@ -82,7 +88,7 @@ final class PhoneAndPush {
       return new Written.Impossible("'" + endpoint + "' is not a platform endpoint");
     }
     Map<String, String> device =
-        key.flatMap(resources::find)
+        key.flatMap(devices)
             .<Map<String, String>>map(ResourceDefinition::attributes)
             .orElse(Map.of());
     if (!device.containsKey("Token")) {

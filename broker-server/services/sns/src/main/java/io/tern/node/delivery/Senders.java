@@ -49,8 +49,8 @@ public final class Senders implements Sender, AutoCloseable {
   private final ThreadPoolExecutor work;
   private final Egress egress;
 
-  /** All functions share a host, whose connections one that hangs must not use up. */
-  private final Egress functionEgress;
+  /** For functions and gateways: many share a host, whose connections none may use up. */
+  private final Egress sharedHosts;
 
   private final @Nullable FunctionSender functions;
   private final @Nullable MailSender mail;
@@ -97,11 +97,11 @@ public final class Senders implements Sender, AutoCloseable {
                 connectionsPerHost,
                 limitMillis);
     this.egress = open.apply(DeliveryLimits.EGRESS_CONNECTIONS_PER_HOST);
-    this.functionEgress = open.apply(DeliveryLimits.EGRESS_EXCHANGES);
+    this.sharedHosts = open.apply(DeliveryLimits.EGRESS_EXCHANGES);
     this.functions =
         config.functions() == null
             ? null
-            : new FunctionSender(functionEgress, config.functions(), clock);
+            : new FunctionSender(sharedHosts, config.functions(), clock);
     this.mail =
         config.mail() == null
             ? null
@@ -109,8 +109,9 @@ public final class Senders implements Sender, AutoCloseable {
     this.textMessages =
         config.textMessages() == null
             ? null
-            : new GatewaySender(egress, config.textMessages(), OF_TEXT_MESSAGES);
-    this.push = config.push() == null ? null : new GatewaySender(egress, config.push(), OF_PUSH);
+            : new GatewaySender(sharedHosts, config.textMessages(), OF_TEXT_MESSAGES);
+    this.push =
+        config.push() == null ? null : new GatewaySender(sharedHosts, config.push(), OF_PUSH);
     this.streams =
         config.streams() == null
             ? null
@@ -157,7 +158,7 @@ public final class Senders implements Sender, AutoCloseable {
 
   /** Requests to the world that have no answer yet. */
   public int underWay() {
-    return egress.underWay() + functionEgress.underWay();
+    return egress.underWay() + sharedHosts.underWay();
   }
 
   @Override
@@ -169,7 +170,7 @@ public final class Senders implements Sender, AutoCloseable {
       mail.close();
     }
     egress.close();
-    functionEgress.close();
+    sharedHosts.close();
     work.shutdownNow();
   }
 

@@ -18,6 +18,7 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
+import io.tern.state.limits.BroadcastLimits;
 import io.tern.topics.envelope.TextOf;
 import io.tern.topics.policy.Protocol;
 import io.tern.topics.policy.Protocol.EndpointClass;
@@ -71,18 +72,14 @@ final class Settlement {
     }
     return switch (outcome) {
       case Outcome.Delivered _ -> {
-        if (meters != null) {
-          meters.delivered();
-        }
-        ports.metrics().sample(SnsMetrics.DELIVERED, to.topic().topic());
-        tell(to, message, outcome, true);
+        delivered(to, message, outcome, meters);
         oldest.gone(delivery.number());
         yield queues.submit(
             new Command.DeleteMessage(queue, delivery.number(), delivery.receiveCount()));
       }
       case Outcome.Retry _ -> {
         OptionalLong delay =
-            to.retries().delayMillis(delivery.receiveCount(), ports.chance().getAsDouble());
+            to.retries().delayMillis(attempt(message), ports.chance().getAsDouble());
         failed(to, message, outcome, meters, delay.isEmpty());
         yield delay.isPresent()
             ? queues.submit(
@@ -100,6 +97,67 @@ final class Settlement {
         yield giveUp(to, message, isOwnText ? result.getDetail() : result.getFailure(), meters);
       }
     };
+  }
+
+  /** Counts a delivery of a broadcast, which has no message of its own. */
+  void count(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      Outcome outcome,
+      boolean isLost,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    // One refused recipient does not mean that the list is failing.
+    String reason =
+        (outcome instanceof Outcome.Refused ? new LastFailure() : lastFailure)
+            .ended(to.protocol(), outcome, ports.clock())
+            .getFailure();
+    if (outcome instanceof Outcome.Delivered) {
+      delivered(to, message, outcome, meters);
+      return;
+    }
+    failed(to, message, outcome, meters, isLost);
+    if (isLost) {
+      ports.metrics().dropped();
+      countLoss(to, reason);
+    }
+  }
+
+  /** Deletes a message whose subscription has ended. */
+  CompletableFuture<Reply> discard(Delivery delivery) {
+    oldest.gone(delivery.number());
+    return giveUp(delivery, null);
+  }
+
+  /** Records a step of a broadcast. */
+  CompletableFuture<Reply> advance(Delivery delivery, List<TopicCommand.Successor> successors) {
+    oldest.gone(delivery.number());
+    return queues.submit(
+        new TopicCommand.AdvanceBroadcast(
+            queue, delivery.number(), delivery.receiveCount(), successors));
+  }
+
+  /** For a message that this node could not attempt. */
+  CompletableFuture<Reply> postpone(Delivery delivery) {
+    return queues.submit(
+        new Command.ChangeVisibility(
+            queue, delivery.number(), delivery.receiveCount(), BroadcastLimits.STEP_MILLIS));
+  }
+
+  /** A broadcast may have made the first attempts. */
+  private static int attempt(ReceivedNotification message) {
+    return message.delivery().receiveCount() + message.content().getProgress().getAttempts();
+  }
+
+  private void delivered(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      Outcome outcome,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    if (meters != null) {
+      meters.delivered();
+    }
+    ports.metrics().sample(SnsMetrics.DELIVERED, to.topic().topic());
+    tell(to, message, outcome, true);
   }
 
   /** Of web endpoints every attempt counts, of others what is given up: so SNS counts. */
@@ -160,9 +218,13 @@ final class Settlement {
         new TopicCommand.GiveUpMessage(queue, delivery.number(), delivery.receiveCount(), target));
   }
 
-  private void lost(DeliveryTarget to, ReceivedNotification message, String reason) {
+  private void countLoss(DeliveryTarget to, String reason) {
     ports.traffic().lost(to.topic().topic());
     ports.drops().undelivered(Arn.of(to.topic().name()), to.subscription().subscription(), reason);
+  }
+
+  private void lost(DeliveryTarget to, ReceivedNotification message, String reason) {
+    countLoss(to, reason);
     record(to, message, TraceState.DROPPED, "the subscription has no dead-letter queue", "");
   }
 
@@ -205,7 +267,7 @@ final class Settlement {
             direct.isEmpty() ? to.subscription().endpoint() : direct,
             nowMillis,
             Math.max(0, nowMillis - body.getPublishedMillis()),
-            message.delivery().receiveCount()),
+            attempt(message)),
         outcome);
   }
 }

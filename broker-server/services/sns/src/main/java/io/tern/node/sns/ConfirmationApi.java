@@ -26,6 +26,7 @@ import io.tern.topics.envelope.SubscriptionArn;
 import io.tern.topics.policy.ArnChecks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Confirming and ending subscriptions: what links in documents and mails lead to, too. */
 final class ConfirmationApi {
@@ -76,15 +77,15 @@ final class ConfirmationApi {
     boolean isProtected =
         caller.signed() && request.getAuthenticateOnUnsubscribe().equalsIgnoreCase("true");
     return directory
-        .upToDate(caller)
-        .thenCompose(_ -> {
-          checkRegion(subscription, name.region());
+        .readFresh(caller, () -> topicOf(subscription))
+        .thenCompose(topic -> {
+          checkRegion(topic.orElse(null), name.region());
           return catalogue.run(
               caller, new ConfirmSubscription(subscription, isProtected, isProtected));
         })
-        .thenCompose(_ -> directory.upToDate(caller))
-        .thenApply(_ ->
-            topicOf(subscription)
+        .thenCompose(_ -> directory.readFresh(caller, () -> topicOf(subscription)))
+        .thenApply(found ->
+            found
                 .map(topic ->
                     ConfirmSubscriptionResult.newBuilder()
                         .setSubscriptionArn(directory.arn(topic, subscription))
@@ -93,14 +94,18 @@ final class ConfirmationApi {
   }
 
   /** Without a signature only the topic itself tells which region is right. */
-  private void checkRegion(SubscriptionId subscription, String region) {
-    if (topicOf(subscription).filter(topic -> !topic.name().region().equals(region)).isPresent()) {
+  private static void checkRegion(@Nullable TopicDefinition topic, String region) {
+    if (topic != null && !topic.name().region().equals(region)) {
       throw invalid("Topic");
     }
   }
 
   private Optional<TopicDefinition> topicOf(SubscriptionId subscription) {
-    return directory.mirror().subscriptions().find(subscription).flatMap(directory::topicIfAny);
+    return directory
+        .mirror()
+        .recipients()
+        .subscription(subscription)
+        .flatMap(directory::topicIfAny);
   }
 
   CompletableFuture<UnsubscribeResult> unsubscribe(Caller caller, UnsubscribeRequest request) {

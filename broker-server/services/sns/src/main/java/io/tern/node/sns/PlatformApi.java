@@ -206,7 +206,10 @@ final class PlatformApi {
         caller,
         () ->
             application(caller, application)
-                .thenApply(_ -> endpointToMake(application, request.getToken(), wanted(request))));
+                .thenCompose(_ ->
+                    directory.read(
+                        caller,
+                        () -> endpointToMake(application, request.getToken(), wanted(request)))));
   }
 
   private Edit<CreatePlatformEndpointResult> endpointToMake(
@@ -244,28 +247,22 @@ final class PlatformApi {
   /** The application's endpoint of that token; a token may have been given to it later. */
   private Optional<ResourceDefinition> endpointOf(ResourceKey application, String token) {
     Optional<ResourceDefinition> usual =
-        directory.mirror().resource(Platforms.endpointFor(application, token, 0));
+        directory.mirror().recipients().endpoint(Platforms.endpointFor(application, token, 0));
     return usual
         .filter(found -> token.equals(found.attributes().get(Platforms.TOKEN)))
-        .or(() ->
-            directory
-                .mirror()
-                .resources(
-                    ResourceKind.PLATFORM_ENDPOINT,
-                    application.region(),
-                    application.account(),
-                    application.name() + "/",
-                    "",
-                    Integer.MAX_VALUE)
-                .stream()
-                .filter(found -> token.equals(found.attributes().get(Platforms.TOKEN)))
-                .findFirst());
+        .or(() -> directory.mirror().recipients().endpointWithToken(application, token));
   }
 
   private ResourceKey freeKey(ResourceKey application, String token) {
     int attempt = 0;
     ResourceKey key = Platforms.endpointFor(application, token, attempt);
-    while (directory.mirror().resource(key).isPresent()) {
+    // Another request may have created this token's endpoint meanwhile; the command then finds it.
+    while (directory
+        .mirror()
+        .recipients()
+        .endpoint(key)
+        .filter(other -> !token.equals(other.attributes().get(Platforms.TOKEN)))
+        .isPresent()) {
       attempt++;
       key = Platforms.endpointFor(application, token, attempt);
     }
@@ -288,19 +285,15 @@ final class PlatformApi {
     ResourceKey key = Platforms.application(caller.region(), request.getPlatformApplicationArn());
     String after = pages.after(request.getNextToken());
     return application(caller, key)
-        .thenApply(_ -> {
+        .thenCompose(_ ->
+            directory.read(
+                caller,
+                () -> directory.mirror().recipients().endpoints(key, after, Pages.lookFor())))
+        .thenApply(endpoints -> {
           ListEndpointsByPlatformApplicationResult.Builder result =
               ListEndpointsByPlatformApplicationResult.newBuilder();
           pages.show(
-              directory
-                  .mirror()
-                  .resources(
-                      ResourceKind.PLATFORM_ENDPOINT,
-                      key.region(),
-                      key.account(),
-                      key.name() + "/",
-                      after,
-                      Pages.lookFor()),
+              endpoints,
               found -> found.key().name(),
               found ->
                   result.addEndpoints(

@@ -87,34 +87,41 @@ final class SubscriptionApi {
     return directory
         .freshTopic(caller, name)
         .thenCompose(topic -> linkIfRemote(caller, topic, request).thenApply(_ -> topic))
-        .thenCompose(topic -> {
-          Protocol protocol = good(Endpoints.protocol(request.getProtocol()));
-          String endpoint =
-              known(
-                  topic,
-                  protocol,
-                  good(
-                      Endpoints.check(
-                          name, protocol, request.hasEndpoint() ? request.getEndpoint() : null)));
-          checkDevice(caller, protocol, endpoint);
-          LargeTopics.checkSubscription(directory, topic, protocol, endpoint);
-          SortedMap<String, String> attributes =
-              wanted(topic, new Subject(name, protocol, endpoint), request.getAttributesMap());
-          Subscribe command =
-              new Subscribe(
-                  topic.topic(),
-                  protocol.text(),
-                  endpoint,
-                  caller.account(),
-                  attributes,
-                  Endpoints.confirmedAtOnce(name, protocol, endpoint)
-                      || isQueueHere(caller, endpoint));
-          return checkReplay(caller, AttributeCall.CREATE, topic, attributes)
-              .thenCompose(_ -> catalogue.run(caller, command))
-              .thenApply(reply -> warnOfMissingQueue(topic, endpoint, (SubscriptionTaken) reply))
-              .thenCompose(
-                  taken -> subscribed(caller, topic, taken, request.getReturnSubscriptionArn()));
-        });
+        .thenCompose(topic ->
+            directory
+                .read(caller, () -> command(caller, topic, request))
+                .thenCompose(command ->
+                    checkReplay(caller, AttributeCall.CREATE, topic, command.attributes())
+                        .thenCompose(_ -> catalogue.run(caller, command))
+                        .thenApply(reply ->
+                            warnOfMissingQueue(
+                                topic, command.endpoint(), (SubscriptionTaken) reply)))
+                .thenCompose(
+                    taken -> subscribed(caller, topic, taken, request.getReturnSubscriptionArn())));
+  }
+
+  /** Checks the request. It may read the disk. */
+  private Subscribe command(Caller caller, TopicDefinition topic, SubscribeRequest request) {
+    TopicName name = topic.name();
+    Protocol protocol = good(Endpoints.protocol(request.getProtocol()));
+    String endpoint =
+        known(
+            topic,
+            protocol,
+            good(
+                Endpoints.check(
+                    name, protocol, request.hasEndpoint() ? request.getEndpoint() : null)));
+    checkDevice(caller, protocol, endpoint);
+    LargeTopics.checkSubscription(directory, topic, protocol, endpoint);
+    SortedMap<String, String> attributes =
+        wanted(topic, new Subject(name, protocol, endpoint), request.getAttributesMap());
+    return new Subscribe(
+        topic.topic(),
+        protocol.text(),
+        endpoint,
+        caller.account(),
+        attributes,
+        Endpoints.confirmedAtOnce(name, protocol, endpoint) || isQueueHere(caller, endpoint));
   }
 
   /** The link comes first, so that a subscription always has it. A refused one gets none. */
@@ -200,7 +207,8 @@ final class SubscriptionApi {
     if (protocol == Protocol.APPLICATION
         && directory
             .mirror()
-            .resource(Platforms.endpoint(caller.region(), "Endpoint", endpoint))
+            .recipients()
+            .endpoint(Platforms.endpoint(caller.region(), "Endpoint", endpoint))
             .isEmpty()) {
       throw SnsErrors.invalid(
           "Endpoint Reason: Endpoint does not exist for endpoint arn" + endpoint);

@@ -11,12 +11,14 @@ import io.tern.proto.sns.ListSubscriptionsRequest;
 import io.tern.proto.sns.ListSubscriptionsResult;
 import io.tern.proto.sns.Subscription;
 import io.tern.state.Arn;
+import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.Endpoints;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations that list subscriptions, page by page. */
@@ -42,17 +44,14 @@ final class SubscriptionListApi {
   CompletableFuture<ListSubscriptionsResult> listSubscriptions(
       Caller caller, ListSubscriptionsRequest request) {
     long after = number(pages.after(request.getNextToken()));
-    return directory
-        .upToDate(caller)
-        .thenApply(_ -> {
+    return directory.readFresh(
+        caller,
+        () -> {
           ListSubscriptionsResult.Builder result = ListSubscriptionsResult.newBuilder();
           pages.show(
               directory.subscriptions(caller, after, Pages.lookFor()),
-              SubscriptionListApi::key,
-              found ->
-                  directory
-                      .topicIfAny(found)
-                      .ifPresent(topic -> result.addSubscriptions(shown(topic, found))),
+              id -> Long.toString(id.number()),
+              id -> shown(id).ifPresent(result::addSubscriptions),
               result::setNextToken);
           return result.build();
         });
@@ -63,18 +62,29 @@ final class SubscriptionListApi {
     require(request.hasTopicArn(), "topicArn");
     TopicName name = good(ArnChecks.topic("TopicArn", request.getTopicArn(), caller.region()));
     long after = number(pages.after(request.getNextToken()));
-    return directory
-        .freshTopic(caller, name)
-        .thenApply(topic -> {
+    return directory.readFresh(
+        caller,
+        () -> {
+          TopicDefinition topic =
+              directory.mirror().topic(name).orElseThrow(SnsErrors::topicMissing);
           ListSubscriptionsByTopicResult.Builder result =
               ListSubscriptionsByTopicResult.newBuilder();
           pages.show(
-              directory.mirror().subscriptions().list(topic.topic(), after, Pages.lookFor()),
+              directory.mirror().recipients().subscriptions(topic.topic(), after, Pages.lookFor()),
               SubscriptionListApi::key,
               found -> result.addSubscriptions(shown(topic, found)),
               result::setNextToken);
           return result.build();
         });
+  }
+
+  private Optional<Subscription> shown(SubscriptionId id) {
+    return directory
+        .mirror()
+        .recipients()
+        .subscription(id)
+        .filter(found -> found.state() != SubscriptionState.DELETED)
+        .flatMap(found -> directory.topicIfAny(found).map(topic -> shown(topic, found)));
   }
 
   private Subscription shown(TopicDefinition topic, SubscriptionDefinition found) {

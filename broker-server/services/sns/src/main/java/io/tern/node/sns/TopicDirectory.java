@@ -13,6 +13,7 @@ import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
@@ -52,6 +53,16 @@ final class TopicDirectory {
   /** Completed when the mirror has everything acknowledged before now on any node. */
   CompletableFuture<Void> upToDate(Caller caller) {
     return caller.bringHome(barrier.get().orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  /** Runs work that may read subscribers or platform endpoints from the disk. */
+  <T> CompletableFuture<T> read(Caller caller, Supplier<T> work) {
+    return caller.bringHome(mirror.recipients().read(work));
+  }
+
+  /** The same, seeing everything acknowledged before now on any node. */
+  <T> CompletableFuture<T> readFresh(Caller caller, Supplier<T> work) {
+    return upToDate(caller).thenCompose(_ -> read(caller, work));
   }
 
   /** The account's topics of the region by name, without those that only we know. */
@@ -99,9 +110,12 @@ final class TopicDirectory {
   CompletableFuture<Optional<SubscriptionDefinition>> freshSubscription(
       Caller caller, SubscriptionArn arn) {
     return upToDate(caller)
-        .thenApply(_ ->
-            mirror
-                .subscription(arn.id())
+        .thenCompose(_ ->
+            arns.listed(arn.id())
+                .map(id -> caller.bringHome(mirror.recipients().find(id)))
+                .orElseGet(() -> CompletableFuture.completedFuture(mirror.subscription(arn.id()))))
+        .thenApply(known ->
+            known
                 .filter(found -> found.state() != SubscriptionState.DELETED)
                 .filter(found -> isOf(found, arn)));
   }
@@ -115,13 +129,21 @@ final class TopicDirectory {
         .filter(orphan -> orphan.topic().name().equals(arn.topic()));
   }
 
-  /** What the account subscribed in the region, by number, without what only we know. */
-  List<SubscriptionDefinition> subscriptions(Caller caller, long after, int most) {
-    return mirror
-        .subscriptions()
-        .list(caller.region(), caller.account(), after, most + DirectTopics.MOST_SUBSCRIPTIONS)
-        .stream()
-        .filter(each -> topicIfAny(each).filter(t -> DirectTopics.isOne(t.name())).isEmpty())
+  /** What the account subscribed in the region, by number, without what only we know. It blocks. */
+  List<SubscriptionId> subscriptions(Caller caller, long after, int most) {
+    List<SubscriptionId> inMemory =
+        mirror
+            .subscriptions()
+            .list(caller.region(), caller.account(), after, most + DirectTopics.MOST_SUBSCRIPTIONS)
+            .stream()
+            .filter(each -> topicIfAny(each).filter(t -> DirectTopics.isOne(t.name())).isEmpty())
+            .map(SubscriptionDefinition::subscription)
+            .toList();
+    return Stream.concat(
+            inMemory.stream(),
+            mirror.recipients().ownedBy(caller.region(), caller.account(), after, most).stream())
+        .distinct()
+        .sorted()
         .limit(most)
         .toList();
   }
@@ -147,12 +169,16 @@ final class TopicDirectory {
         .orElseGet(() -> secrets.sealNewEndpoint(endpoint));
   }
 
-  /** The topic's subscription of that endpoint, if there is one. */
+  /**
+   * The topic's subscription of that endpoint, if there is one. It blocks if the protocol has
+   * subscriber lists.
+   */
   Optional<SubscriptionDefinition> subscription(
       TopicDefinition topic, String protocol, String endpoint) {
     return withEndpointLike(topic, endpoint)
         .filter(each -> each.protocol().equals(protocol) && each.endpoint().equals(endpoint))
-        .findFirst();
+        .findFirst()
+        .or(() -> mirror.recipients().member(topic.topic(), protocol, endpoint));
   }
 
   /** See {@link SubscribedQueues#of}. */
@@ -175,7 +201,7 @@ final class TopicDirectory {
         .filter(each -> each.state() != SubscriptionState.DELETED);
   }
 
-  /** The topic's confirmed and pending subscriptions. */
+  /** The topic's confirmed and pending subscriptions, with stand-ins for its lists. */
   List<SubscriptionDefinition> subscriptions(TopicDefinition topic) {
     return mirror.subscriptions().list(topic.topic(), 0, Integer.MAX_VALUE);
   }
@@ -199,7 +225,9 @@ final class TopicDirectory {
   /** The resource's newest definition; fails as the caller says where there is none. */
   CompletableFuture<ResourceDefinition> freshResource(
       Caller caller, ResourceKey key, Supplier<TernException> missing) {
-    return upToDate(caller).thenApply(_ -> mirror.resource(key).orElseThrow(missing));
+    return key.kind() == ResourceKind.PLATFORM_ENDPOINT
+        ? readFresh(caller, () -> mirror.recipients().endpoint(key).orElseThrow(missing))
+        : upToDate(caller).thenApply(_ -> mirror.resource(key).orElseThrow(missing));
   }
 
   String arn(TopicDefinition topic, SubscriptionId subscription) {

@@ -11,7 +11,9 @@ import io.tern.protocols.Needs.Right;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.topics.envelope.SubscriptionArn;
+import io.tern.topics.envelope.SubscriptionArns;
 import io.tern.topics.policy.Protocol;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +24,12 @@ import java.util.concurrent.CompletableFuture;
 public final class TopicResolver implements ResourceResolver {
   private final QueueDirectory queues;
   private final CatalogueMirror mirror;
+  private final CompletableFuture<SubscriptionArns> arns;
 
   public TopicResolver(QueueDirectory queues) {
     this.queues = queues;
     this.mirror = queues.mirror();
+    this.arns = mirror.sealingKey().thenApply(SubscriptionArns::new);
   }
 
   /** Text that is no ARN of the right kind needs no permission: the operations refuse it. */
@@ -66,7 +70,10 @@ public final class TopicResolver implements ResourceResolver {
   public CompletableFuture<Resources> resolveUnsigned(Right right, Caller caller, Message request) {
     return SubscriptionArn.parse(right.named(request))
         .map(arn ->
-            queues.upToDate(caller).thenApply(_ -> Resources.of(ofLink(right.action(), arn))))
+            fresh(caller, arn)
+                .thenApply(found ->
+                    Resources.of(
+                        found.map(each -> ofLink(right.action(), arn, each)).orElse(List.of()))))
         .orElse(Resources.NONE);
   }
 
@@ -98,10 +105,23 @@ public final class TopicResolver implements ResourceResolver {
     return TopicParameterChecks.mistake(request);
   }
 
-  private List<AccessRequest> ofLink(String action, SubscriptionArn arn) {
-    return mirror
-        .subscription(arn.id())
-        .flatMap(found -> Protocol.of(found.protocol()))
+  /** The subscription's newest definition, from the mirror or from its list. */
+  private CompletableFuture<Optional<SubscriptionDefinition>> fresh(
+      Caller caller, SubscriptionArn arn) {
+    return caller.bringHome(
+        queues
+            .upToDate(caller)
+            .thenCompose(_ ->
+                Optional.ofNullable(arns.getNow(null))
+                    .flatMap(known -> known.listed(arn.id()))
+                    .map(mirror.recipients()::find)
+                    .orElseGet(
+                        () -> CompletableFuture.completedFuture(mirror.subscription(arn.id())))));
+  }
+
+  private List<AccessRequest> ofLink(
+      String action, SubscriptionArn arn, SubscriptionDefinition subscription) {
+    return Protocol.of(subscription.protocol())
         .filter(Protocol::confirmedAtOnce)
         .map(_ -> List.of(known(action, arn.topic())))
         .orElse(List.of());
@@ -126,20 +146,17 @@ public final class TopicResolver implements ResourceResolver {
   /** A subscription to the topic of another account is the subscriber's too. */
   private CompletableFuture<Resources> subscription(
       String action, Caller caller, SubscriptionArn arn) {
-    return queues.resolve(
-        caller,
-        mirror.subscription(arn.id()).isPresent(),
-        () -> {
+    Optional<SubscriptionDefinition> inMemory = mirror.subscription(arn.id());
+    return (inMemory.isPresent() ? CompletableFuture.completedFuture(inMemory) : fresh(caller, arn))
+        .thenCompose(subscription -> {
           boolean isOwner =
-              mirror
-                  .subscription(arn.id())
-                  .filter(found -> found.owner().equals(caller.account()))
-                  .isPresent();
+              subscription.filter(found -> found.owner().equals(caller.account())).isPresent();
           AccessRequest topic = known(action, arn.topic());
-          return isOwner && !topic.owner().equals(caller.account())
-              ? new AccessRequest(
-                  action, topic.resource(), caller.account(), null, topic.tags(), Map.of())
-              : topic;
+          return Resources.found(
+              isOwner && !topic.owner().equals(caller.account())
+                  ? new AccessRequest(
+                      action, topic.resource(), caller.account(), null, topic.tags(), Map.of())
+                  : topic);
         });
   }
 

@@ -10,6 +10,7 @@ import io.tern.proto.content.TopicMessage;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
@@ -78,7 +79,8 @@ final class MatchedTopic {
     List<TopicSubscriber> subscribers = new ArrayList<>(definitions.size());
     Map<Long, Filtered> filtered = new HashMap<>();
     for (SubscriptionDefinition definition : definitions) {
-      if (definition.state() == SubscriptionState.CONFIRMED) {
+      if (definition.state() == SubscriptionState.CONFIRMED
+          && !SubscriberLists.isRetries(definition)) {
         subscribers.add(subscriber(subscribers.size(), topic, definition));
         String policy = definition.attributes().get(FILTER_POLICY);
         if (policy != null) {

@@ -21,6 +21,7 @@ import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.SubscriptionAttributes;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.FanOutTarget;
 import io.tern.topics.filter.FilteredOut;
@@ -168,6 +169,13 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
       filteredOut += count;
     }
     traffic.published(id, filteredOut, fates.dropped() + fates.notDeadLettered());
+  }
+
+  /** Whether a message passes the filter of a member of a subscriber list. */
+  public static boolean passesFilter(
+      TopicDefinition topic, SubscriptionDefinition member, TopicMessage message) {
+    return !SubscriptionAttributes.hasFilterPolicy(member.attributes())
+        || !MatchedTopic.of(topic, List.of(member), null).matching(message).subscribers().isEmpty();
   }
 
   /** What was counted of the messages that were matched here. */

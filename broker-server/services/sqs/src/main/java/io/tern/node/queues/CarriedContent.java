@@ -62,7 +62,13 @@ final class CarriedContent {
             messages.ofQueue(rendering.plain(whole)),
             Origins.of(whole.getMessage(), whole.getSubscription()));
       }
-      case DEAD_LETTER, UNDELIVERED, REDELIVERY, RETURN ->
+      case UNDELIVERED -> {
+        // After a redrive, its attempts begin again.
+        NotificationContent letter =
+            StoredNotifications.content(inline).toBuilder().clearProgress().build();
+        yield keyring.seals() ? messages.seal(letter) : Bytes.of(letter.toByteArray());
+      }
+      case DEAD_LETTER, REDELIVERY, RETURN ->
           keyring.seals() ? messages.seal(StoredNotifications.content(inline)) : inline;
     };
   }

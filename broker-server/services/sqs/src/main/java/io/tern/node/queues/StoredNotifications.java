@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.tern.disk.NotificationCodec;
 import io.tern.proto.content.NotificationContent;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.Bytes;
@@ -21,14 +22,6 @@ public final class StoredNotifications {
 
   /** A notification with the message that it refers to. */
   public static NotificationContent content(Notification notification, TopicMessage message) {
-    return NotificationContent.newBuilder()
-        .setTopic(notification.topic().number())
-        .setBody(notification.body())
-        .setSequence(notification.sequence())
-        .setSubscription(notification.subscription().number())
-        .setProtocol(notification.protocol())
-        .setRaw(notification.raw())
-        .setMessage(message)
-        .build();
+    return NotificationCodec.content(notification).setMessage(message).build();
   }
 }

@@ -37,7 +37,9 @@ import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -137,6 +139,7 @@ final class TakeOutApi {
     private final TakeOutRequest request;
     private final QueueDefinition queue;
     private final @Nullable QueueDefinition destination;
+    private final Map<Long, SubscriptionDefinition> subscriptions = new HashMap<>();
     private final List<ChosenMessage> chosen = new ArrayList<>();
     private final TreeMap<Long, String> skipped = new TreeMap<>();
 
@@ -161,6 +164,9 @@ final class TakeOutApi {
               .setPreviewBytes(1);
       return browsing
           .ask(caller, queue, request.getPart(), look)
+          .thenCompose(found ->
+              caller.bringHome(
+                  directory.mirror().recipients().read(() -> findSubscriptions(found))))
           .thenCompose(found -> {
             found.getMessagesList().forEach(this::choose);
             return caller.bringHome(
@@ -170,6 +176,17 @@ final class TakeOutApi {
                         queue.part(request.getPart()).queue(), List.copyOf(chosen))));
           })
           .thenApply(this::result);
+    }
+
+    private BrowseAnswer findSubscriptions(BrowseAnswer found) {
+      for (BrowseAnswer.Found each : found.getMessagesList()) {
+        directory
+            .mirror()
+            .recipients()
+            .subscription(new SubscriptionId(each.getSubscription()))
+            .ifPresent(known -> subscriptions.put(each.getSubscription(), known));
+      }
+      return found;
     }
 
     private void choose(BrowseAnswer.Found found) {
@@ -207,8 +224,7 @@ final class TakeOutApi {
     /** A leader of an older version names no subscription, and its relay would lose the message. */
     private void chooseForSubscription(long id, long number, String group) {
       CatalogueMirror mirror = directory.mirror();
-      SubscriptionDefinition subscription =
-          mirror.subscriptions().find(new SubscriptionId(id)).orElse(null);
+      SubscriptionDefinition subscription = subscriptions.get(id);
       TopicDefinition topic =
           subscription == null ? null : mirror.topics().find(subscription.topic()).orElse(null);
       if (!Logic.SUBSCRIPTION_REDRIVE.in(mirror.cluster().logic())) {

@@ -1,0 +1,162 @@
+package io.tern.node.delivery;
+
+import io.tern.node.metrics.DeliveryMetrics;
+import io.tern.node.outbound.Outcome;
+import io.tern.node.queues.ReceivedNotification;
+import io.tern.node.raft.RaftFailure;
+import io.tern.proto.content.BroadcastProgress;
+import io.tern.proto.content.TopicMessage;
+import io.tern.proto.peer.BroadcastReading;
+import io.tern.state.Reply;
+import io.tern.state.SubscriptionId;
+import io.tern.state.catalogue.SubscriberLists;
+import io.tern.state.catalogue.SubscriptionState;
+import io.tern.state.limits.BroadcastLimits;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a {@link DeliveryLane} does with a message that it has received: a delivery, a step of a
+ * broadcast, or a retry for a member of a list.
+ */
+final class LaneAttempts {
+  /**
+   * An attempt that has ended.
+   *
+   * @param keepsUp whether the lane may make more at once
+   * @param settle records it in the queue
+   */
+  record Attempt(boolean keepsUp, Supplier<CompletableFuture<Reply>> settle) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(LaneAttempts.class);
+
+  private final DeliveryPorts ports;
+  private final NotificationWriter writer;
+  private final Settlement settlement;
+  private final BooleanSupplier isClosed;
+  private final LinkedHashMap<String, BroadcastReading> broadcasts = new LinkedHashMap<>();
+
+  LaneAttempts(
+      DeliveryPorts ports,
+      NotificationWriter writer,
+      Settlement settlement,
+      BooleanSupplier isClosed) {
+    this.ports = ports;
+    this.writer = writer;
+    this.settlement = settlement;
+    this.isClosed = isClosed;
+  }
+
+  /** The result never fails. */
+  CompletableFuture<Attempt> make(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    if (!SubscriberLists.isList(to.subscription())) {
+      return deliver(to, message, meters);
+    }
+    long startNanos = ports.clock().real().monotonicNanos();
+    // This node's rows must have everyone who has subscribed, and nobody who has left.
+    return ports
+        .routes()
+        .caughtUp()
+        .thenComposeAsync(
+            _ ->
+                SubscriberLists.isRetries(to.subscription())
+                    ? retry(to, message, meters)
+                    : step(
+                        new BroadcastStep(
+                            ports, to, message, settlement, meters, isClosed, startNanos),
+                        message),
+            ports.work())
+        .exceptionally(failure -> {
+          if (!(RaftFailure.causeOf(failure) instanceof RaftFailure) && !isClosed.getAsBoolean()) {
+            LOG.warn("a broadcast is postponed topic={}", to.topic().name().name(), failure);
+          }
+          return new Attempt(false, () -> settlement.postpone(message.delivery()));
+        });
+  }
+
+  /** Those that last took a step, the latest first. */
+  synchronized List<BroadcastReading> broadcasts() {
+    return List.copyOf(broadcasts.sequencedValues().reversed());
+  }
+
+  private CompletableFuture<Attempt> deliver(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    return send(to, message)
+        .exceptionally(bug -> new Outcome.Retry(0, "no attempt could be made: " + bug))
+        .thenApply(outcome ->
+            new Attempt(
+                outcome instanceof Outcome.Delivered,
+                () -> settlement.settle(to, message, outcome, meters)));
+  }
+
+  private CompletableFuture<Outcome> send(DeliveryTarget to, ReceivedNotification message) {
+    if (isClosed.getAsBoolean()) {
+      return CompletableFuture.completedFuture(
+          new Outcome.Retry(0, "this node no longer leads the partition"));
+    }
+    String givenUp = message.content().getProgress().getGivenUp();
+    return givenUp.isEmpty()
+        ? ports.attempt(writer, to, message)
+        : CompletableFuture.completedFuture(new Outcome.Refused(0, givenUp));
+  }
+
+  /** One member's failure does not slow the retries of the others. */
+  private CompletableFuture<Attempt> retry(
+      DeliveryTarget list,
+      ReceivedNotification message,
+      DeliveryMetrics.@Nullable OfSubscription meters) {
+    return ports
+        .mirror()
+        .recipients()
+        .subscription(new SubscriptionId(message.content().getSubscription()))
+        .filter(member -> member.state() == SubscriptionState.CONFIRMED)
+        .map(member ->
+            deliver(list.forMember(member), message, meters)
+                .thenApply(attempt -> new Attempt(true, attempt.settle())))
+        .orElseGet(() ->
+            CompletableFuture.completedFuture(
+                new Attempt(true, () -> settlement.discard(message.delivery()))));
+  }
+
+  private CompletableFuture<Attempt> step(BroadcastStep step, ReceivedNotification message) {
+    return CompletableFuture.supplyAsync(step::run, Thread.ofVirtual().name("broadcast")::start)
+        .thenApply(result ->
+            new Attempt(
+                result.progress().getAttempts() == 0,
+                () ->
+                    settlement
+                        .advance(message.delivery(), result.successors())
+                        .whenComplete((reply, _) -> {
+                          if (reply instanceof Reply.Done) {
+                            remember(message.content().getMessage(), result.progress());
+                          }
+                        })));
+  }
+
+  private synchronized void remember(TopicMessage message, BroadcastProgress progress) {
+    String id = new UUID(message.getIdHigh(), message.getIdLow()).toString();
+    broadcasts.putLast(
+        id,
+        BroadcastReading.newBuilder()
+            .setMessageId(id)
+            .setPublishedMillis(message.getPublishedMillis())
+            .setProgress(progress)
+            .setFinished(progress.getWaiting() == 0)
+            .build());
+    if (broadcasts.size() > BroadcastLimits.REMEMBERED_BROADCASTS) {
+      var _ = broadcasts.pollFirstEntry();
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.tern.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.state.Change;
+import io.tern.state.Command;
+import io.tern.state.Entry;
+import io.tern.state.EntryRunner;
+import io.tern.state.EntryTime;
+import io.tern.state.Logic;
+import io.tern.state.Reply;
+import io.tern.state.SubscriptionId;
+import io.tern.state.TopicDefinitionChange;
+import io.tern.state.TopicDefinitionCommand.CreateTopic;
+import io.tern.state.TopicDefinitionCommand.DeleteTopic;
+import io.tern.state.TopicDefinitionCommand.PutResource;
+import io.tern.state.TopicDefinitionCommand.RemoveResource;
+import io.tern.state.TopicDefinitionCommand.Subscribe;
+import io.tern.state.TopicDefinitionCommand.Unsubscribe;
+import io.tern.state.TopicId;
+import io.tern.state.TopicName;
+import io.tern.state.TopicReply;
+import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.RecipientRows;
+import io.tern.state.catalogue.ResourceKey;
+import io.tern.state.catalogue.ResourceKind;
+import io.tern.state.catalogue.SubscriptionDefinition;
+import io.tern.state.limits.BroadcastLimits;
+import io.tern.state.limits.ErrorCode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The catalogue's subscriber lists and platform endpoints, on RocksDB. */
+class RecipientRowsTest {
+  private static final ResourceKey APPLICATION =
+      new ResourceKey(ResourceKind.PLATFORM_APPLICATION, "r", "1", "GCM/app");
+  private static final TopicId TOPIC = new TopicId(1);
+
+  private final RocksSettings settings = new RocksSettings(RocksBudget.SMALL);
+  private final PartitionStore store;
+  private CatalogueMachine machine;
+
+  RecipientRowsTest(@TempDir Path folder) {
+    store = PartitionStore.open(folder.resolve("live"), null, settings);
+    machine = CatalogueMachine.empty(store.index());
+    run(new Command.InitializeCluster(Samples.text("key"), 1));
+    run(new CreateTopic(new TopicName("r", "1", "t"), new TreeMap<>(), new TreeMap<>()));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+    settings.close();
+  }
+
+  @Test
+  void membersTakeNoHeapAndAreFreedInSteps() {
+    raiseLevel();
+    IntStream.range(0, 100).forEach(this::subscribe);
+    long heldBytes = machine.heldBytes();
+    List<SubscriptionId> ids = IntStream.range(0, 11_000).mapToObj(this::subscribe).toList();
+    machine = CatalogueMachine.of(machine.image(), store.index());
+
+    assertThat(ids).doesNotHaveDuplicates();
+    assertThat(subscribe(5_000)).isEqualTo(ids.get(5_000));
+    assertThat(machine.topics().counts(TOPIC).all()).isEqualTo(11_000);
+    assertThat(machine.heldBytes()).isLessThan(heldBytes + 100);
+
+    run(new DeleteTopic(TOPIC));
+    machine = CatalogueMachine.of(machine.image(), store.index());
+    assertThat(ticks()).isEqualTo(11_000 / BroadcastLimits.TICK_ROWS);
+    assertThat(allRows()).isEmpty();
+  }
+
+  @Test
+  void theLastMemberTakesItsListAlong() {
+    raiseLevel();
+    IntStream.range(0, 20)
+        .mapToObj(this::subscribe)
+        .toList()
+        .forEach(id -> run(new Unsubscribe(id, false)));
+
+    assertThat(machine.image().subscriptions()).isEmpty();
+    assertThat(allRows()).isEmpty();
+  }
+
+  @Test
+  void aTopicHasAsManySubscribersAsOnAws() {
+    raiseLevel();
+    IntStream.range(0, 20).forEach(this::subscribe);
+    SubscriptionDefinition list =
+        Objects.requireNonNull(machine.topics().listFor(TOPIC, "sms", ""));
+    machine.evolve(
+        new TopicDefinitionChange.SubscriptionDefined(
+            list.with(new TreeMap<>(Map.of("Subscribers", "12499989")))));
+
+    assertThat(subscribe(20).isListed()).isTrue();
+    assertThat(run(subscription(21)))
+        .isEqualTo(new Reply.Rejected(ErrorCode.SUBSCRIPTION_LIMIT_EXCEEDED, ""));
+  }
+
+  @Test
+  void endpointsMoveToRowsOnceTheLevelHasRisen() {
+    run(new PutResource(APPLICATION, 0, new TreeMap<>()));
+    for (int i = 0; i < 600; i++) {
+      run(
+          new PutResource(
+              APPLICATION.endpoint("e" + i), 0, new TreeMap<>(Map.of("Token", "t" + i))));
+      subscribe(i);
+    }
+    assertThat(store.database().has(Table.INDEX)).as("an older version can open it").isFalse();
+
+    raiseLevel();
+    assertThat(ticks()).isEqualTo(3);
+    run(new PutResource(APPLICATION.endpoint("e7"), 1, new TreeMap<>(Map.of("Token", "new"))));
+    RecipientRows rows = machine.topics().rows();
+    assertThat(machine.image().resources()).hasSize(1);
+    assertThat(rows.endpoints(APPLICATION, "", 1_000)).hasSize(600);
+    assertThat(rows.endpointWithToken(APPLICATION, "t7")).isEmpty();
+    assertThat(rows.endpointWithToken(APPLICATION, "new").orElseThrow().key())
+        .isEqualTo(APPLICATION.endpoint("e7"));
+
+    run(new RemoveResource(APPLICATION));
+    assertThat(allRows()).isEmpty();
+  }
+
+  private void raiseLevel() {
+    machine.evolve(new Change.LogicAdvanced(Logic.newest()));
+  }
+
+  private int ticks() {
+    int ticks = 0;
+    for (; machine.hasOverdueWork(); ticks++) {
+      run(new Command.Tick());
+    }
+    return ticks;
+  }
+
+  private List<byte[]> allRows() {
+    return store.index().scan(new byte[] {0}, new byte[] {-1}, 10, /* isDescending= */ false);
+  }
+
+  private static Subscribe subscription(int number) {
+    return new Subscribe(TOPIC, "sms", "+1555" + number, "1", new TreeMap<>(), true);
+  }
+
+  private SubscriptionId subscribe(int number) {
+    TopicReply.SubscriptionTaken taken = (TopicReply.SubscriptionTaken) run(subscription(number));
+    run(new Command.SettleOutbox(taken.partition(), taken.outboxNumber()));
+    return taken.subscription();
+  }
+
+  private Reply run(Command command) {
+    return new EntryRunner(
+            machine,
+            (_, failure) -> {
+              throw failure;
+            })
+        .run(new Entry(new EntryTime(1, 1), List.of(command)))
+        .replies()
+        .getFirst();
+  }
+}

@@ -1,0 +1,50 @@
+package io.tern.state.limits;
+
+/** The limits of subscriber lists and of the broadcasts to them. */
+public final class BroadcastLimits {
+  /** Subscriptions of a standard topic, as on AWS. */
+  public static final int TOPIC_SUBSCRIBERS = 12_500_000;
+
+  /** From so many subscriptions on, a topic's new ones join lists. A change needs a level. */
+  public static final int SMALL_TOPIC = 10;
+
+  /**
+   * With so many subscriptions in the cluster's memory, they do so from the third on. A change
+   * needs a level.
+   */
+  public static final int CROWDED_CATALOGUE = 5_000;
+
+  /** Subscribers of one step. A new leader repeats at most their deliveries. */
+  public static final int STEP_SUBSCRIBERS = 256;
+
+  /** A step begins no delivery after this time, so that it ends within its visibility timeout. */
+  public static final long STEP_MILLIS = 5_000;
+
+  /** The messages that a step may be sending at once, in bytes. */
+  public static final int STEP_BYTES = 256 << 10;
+
+  /** Requests of all broadcasts of a node to one gateway. Other deliveries have their own. */
+  public static final int GATEWAY_REQUESTS = 64;
+
+  /** So many retryable failures in a row pause a broadcast. */
+  public static final int FAILURES_IN_A_ROW = 8;
+
+  /** The first pause; later ones follow the retry schedule. */
+  public static final long FIRST_PAUSE_MILLIS = 1_000;
+
+  /** The broadcasts of a list whose progress its leader remembers. */
+  public static final int REMEMBERED_BROADCASTS = 20;
+
+  /**
+   * Subscriptions that one tick frees, and endpoints that it moves to rows. A change needs a level.
+   */
+  public static final int TICK_ROWS = 250;
+
+  /** Reads of subscribers and endpoints that may wait at a node. */
+  public static final int WAITING_READS = 10_000;
+
+  /** The length of a device's token. A step holds those of all its subscribers. */
+  public static final int TOKEN_CHARACTERS = 8_192;
+
+  private BroadcastLimits() {}
+}
