@@ -151,7 +151,6 @@ public final class TernNode {
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
     this.tenants = tenants(keys);
     this.keeper = keeper(keys);
-
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = members.catchUp(List.of(access::caughtUp, readings::caughtUp), timer);
     this.nodeHealth = new NodeHealth(self, raft, router, peers, catchUp, clock, this::fail);

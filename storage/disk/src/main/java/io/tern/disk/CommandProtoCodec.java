@@ -69,8 +69,7 @@ final class CommandProtoCodec {
       case DELETE_QUEUE -> CatalogueCommandCodec.delete(Known.all(words.getDeleteQueue()));
       case SET_QUEUE_ATTRIBUTES ->
           CatalogueCommandCodec.set(Known.all(words.getSetQueueAttributes()));
-      case INITIALIZE_CLUSTER ->
-          CatalogueCommandCodec.initialize(Known.all(words.getInitializeCluster()));
+      case INITIALIZE_CLUSTER -> initialize(words);
       case TAG_QUEUE -> CatalogueCommandCodec.tag(Known.all(words.getTagQueue()));
       case UNTAG_QUEUE -> CatalogueCommandCodec.untag(Known.all(words.getUntagQueue()));
       case REPLACE_POLICY -> CatalogueCommandCodec.replace(Known.all(words.getReplacePolicy()));
@@ -98,6 +97,10 @@ final class CommandProtoCodec {
       case ADVANCE_LOGIC -> advance(Known.all(words.getAdvanceLogic()));
       case COMMAND_NOT_SET -> throw new UnreadableBytes("A command without content.");
     };
+  }
+
+  private static Command initialize(LoggedCommand words) {
+    return CatalogueCommandCodec.initialize(Known.all(words.getInitializeCluster()));
   }
 
   private static Command changeVisibility(LoggedCommand words) {

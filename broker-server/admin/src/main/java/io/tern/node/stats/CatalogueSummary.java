@@ -1,6 +1,7 @@
 package io.tern.node.stats;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.catalogue.SubscriptionMirror;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
@@ -10,7 +11,6 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.StatsLimits;
-import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,10 +66,8 @@ final class CatalogueSummary {
     for (TopicDefinition topic : mirror.topics().all()) {
       topics.merge(new Home(topic.name().region(), topic.name().account()), 1L, Long::sum);
       for (SubscriptionDefinition subscription : mirror.subscriptions().confirmed(topic.topic())) {
-        QueueName target = SubscriptionAttributeChecks.deadLetterOf(subscription.attributes());
-        if (target != null) {
-          deadLetterTopics.putIfAbsent(target, topic);
-        }
+        SubscriptionMirror.deadLetterQueues(subscription)
+            .forEach(target -> deadLetterTopics.putIfAbsent(target, topic));
       }
     }
   }

@@ -5,7 +5,6 @@ import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
-import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -41,7 +40,7 @@ final class QueueFeeds {
   static Stream<QueueName> named(SubscriptionDefinition subscription) {
     return Stream.concat(
         Arn.redriveQueue(subscription.endpoint()).stream(),
-        Stream.ofNullable(SubscriptionAttributeChecks.deadLetterOf(subscription.attributes())));
+        SubscriptionMirror.deadLetterQueues(subscription));
   }
 
   private static List<Feed> feeds(@Nullable SubscriptionDefinition subscription) {

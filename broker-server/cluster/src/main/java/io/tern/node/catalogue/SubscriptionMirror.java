@@ -9,6 +9,8 @@ import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.SubscriptionAttributes;
+import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -164,6 +166,14 @@ public final class SubscriptionMirror {
    */
   public Stream<SubscriptionDefinition> withEndpointLike(TopicId topic, String endpoint) {
     return endpoints.candidates(topic, endpoint).flatMap(id -> find(id).stream());
+  }
+
+  /** The dead-letter queue of a subscription, or those of a list's members. */
+  public static Stream<QueueName> deadLetterQueues(SubscriptionDefinition subscription) {
+    return SubscriberLists.redrivePolicies(subscription)
+        .map(policy -> Map.of(SubscriptionAttributes.REDRIVE_POLICY, policy))
+        .flatMap(
+            attributes -> Stream.ofNullable(SubscriptionAttributeChecks.deadLetterOf(attributes)));
   }
 
   public Counts counts(TopicId topic) {

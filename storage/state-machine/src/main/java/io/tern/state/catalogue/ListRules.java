@@ -12,6 +12,7 @@ import io.tern.state.limits.SubscriptionAttributes;
 import io.tern.state.limits.TopicAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +63,10 @@ final class ListRules {
             version,
             topic.name().region());
     SubscriptionDefinition list =
-        before == null
-            ? SubscriberLists.broadcasts(member, version, 1, filters(confirmed))
-            : changed(before, member, version, 1, filters(confirmed));
+        SubscriberLists.broadcasts(
+            member,
+            version,
+            SubscriberLists.count(before == null ? Map.of() : before.attributes(), confirmed, 1));
     handOver.add(new RecipientChange.MemberStored(member));
     if (before == null) {
       SubscriptionDefinition retries = SubscriberLists.retries(member);
@@ -99,7 +101,9 @@ final class ListRules {
       handOver.define(deleted);
     }
     if (SubscriberLists.size(list) > 1) {
-      handOver.define(changed(list, member, list.revision(), -1, -filters(subscription)));
+      handOver.define(
+          SubscriberLists.broadcasts(
+              member, list.revision(), SubscriberLists.count(list.attributes(), subscription, -1)));
     } else {
       List<SubscriptionDefinition> standIns = List.of(list, SubscriberLists.retries(member));
       standIns.forEach(handOver::undefine);
@@ -117,8 +121,10 @@ final class ListRules {
     handOver.add(
         new RecipientChange.MemberStored(
             new ListMember(next, member.list(), member.sinceVersion(), member.region())));
+    Map<String, String> others = SubscriberLists.count(list.attributes(), member.definition(), -1);
     handOver.define(
-        changed(list, member, list.revision(), 0, filters(next) - filters(member.definition())));
+        SubscriberLists.broadcasts(
+            member, list.revision(), SubscriberLists.count(others, next, 1)));
     return handOver.taken(next);
   }
 
@@ -153,22 +159,5 @@ final class ListRules {
   static @Nullable SubscriptionDefinition listOf(
       CatalogueView state, SubscriptionDefinition member) {
     return state.topics().listFor(member.topic(), member.protocol(), member.endpoint());
-  }
-
-  private static SubscriptionDefinition changed(
-      SubscriptionDefinition list,
-      ListMember member,
-      long version,
-      int moreMembers,
-      int moreFilters) {
-    return SubscriberLists.broadcasts(
-        member,
-        version,
-        SubscriberLists.size(list) + moreMembers,
-        SubscriberLists.filtered(list) + moreFilters);
-  }
-
-  private static int filters(SubscriptionDefinition subscription) {
-    return SubscriptionAttributes.hasFilterPolicy(subscription.attributes()) ? 1 : 0;
   }
 }

@@ -2,9 +2,15 @@ package io.tern.state.catalogue;
 
 import io.tern.state.QueueId;
 import io.tern.state.SubscriptionId;
+import io.tern.state.limits.BroadcastLimits;
+import io.tern.state.limits.SubscriptionAttributes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A subscriber list holds a topic's subscriptions of one protocol and platform in rows. In memory,
@@ -77,13 +83,39 @@ public final class SubscriberLists {
 
   /** The stand-in for the broadcasts of a member's list. */
   static SubscriptionDefinition broadcasts(
-      ListMember member, long version, int size, int filtered) {
-    return standIn(
-        member.list(),
-        member.definition(),
-        "",
-        version,
-        Map.of(SIZE, Integer.toString(size), FILTERED, Integer.toString(filtered)));
+      ListMember member, long version, Map<String, String> counts) {
+    return standIn(member.list(), member.definition(), "", version, counts);
+  }
+
+  /**
+   * A list's attributes count its members: all, those with a filter, and those with each redrive
+   * policy. This counts one more or less.
+   */
+  static Map<String, String> count(
+      Map<String, String> before, SubscriptionDefinition member, int by) {
+    List<String> names = new ArrayList<>(List.of(SIZE));
+    if (SubscriptionAttributes.hasFilterPolicy(member.attributes())) {
+      names.add(FILTERED);
+    }
+    String policy = member.attributes().get(SubscriptionAttributes.REDRIVE_POLICY);
+    if (policy != null
+        && (before.containsKey(policy) || before.size() < BroadcastLimits.REDRIVE_POLICIES)) {
+      names.add(policy);
+    }
+    SortedMap<String, String> counts = new TreeMap<>(before);
+    for (String name : names) {
+      int count = Integer.parseInt(before.getOrDefault(name, "0")) + by;
+      counts.compute(name, (_, _) -> count > 0 ? Integer.toString(count) : null);
+    }
+    return counts;
+  }
+
+  /** That of a subscription, or those of a list's members. */
+  public static Stream<String> redrivePolicies(SubscriptionDefinition subscription) {
+    return isList(subscription)
+        ? subscription.attributes().keySet().stream()
+            .filter(name -> !name.equals(SIZE) && !name.equals(FILTERED))
+        : Stream.ofNullable(subscription.attributes().get(SubscriptionAttributes.REDRIVE_POLICY));
   }
 
   static SubscriptionDefinition retries(ListMember member) {

@@ -14,6 +14,12 @@ public final class BroadcastLimits {
    */
   public static final int CROWDED_CATALOGUE = 5_000;
 
+  /**
+   * About so many different redrive policies of a list are known in memory, for alerts and views. A
+   * change needs a level.
+   */
+  public static final int REDRIVE_POLICIES = 100;
+
   /** Subscribers of one step. A new leader repeats at most their deliveries. */
   public static final int STEP_SUBSCRIBERS = 256;
 

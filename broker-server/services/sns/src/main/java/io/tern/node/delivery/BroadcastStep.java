@@ -125,6 +125,9 @@ final class BroadcastStep {
     if (pause.isPresent()) {
       send(/* fromTheEnd= */ true, Math.min(attempts, BroadcastLimits.FAILURES_IN_A_ROW));
       if (answers == 0) {
+        send(/* fromTheEnd= */ false, failuresInARow + 1);
+      }
+      if (answers == 0) {
         progress.setAttempts(attempts + Integer.signum(failuresInARow));
         return failuresInARow == 0 ? 0 : pause.getAsLong();
       }

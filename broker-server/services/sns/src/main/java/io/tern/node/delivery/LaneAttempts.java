@@ -10,10 +10,12 @@ import io.tern.proto.peer.BroadcastReading;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.catalogue.SubscriberLists;
+import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.limits.BroadcastLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -63,10 +65,15 @@ final class LaneAttempts {
       return deliver(to, message, meters);
     }
     long startNanos = ports.clock().real().monotonicNanos();
-    // This node's rows must have everyone who has subscribed, and nobody who has left.
-    return ports
-        .routes()
-        .caughtUp()
+    // A step needs every change of the list. A retry needs them only if its member seems to be
+    // gone.
+    CompletableFuture<Boolean> isKnown =
+        SubscriberLists.isRetries(to.subscription())
+            ? ports.mirror().recipients().read(() -> member(message).isPresent())
+            : CompletableFuture.completedFuture(false);
+    return isKnown
+        .thenCompose(known ->
+            known ? CompletableFuture.<Void>completedFuture(null) : ports.routes().caughtUp())
         .thenComposeAsync(
             _ ->
                 SubscriberLists.isRetries(to.subscription())
@@ -117,17 +124,21 @@ final class LaneAttempts {
       DeliveryTarget list,
       ReceivedNotification message,
       DeliveryMetrics.@Nullable OfSubscription meters) {
-    return ports
-        .mirror()
-        .recipients()
-        .subscription(new SubscriptionId(message.content().getSubscription()))
-        .filter(member -> member.state() == SubscriptionState.CONFIRMED)
+    return member(message)
         .map(member ->
             deliver(list.forMember(member), message, meters)
                 .thenApply(attempt -> new Attempt(true, attempt.settle())))
         .orElseGet(() ->
             CompletableFuture.completedFuture(
                 new Attempt(true, () -> settlement.discard(message.delivery()))));
+  }
+
+  private Optional<SubscriptionDefinition> member(ReceivedNotification message) {
+    return ports
+        .mirror()
+        .recipients()
+        .subscription(new SubscriptionId(message.content().getSubscription()))
+        .filter(member -> member.state() == SubscriptionState.CONFIRMED);
   }
 
   private CompletableFuture<Attempt> step(BroadcastStep step, ReceivedNotification message) {
