@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill backlog scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -39,6 +39,9 @@ fill: ## Fills the memory of one node and of three with everything that clients 
 
 backlog: ## Fills a small node with each kind of backlog, kills it and drains it: make backlog MESSAGES=5000000 HEAP=256m KINDS=fifo+delayed
 	@$(TEST) --no-setup 'LargeBacklogTest$(if $(KINDS),#$(KINDS))' $(SHOW) $(FULL_SPEED) -Dtern.backlog.measures=true -Dtern.backlog.messages=$(or $(MESSAGES),5000000) -Dtern.backlog.heap=$(or $(HEAP),256m) $(ARGS)
+
+broadcast: ## Publishes to a topic with many devices at a local gateway: make broadcast DEVICES=1000000 CASES=kills+costs+outage
+	@$(TEST) --no-setup 'WideTopicTest$(if $(CASES),#$(CASES))' $(SHOW) $(FULL_SPEED) -Dtern.broadcast.devices=$(or $(DEVICES),1000000) $(ARGS)
 
 scripts-rewrite: ## Rewrites the expected parts of the scripts; review the diff.
 	@$(TEST) --no-setup 'script.ScriptTest#scripts' $(SHOW) -Dscripts.rewrite=true $(ARGS)

@@ -1,18 +1,16 @@
 package io.tern.chaos;
 
+import static io.tern.chaos.ManualUpgrade.finalizeUpgrade;
+import static io.tern.chaos.ManualUpgrade.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.mutation.MutantJar;
 import io.tern.chaos.mutation.Mutation;
-import io.tern.commandline.Tern;
-import io.tern.setup.Release;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +21,11 @@ import software.amazon.awssdk.services.sqs.model.RequestThrottledException;
 class IndexUpgradeTest {
   private static final String INDEX = "tern_index_bytes";
   private static final String LIMIT = "tern_index_limit_bytes";
-  private static final int OLD_LEVEL = 25;
 
   /** An image splits a group of more than 16,384 messages into several rows. */
   private static final int LONG_GROUP = 17_000;
 
-  private final Map<NodeProcess, List<String>> usualLines = new HashMap<>();
+  private final ManualUpgrade upgrade = new ManualUpgrade();
   @TempDir private Path folder = Path.of("");
 
   @Test
@@ -50,18 +47,18 @@ class IndexUpgradeTest {
       fillIndex(node, orders);
       printMemory("Old", node);
 
-      restart(node, this::useNew);
+      restart(node, upgrade::useNew);
       printMemory("New", node);
       line.consume(100, 0);
       while (node.metric(INDEX) > 0.95 * node.metric(LIMIT)) {
         orders.consume(5_000, 0);
       }
       forceCheckpoint(cluster);
-      restart(node, this::useOld);
+      restart(node, upgrade::useOld);
       line.consume(100, 0);
       fillIndex(node, orders);
 
-      restart(node, this::useNew);
+      restart(node, upgrade::useNew);
       double fullBytes = node.metric(INDEX);
       finalizeAndKill(cluster, node);
       node.start();
@@ -86,15 +83,15 @@ class IndexUpgradeTest {
   void oldAndNewNodesFetchEachOthersCheckpoints() {
     try (TernCluster cluster = startOld(3)) {
       NumberedQueue orders = new NumberedQueue(cluster, "orders.fifo", 8_000, NumberedQueue.FIFO);
-      useNew(cluster.node(2));
+      upgrade.useNew(cluster.node(2));
       CheckpointFetch.force(cluster, cluster.node(2), () -> orders.send(5_000));
 
-      restart(cluster.node(1), this::useNew);
+      restart(cluster.node(1), upgrade::useNew);
       CheckpointFetch.force(cluster, cluster.node(0), () -> orders.send(5_000));
       orders.consume(1_000, 0);
       ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
 
-      restart(cluster.node(0), this::useNew);
+      restart(cluster.node(0), upgrade::useNew);
       double fullBytes = cluster.node(0).metric(INDEX);
       finalizeUpgrade(cluster);
       cluster.nodes().forEach(node -> awaitMigration(node, fullBytes));
@@ -138,14 +135,6 @@ class IndexUpgradeTest {
     System.out.printf("Killed with %,.0f of %,.0f bytes left to migrate%n", left, full);
   }
 
-  private static void finalizeUpgrade(TernCluster cluster) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() ->
-            assertThat(tern(cluster).run("cluster", "finalize").out())
-                .contains("rose from " + OLD_LEVEL));
-  }
-
   /** Old deduplication IDs stay in the heap until they expire. */
   private static void awaitMigration(NodeProcess node, double fullBytes) {
     await("the index has left the heap")
@@ -153,40 +142,7 @@ class IndexUpgradeTest {
         .until(() -> node.metric(INDEX) < fullBytes / 2);
   }
 
-  private static Tern tern(TernCluster cluster) {
-    return Tern.inProcess(cluster.grpcTargets().getFirst());
-  }
-
   private TernCluster startOld(int nodes) {
-    ClusterSpec spec =
-        ClusterSpec.ofNodes("index-upgrade", nodes)
-            .partitions(1)
-            .heap("256m")
-            .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
-            .leavesAtOnce()
-            .withFlags("--manual-finalize");
-    TernCluster cluster = TernCluster.startAfter(spec, all -> all.nodes().forEach(this::useOld));
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() ->
-            tern(cluster).run("cluster", "status", "--output=json").json().get("logic").asInt()
-                == OLD_LEVEL);
-    return cluster;
-  }
-
-  private static void restart(NodeProcess node, Consumer<NodeProcess> version) {
-    var _ = node.stop();
-    version.accept(node);
-    node.start();
-    node.awaitReady();
-  }
-
-  private void useOld(NodeProcess node) {
-    node.reconfigure(
-        line -> Release.FOURTH.insteadOfTheBuild(usualLines.computeIfAbsent(node, _ -> line)));
-  }
-
-  private void useNew(NodeProcess node) {
-    node.reconfigure(line -> usualLines.getOrDefault(node, line));
+    return upgrade.startOld(ClusterSpec.ofNodes("index-upgrade", nodes));
   }
 }

@@ -1,0 +1,127 @@
+package io.tern.chaos;
+
+import static org.awaitility.Awaitility.await;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.tern.client.TernClient;
+import io.tern.proto.cluster.ClusterGrpc;
+import io.tern.proto.cluster.DescribeClusterRequest;
+import io.tern.proto.sns.CreatePlatformApplicationRequest;
+import io.tern.proto.sns.CreatePlatformEndpointRequest;
+import io.tern.proto.sns.CreatePlatformEndpointResult;
+import io.tern.proto.sns.CreateTopicRequest;
+import io.tern.proto.sns.SnsGrpc;
+import io.tern.proto.sns.SubscribeRequest;
+import io.tern.proto.sns.SubscribeResult;
+import io.tern.state.Logic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A topic and a platform application for numbered devices, which register over gRPC in bulk. */
+public final class DeviceTopic {
+  private static final int CALLS_IN_FLIGHT = 400;
+
+  private final Supplier<TernClient> connect;
+  private final String arn;
+  private final String application;
+
+  /** Each use takes a new client, whose connections do not back off after a node's restart. */
+  public DeviceTopic(Supplier<TernClient> connect, String name) {
+    this.connect = connect;
+    try (TernClient client = connect.get()) {
+      this.arn =
+          client
+              .call(
+                  SnsGrpc.getCreateTopicMethod(),
+                  CreateTopicRequest.newBuilder().setName(name).build())
+              .getTopicArn();
+      CreatePlatformApplicationRequest request =
+          CreatePlatformApplicationRequest.newBuilder()
+              .setName(name)
+              .setPlatform("GCM")
+              .putAttributes("PlatformCredential", "unused")
+              .build();
+      this.application =
+          client
+              .call(SnsGrpc.getCreatePlatformApplicationMethod(), request)
+              .getPlatformApplicationArn();
+    }
+  }
+
+  DeviceTopic(TernCluster cluster) {
+    this(() -> ClusterClients.PLAIN.tern(cluster.grpcTargets()), "everyone");
+  }
+
+  public String arn() {
+    return arn;
+  }
+
+  public String application() {
+    return application;
+  }
+
+  /** A new cluster starts at a logic level that has no subscriber lists. */
+  public void awaitNewestLogic() {
+    try (TernClient client = connect.get()) {
+      await("the cluster is at the newest logic level")
+          .atMost(Duration.ofMinutes(2))
+          .until(() ->
+              client
+                      .call(
+                          ClusterGrpc.getDescribeClusterMethod(),
+                          DescribeClusterRequest.getDefaultInstance())
+                      .getLogic()
+                  >= Logic.newest());
+    }
+  }
+
+  /** Returns the ARNs of the devices from {@code first} to just before {@code end}. */
+  public List<String> createEndpoints(int first, int end) {
+    return callAll(
+        SnsGrpc.getCreatePlatformEndpointMethod(),
+        IntStream.range(first, end)
+            .mapToObj(device ->
+                CreatePlatformEndpointRequest.newBuilder()
+                    .setPlatformApplicationArn(application)
+                    .setToken(PushGateway.token(device))
+                    .build()),
+        CreatePlatformEndpointResult::getEndpointArn);
+  }
+
+  /** Returns the ARNs of the subscriptions, in the same order. */
+  @CanIgnoreReturnValue
+  public List<String> subscribe(List<String> endpoints) {
+    return callAll(
+        SnsGrpc.getSubscribeMethod(),
+        endpoints.stream()
+            .map(endpoint ->
+                SubscribeRequest.newBuilder()
+                    .setTopicArn(arn)
+                    .setProtocol("application")
+                    .setEndpoint(endpoint)
+                    .build()),
+        SubscribeResult::getSubscriptionArn);
+  }
+
+  private <Q extends Message, A extends Message> List<String> callAll(
+      MethodDescriptor<Q, A> method, Stream<Q> requests, Function<A, String> arnOf) {
+    List<CompletableFuture<A>> calls = new ArrayList<>();
+    try (TernClient client = connect.get()) {
+      for (Q request : requests.toList()) {
+        if (calls.size() >= CALLS_IN_FLIGHT) {
+          var _ = calls.get(calls.size() - CALLS_IN_FLIGHT).join();
+        }
+        calls.add(client.callAsync(method, request, Duration.ofMinutes(2)));
+      }
+      return calls.stream().map(CompletableFuture::join).map(arnOf).toList();
+    }
+  }
+}
