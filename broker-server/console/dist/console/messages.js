@@ -47,6 +47,7 @@ import {
   queueHref,
   queueUrl,
   s,
+  sentence,
   session,
   setParams,
   topicHref,
@@ -60,10 +61,10 @@ import {
 
 var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3;
 function FailedDelivery({ queue, message }) {
-  let { SenderId, DeadLetterQueueSourceArn } = message.Attributes, feeders = useFeeders(queue) ?? [];
-  if (SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
+  let { SenderId, DeadLetterQueueSourceArn } = message.Attributes, feeders = useFeeders(queue);
+  if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
   let unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL, named = typeof unsubscribe == "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn"), possible = feeders.filter((each) => each.subscriptionArn && (!named || each.subscriptionArn === named)), failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
-  return failed.length === 0 ? null : a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
+  return possible.length === 0 ? a(FailedMember, { messageId: message.MessageId ?? "" }) : failed.length === 0 ? null : a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
     a("strong", { children: possible.length === 1 ? "A subscription could not deliver this message." : "This raw message does not name its subscription. These subscriptions use this dead-letter queue:" }),
     failed.slice(0, MOST_SHOWN).map((each) => a(Subscription, { link: each }, each.subscriptionArn)),
     failed.length > MOST_SHOWN && a("p", { children: [
@@ -72,6 +73,10 @@ function FailedDelivery({ queue, message }) {
       " more"
     ] })
   ] }) });
+}
+function FailedMember({ messageId }) {
+  let copy = usePoll("TraceMessage", { messageId }, { everyMillis: 0 }).data?.copies[0];
+  return copy?.state !== "DEAD_LETTERED" ? null : a(Notice, { tone: "warn", children: a(Text, { children: sentence(copy.reason) }) });
 }
 function FailedFunction({ messageId }) {
   let { data } = usePoll("TraceMessage", { messageId }, { everyMillis: 0 }), failure = data?.copies[0]?.events.findLast(({ state }) => state === "FAILED");

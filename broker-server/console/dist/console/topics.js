@@ -101,7 +101,7 @@ function Preview({
     a("h3", { children: shown ? headline(shown) : "Delivery preview" }),
     mistake && a("p", { class: "muted", children: a(Text, { children: mistake }) }),
     !!shown?.verdicts.length && a("ul", { class: "topic-verdicts", children: shown.verdicts.toSorted((a2, b) => Number(b.gets) - Number(a2.gets)).map((verdict, at) => a(Verdict, { verdict, name: shortName(verdict.endpoint) }, at)) }),
-    shown && shown.verdicts.length < shown.subscriptions && a("p", { class: "hint", children: [
+    shown && shown.verdicts.reduce((sum, each) => sum + (each.subscribers || 1), 0) < shown.subscriptions && a("p", { class: "hint", children: [
       "Only the first ",
       shown.verdicts.length,
       " are listed."
@@ -177,6 +177,40 @@ function FilterDialog({ arn, to, onClose }) {
     fields,
     stored.policy && filter.scope !== stored.scope && a("p", { class: "hint", children: "The policy and its scope are saved in two steps. A message published in between may be filtered out." })
   ] });
+}
+
+var COUNTS = [
+  ["Delivered", "delivered"],
+  ["Waiting", "waiting"],
+  ["Failed", "failed"],
+  ["Retried", "retried"]
+];
+function published({ publishedMillis, messageId }) {
+  let time = a(Time, { millis: publishedMillis });
+  return session.mode === "figures" ? time : a("a", { href: href(["trace", messageId]), children: time });
+}
+function Broadcasts({ lists }) {
+  let rows = lists.flatMap(({ endpoint, broadcasts }) => broadcasts.map((each) => ({ ...each, list: endpoint }))).sort((a2, b) => b.publishedMillis - a2.publishedMillis);
+  return rows.length === 0 ? null : a(Card, { flush: !0, title: "Recent broadcasts", children: a(
+    Table,
+    {
+      label: "Recent broadcasts",
+      rows,
+      rowKey: (row) => row.messageId + row.list,
+      columns: [
+        { label: "Published", cell: published },
+        {
+          label: "To",
+          kind: "wrap",
+          cell: ({ list, paused }) => paused ? a(Status, { severity: "LOOK", children: [
+            list,
+            ": paused"
+          ] }) : list
+        },
+        ...COUNTS.map(([label, key]) => ({ label, kind: "number", cell: (row) => count(row[key]) }))
+      ]
+    }
+  ) });
 }
 
 var USUAL_LIMIT_BYTES = 262144, EMPTY = { body: "", subject: "", attributes: [], group: "", id: void 0 };
@@ -473,15 +507,7 @@ function Subscriptions({
     arn: chosen.row.arn,
     to: visible(shortName(chosen.row.endpoint)),
     onClose: () => setChosen(void 0)
-  }, hidden = a(Count, { value: void 0 }), filter = (row) => !row.arn || !rights.may("sns:GetSubscriptionAttributes") ? a(Text, { children: row.filter || "all messages" }) : a(
-    "button",
-    {
-      type: "button",
-      class: row.filter ? "link" : "link muted",
-      onClick: () => setChosen({ row, act: "filter" }),
-      children: a(Text, { children: row.filter || "all messages" })
-    }
-  );
+  }, setting = (cell) => (row) => row.subscribers ? a("span", { class: "muted", children: "per subscriber" }) : row.denied ? a(Count, { value: void 0 }) : cell(row);
   return a("div", { class: "topic-subscriptions", children: [
     a(
       Table,
@@ -492,17 +518,25 @@ function Subscriptions({
         empty: a(Empty, { icon: "topic", title: "No subscriptions", children: "Published messages are discarded until you subscribe a queue or an endpoint." }),
         columns: [
           { label: "Endpoint", kind: "wrap", cell: (row) => a(Target, { row }) },
-          { label: "Filter", kind: "wrap", hide: "narrow", cell: (row) => row.denied ? hidden : filter(row) },
+          { label: "Filter", kind: "wrap", hide: "narrow", cell: setting((row) => !row.arn || !rights.may("sns:GetSubscriptionAttributes") ? a(Text, { children: row.filter || "all messages" }) : a(
+            "button",
+            {
+              type: "button",
+              class: row.filter ? "link" : "link muted",
+              onClick: () => setChosen({ row, act: "filter" }),
+              children: a(Text, { children: row.filter || "all messages" })
+            }
+          )) },
           {
             label: "Raw delivery",
             hide: "medium",
-            cell: (row) => row.denied ? hidden : row.raw ? "yes" : a("span", { class: "muted", children: "no" })
+            cell: setting((row) => row.raw ? "yes" : a("span", { class: "muted", children: "no" }))
           },
           {
             label: "Dead-letter queue",
             kind: "wrap",
             hide: "narrow",
-            cell: (row) => row.denied ? hidden : a(DeadLetters, { row })
+            cell: setting((row) => a(DeadLetters, { row }))
           },
           {
             label: "Pending",
@@ -735,7 +769,7 @@ function Topic({ name, tab }) {
         ),
         shown === "settings" && a(Settings, { name }),
         shown === "access" && a(Access, { name }),
-        a(Loaded, { poll, children: ({ subscriptions, series }) => !shown && a($, { children: [
+        a(Loaded, { poll, children: ({ subscriptions, series, rows }) => !shown && a($, { children: [
           topic && a(Figures, { topic }),
           a(
             Card,
@@ -743,7 +777,7 @@ function Topic({ name, tab }) {
               flush: !0,
               title: "Subscriptions",
               about: count(total),
-              footer: (total > PAGE_ROWS || page > 0) && a(Pager, { page, total, onChange: (next) => setParams({ page: next }) }),
+              footer: (rows > PAGE_ROWS || page > 0) && a(Pager, { page, total: rows, onChange: (next) => setParams({ page: next }) }),
               children: a(
                 Subscriptions,
                 {
@@ -755,6 +789,7 @@ function Topic({ name, tab }) {
               )
             }
           ),
+          a(Broadcasts, { lists: subscriptions }),
           !topic?.unknown && a(Charts, { series, charts: [TRAFFIC] })
         ] }) }),
         params.act === "publish" && (publishes || tries) && a(PublishDialog, { name, settings: attributes, publishes, tries, onClose: close }),

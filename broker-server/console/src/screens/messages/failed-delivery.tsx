@@ -1,6 +1,7 @@
 // Explains a dead letter: the subscription or the mapping that failed, and its last error.
 import type { SqsMessage } from "../../api";
 import { envelopeOf } from "../../decode";
+import { sentence } from "../../format";
 import { Fact, Facts, Notice, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
 import { topicHref } from "../../route";
@@ -12,14 +13,15 @@ const MOST_SHOWN = 3;
 
 export function FailedDelivery({ queue, message }: { queue: string; message: SqsMessage }) {
   const { SenderId, DeadLetterQueueSourceArn } = message.Attributes;
-  const feeders = useFeeders(queue) ?? [];
-  if (SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
+  const feeders = useFeeders(queue);
+  if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
   // An envelope names its subscription. A raw message does not, so it may come from any that uses this queue.
   const unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL;
   const named =
     typeof unsubscribe === "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn");
   const possible = feeders.filter((each) => each.subscriptionArn && (!named || each.subscriptionArn === named));
   const failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
+  if (possible.length === 0) return <FailedMember messageId={message.MessageId ?? ""} />;
   if (failed.length === 0) return null;
   return (
     <Notice tone="warn">
@@ -34,6 +36,17 @@ export function FailedDelivery({ queue, message }: { queue: string; message: Sqs
         ))}
         {failed.length > MOST_SHOWN && <p>and {failed.length - MOST_SHOWN} more</p>}
       </div>
+    </Notice>
+  );
+}
+
+/** The topology does not have the members of subscriber lists, but a trace names them. */
+function FailedMember({ messageId }: { messageId: string }) {
+  const copy = usePoll("TraceMessage", { messageId }, { everyMillis: 0 }).data?.copies[0];
+  if (copy?.state !== "DEAD_LETTERED") return null;
+  return (
+    <Notice tone="warn">
+      <Text>{sentence(copy.reason)}</Text>
     </Notice>
   );
 }

@@ -1,5 +1,6 @@
 // The subscriptions of a topic, how their deliveries stand, and what can be done with each.
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { call, type SubscriptionFigures } from "../../api";
 import { ago, plural, visible } from "../../format";
@@ -165,7 +166,9 @@ export function Subscriptions({
     to: visible(shortName(chosen.row.endpoint)),
     onClose: () => setChosen(undefined),
   };
-  const hidden = <Count value={undefined} />;
+  // The members of a list each have their own settings.
+  const setting = (cell: (row: SubscriptionFigures) => ComponentChildren) => (row: SubscriptionFigures) =>
+    row.subscribers ? <span class="muted">per subscriber</span> : row.denied ? <Count value={undefined} /> : cell(row);
   const filter = (row: SubscriptionFigures) =>
     !row.arn || !rights.may("sns:GetSubscriptionAttributes") ? (
       <Text>{row.filter || "all messages"}</Text>
@@ -191,17 +194,17 @@ export function Subscriptions({
         }
         columns={[
           { label: "Endpoint", kind: "wrap", cell: (row) => <Target row={row} /> },
-          { label: "Filter", kind: "wrap", hide: "narrow", cell: (row) => (row.denied ? hidden : filter(row)) },
+          { label: "Filter", kind: "wrap", hide: "narrow", cell: setting(filter) },
           {
             label: "Raw delivery",
             hide: "medium",
-            cell: (row) => (row.denied ? hidden : row.raw ? "yes" : <span class="muted">no</span>),
+            cell: setting((row) => (row.raw ? "yes" : <span class="muted">no</span>)),
           },
           {
             label: "Dead-letter queue",
             kind: "wrap",
             hide: "narrow",
-            cell: (row) => (row.denied ? hidden : <DeadLetters row={row} />),
+            cell: setting((row) => <DeadLetters row={row} />),
           },
           {
             label: "Pending",

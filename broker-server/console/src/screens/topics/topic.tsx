@@ -29,6 +29,7 @@ import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route
 import { topicArn, useMay } from "../../session";
 import { type Chart, Charts, RATES } from "../charts/charts";
 import { RecordDialog } from "../trace/record";
+import { Broadcasts } from "./broadcasts";
 import { PublishDialog } from "./publish";
 import { SubscribeDialog } from "./subscribe";
 import { ACTIONS, Subscriptions } from "./subscriptions";
@@ -121,7 +122,7 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
       {shown === "settings" && <Settings name={name} />}
       {shown === "access" && <Access name={name} />}
       <Loaded poll={poll}>
-        {({ subscriptions, series }) =>
+        {({ subscriptions, series, rows }) =>
           !shown && (
             <>
               {topic && <Figures topic={topic} />}
@@ -130,8 +131,8 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
                 title="Subscriptions"
                 about={count(total)}
                 footer={
-                  (total > PAGE_ROWS || page > 0) && (
-                    <Pager page={page} total={total} onChange={(next) => setParams({ page: next })} />
+                  (rows > PAGE_ROWS || page > 0) && (
+                    <Pager page={page} total={rows} onChange={(next) => setParams({ page: next })} />
                   )
                 }
               >
@@ -142,6 +143,7 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
                   archivedSince={attributes.BeginningArchiveTime}
                 />
               </Card>
+              <Broadcasts lists={subscriptions} />
               {!topic?.unknown && <Charts series={series} charts={[TRAFFIC]} />}
             </>
           )

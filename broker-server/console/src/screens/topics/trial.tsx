@@ -71,7 +71,7 @@ export function Preview({
             ))}
         </ul>
       )}
-      {shown && shown.verdicts.length < shown.subscriptions && (
+      {shown && shown.verdicts.reduce((sum, each) => sum + (each.subscribers || 1), 0) < shown.subscriptions && (
         <p class="hint">Only the first {shown.verdicts.length} are listed.</p>
       )}
     </section>

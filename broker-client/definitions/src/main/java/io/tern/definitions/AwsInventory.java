@@ -143,10 +143,7 @@ public final class AwsInventory implements Inventory {
   @Override
   public Optional<List<String>> topicArns() {
     try {
-      return Optional.of(
-          sns == null
-              ? List.of()
-              : listSns("ListTopics", Map.of(), "Topics", topic -> topic.get("TopicArn").text()));
+      return Optional.of(sns == null ? List.of() : listTopics());
     } catch (Refusal refusal) {
       if (refusal.isUnsupported()) {
         return Optional.empty();
@@ -162,13 +159,15 @@ public final class AwsInventory implements Inventory {
     return sns.query(action, parameters);
   }
 
-  private <T> List<T> listSns(
-      String action, Map<String, ?> first, String list, Function<AwsReply, T> item) {
+  private List<String> listTopics() {
     return pages(
-        action,
-        first,
-        request -> callSns(action, request),
-        page -> page.get(list).all("member").stream().map(item).toList());
+        "ListTopics",
+        Map.of(),
+        request -> callSns("ListTopics", request),
+        page ->
+            page.get("Topics").all("member").stream()
+                .map(topic -> topic.get("TopicArn").text())
+                .toList());
   }
 
   @Override
@@ -176,19 +175,27 @@ public final class AwsInventory implements Inventory {
     return unlessDeleted(() -> {
       AwsReply attributes = orNothing(() -> callSns("GetTopicAttributes", Map.of("TopicArn", arn)));
       AwsReply tags = orNothing(() -> callSns("ListTagsForResource", Map.of("ResourceArn", arn)));
-      return new Topic(
-          new Resource(
-              attributes.get("Attributes").entries("entry"), tags.get("Tags").entries("member")),
-          listSns(
-              "ListSubscriptionsByTopic",
+      TopicSubscriptions subscriptions = new TopicSubscriptions();
+      String action = "ListSubscriptionsByTopic";
+      var _ =
+          pages(
+              action,
               Map.of("TopicArn", arn),
-              "Subscriptions",
-              each ->
-                  new Subscription(
-                      each.get("SubscriptionArn").text(),
-                      each.get("Owner").text(),
-                      each.get("Protocol").text(),
-                      each.get("Endpoint").text())));
+              request -> callSns(action, request),
+              page -> {
+                for (AwsReply each : page.get("Subscriptions").all("member")) {
+                  subscriptions.add(
+                      new Subscription(
+                          each.get("SubscriptionArn").text(),
+                          each.get("Owner").text(),
+                          each.get("Protocol").text(),
+                          each.get("Endpoint").text()));
+                }
+                return List.of();
+              });
+      return subscriptions.of(
+          new Resource(
+              attributes.get("Attributes").entries("entry"), tags.get("Tags").entries("member")));
     });
   }
 

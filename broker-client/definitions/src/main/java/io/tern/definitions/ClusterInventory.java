@@ -54,16 +54,19 @@ final class ClusterInventory implements Inventory {
           .listTagsForResource(ListTagsForResourceRequest.newBuilder().setResourceArn(arn).build())
           .getTagsList()
           .forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
-      List<Subscription> subscriptions =
-          TopicNames.subscriptionsOf(session, arn, RpcLimits.LISTED).stream()
-              .map(each ->
+      TopicSubscriptions subscriptions = new TopicSubscriptions();
+      TopicNames.forEachSubscription(
+          session,
+          arn,
+          Integer.MAX_VALUE,
+          each ->
+              subscriptions.add(
                   new Subscription(
                       each.getSubscriptionArn(),
                       each.getOwner(),
                       each.getProtocol(),
-                      each.getEndpoint()))
-              .toList();
-      return new Topic(new Resource(attributes, tags), subscriptions);
+                      each.getEndpoint())));
+      return subscriptions.of(new Resource(attributes, tags));
     });
   }
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class Export {
   /** The attributes of subscriptions, by ARN. */
   private final Map<String, Map<String, String>> subscriptions = new HashMap<>();
 
+  private final AtomicInteger copiedSubscriptions = new AtomicInteger();
   private boolean hasSns;
 
   Export(Inventory inventory, Concurrently reading) {
@@ -65,7 +67,9 @@ public final class Export {
     wanted.removeIf(name -> !isWanted.test("queue", name));
     reading.expect(topicArns.size() + wanted.size());
     topics.putAll(
-        each(topicArns.keySet(), name -> inventory.topic(topicArns.getOrDefault(name, ""))));
+        each(
+            topicArns.keySet(),
+            name -> inventory.topic(topicArns.getOrDefault(name, "")).map(this::counted)));
     List<String> referred = readSubscriptions();
 
     Set<String> asked = new HashSet<>(wanted);
@@ -83,6 +87,14 @@ public final class Export {
       wanted.clear();
       referred = deadLetterArns(read.values().stream().map(Resource::attributes).toList());
     } while (!referred.isEmpty());
+  }
+
+  /** Refuses a source with too many subscriptions before they fill the memory. */
+  private Inventory.Topic counted(Inventory.Topic topic) {
+    topic.subscriptions().stream()
+        .filter(each -> ExportedFile.obstacle(each).isEmpty())
+        .forEach(_ -> requireFew(copiedSubscriptions.incrementAndGet()));
+    return topic;
   }
 
   List<String> titles() {
@@ -114,7 +126,7 @@ public final class Export {
         }
       }
     }
-    requireFew(arns.size());
+
     reading.expect(arns.size());
     subscriptions.putAll(each(arns, inventory::subscription));
     referred.addAll(deadLetterArns(subscriptions.values()));
@@ -135,7 +147,7 @@ public final class Export {
     return byName;
   }
 
-  private static void requireFew(int count) {
+  static void requireFew(int count) {
     if (count > RpcLimits.LISTED) {
       throw CommandFailure.refused(
           "the source has more than " + RpcLimits.LISTED + " queues, topics or subscriptions");

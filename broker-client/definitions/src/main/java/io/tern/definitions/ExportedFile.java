@@ -32,6 +32,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  */
 public final class ExportedFile {
   static final String TARGET = "deadLetterTargetArn";
+  private static final String NO_DEVICES = "push endpoints are not copied";
 
   /** Attributes that report a state, and ReplayPolicy, which would start a replay. */
   private static final Pattern NO_SETTING =
@@ -155,7 +156,7 @@ public final class ExportedFile {
       return Optional.of("the source does not reveal its password");
     }
     return subscription.protocol().equals("application")
-        ? Optional.of("push endpoints are not copied")
+        ? Optional.of(NO_DEVICES)
         : Optional.empty();
   }
 
@@ -230,6 +231,18 @@ public final class ExportedFile {
     Map<String, Object> shown = new LinkedHashMap<>();
     putUnlessEmpty(shown, "attributes", attributes);
     putUnlessEmpty(shown, "tags", tags(title, topic.resource()));
+    topic
+        .omitted()
+        .forEach((protocol, count) ->
+            note(
+                "the %d %s subscriptions to %s are left out: %s"
+                    .formatted(
+                        count,
+                        protocol,
+                        name,
+                        protocol.equals("application")
+                            ? NO_DEVICES
+                            : "there are more than " + ImportLimits.COPIED_RECIPIENTS)));
     List<Object> copied = new ArrayList<>();
     topic.subscriptions().stream()
         .sorted(Comparator.comparing(Subscription::protocol).thenComparing(Subscription::endpoint))

@@ -37,5 +37,14 @@ public final class ImportLimits {
   /** Requests for one list of a source. It ends a list whose pages go on for ever. */
   static final int LIST_REQUESTS = 50_000;
 
+  /** Subscriptions of a topic outside its subscriber lists. A cluster returns these first. */
+  static final int UNLISTED_SUBSCRIPTIONS = 10_000;
+
+  /** Subscriptions of phones, or of email addresses, that are copied from one topic. */
+  static final int COPIED_RECIPIENTS = 10_000;
+
+  /** Devices are never copied. Up to this many on a topic get a note each. */
+  static final int NAMED_DEVICES = 10;
+
   private ImportLimits() {}
 }

@@ -15,7 +15,6 @@ import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
-import io.tern.support.rpc.RpcLimits;
 import io.tern.support.rpc.Session;
 import io.tern.support.rpc.TopicNames;
 import java.util.ArrayList;
@@ -76,8 +75,7 @@ public final class Importing {
 
   private final Map<String, String> topicArns = new ConcurrentHashMap<>();
 
-  /** The ARNs of existing subscriptions, by topic, protocol and endpoint. */
-  private final Map<List<String>, String> subscriptionArns = new ConcurrentHashMap<>();
+  private final ExistingSubscriptions existing;
 
   private final Skipping skipping;
 
@@ -85,6 +83,7 @@ public final class Importing {
     this.session = session;
     this.plan = plan;
     this.dryRun = dryRun;
+    this.existing = new ExistingSubscriptions(plan);
     this.skipping = new Skipping(session, plan);
     this.adjusting = new Adjusting(session, dryRun);
     this.concurrently =
@@ -243,10 +242,7 @@ public final class Importing {
     Optional<String> arn = TopicNames.find(session, name);
     if (arn.isPresent()) {
       topicArns.put(name, arn.get());
-      for (var each : TopicNames.subscriptionsOf(session, arn.get(), RpcLimits.LISTED)) {
-        subscriptionArns.put(
-            List.of(name, each.getProtocol(), each.getEndpoint()), each.getSubscriptionArn());
-      }
+      existing.read(session, name, arn.get());
     }
     return arn;
   }
@@ -301,9 +297,7 @@ public final class Importing {
         queueArn(subscription.queue())
             .or(() -> deliveryStreamArn(subscription))
             .orElse(subscription.endpoint());
-    Optional<String> arn =
-        Optional.ofNullable(
-            subscriptionArns.get(List.of(subscription.topic(), subscription.protocol(), endpoint)));
+    Optional<String> arn = existing.arn(subscription.topic(), subscription.protocol(), endpoint);
     if (arn.isEmpty() && !dryRun) {
       var _ =
           session

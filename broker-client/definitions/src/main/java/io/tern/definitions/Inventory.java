@@ -17,7 +17,10 @@ public interface Inventory {
    */
   record Subscription(String arn, String owner, String protocol, String endpoint) {}
 
-  record Topic(Resource resource, List<Subscription> subscriptions) {}
+  /**
+   * @param omitted how many subscriptions were only counted, by protocol
+   */
+  record Topic(Resource resource, List<Subscription> subscriptions, Map<String, Integer> omitted) {}
 
   List<String> queueUrls();
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tern.definitions.Inventory.Resource;
 import io.tern.definitions.Inventory.Subscription;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ class ExportedFileTest {
   private static final String TOPIC = "arn:aws:sns:eu-west-1:111122223333:news";
 
   private final TreeMap<String, Resource> queues = new TreeMap<>();
-  private final List<Subscription> listed = new ArrayList<>();
+  private final TopicSubscriptions listed = new TopicSubscriptions();
   private final Map<String, Map<String, String>> subscriptions = new HashMap<>();
   private final Map<String, String> topicTags = new HashMap<>();
 
@@ -38,14 +37,13 @@ class ExportedFileTest {
   }
 
   private void subscribe(String protocol, String endpoint, Map<String, String> attributes) {
-    String arn = TOPIC + ":" + listed.size();
+    String arn = TOPIC + ":" + subscriptions.size();
     listed.add(new Subscription(arn, "111122223333", protocol, endpoint));
     subscriptions.put(arn, attributes);
   }
 
   private ExportedFile file() {
-    Inventory.Topic topic =
-        new Inventory.Topic(new Resource(Map.of("TopicArn", TOPIC), topicTags), listed);
+    Inventory.Topic topic = listed.of(new Resource(Map.of("TopicArn", TOPIC), topicTags));
     return new ExportedFile(
         queues, new TreeMap<>(Map.of("news", topic)), subscriptions, null, Map.of());
   }
@@ -97,6 +95,22 @@ class ExportedFileTest {
             "the redrive policy of queue \"c\" is left out: the source has no queue "
                 + SQS
                 + "gone");
+  }
+
+  @Test
+  void manyDevicesAndPhonesGetOneNoteEach() {
+    for (int i = 0; i < 60_000; i++) {
+      subscribe("application", "device" + i, Map.of());
+      subscribe("sms", "+1555" + i, Map.of());
+    }
+    subscribe("email", "a@example.org", Map.of());
+
+    assertThat(Plans.of(file().yaml()).subscriptions())
+        .containsExactly(new Plan.Subscription("news", "", "email", "a@example.org", Map.of()));
+    assertThat(file().notes())
+        .containsExactly(
+            "the 60000 application subscriptions to news are left out: push endpoints are not copied",
+            "the 60000 sms subscriptions to news are left out: there are more than 10000");
   }
 
   @Test

@@ -119,7 +119,11 @@ public final class TryMessage implements Callable<Integer> {
                 .with("subscriptions", result.getSubscriptions())
                 .with("matching", result.getMatching())
                 .with("verdicts", values));
-    String shown = rows.size() < result.getSubscriptions() ? "; " + rows.size() + " are shown" : "";
+    int listed =
+        result.getVerdictsList().stream()
+            .mapToInt(each -> Math.max(1, each.getSubscribers()))
+            .sum();
+    String shown = listed < result.getSubscriptions() ? "; " + listed + " are shown" : "";
     return rows.isEmpty()
         ? answer
         : answer.andLine(

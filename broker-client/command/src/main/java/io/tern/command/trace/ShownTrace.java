@@ -3,6 +3,7 @@ package io.tern.command.trace;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
+import io.tern.proto.console.BroadcastFigures;
 import io.tern.proto.trace.TraceEvent;
 import io.tern.proto.trace.TraceMessageResult;
 import io.tern.proto.trace.TraceState;
@@ -90,10 +91,24 @@ final class ShownTrace {
             .with("messageId", copy.getMessageId())
             .withIf(
                 !copy.getSubscriptionArn().isEmpty(), "subscriptionArn", copy.getSubscriptionArn());
+    if (copy.hasBroadcast()) {
+      fields = fields.with("broadcast", value(copy.getBroadcast()));
+    }
     return (copy.getNumber() == 0
             ? fields
             : fields.with("part", copy.getPart()).with("number", copy.getNumber()))
         .with("events", copy.getEventsList().stream().map(ShownTrace::value).toList());
+  }
+
+  private static Value value(BroadcastFigures broadcast) {
+    return Value.fields()
+        .with("delivered", broadcast.getDelivered())
+        .with("waiting", broadcast.getWaiting())
+        .with("failed", broadcast.getFailed())
+        .with("retried", broadcast.getRetried())
+        .with("filtered", broadcast.getFiltered())
+        .with("finished", broadcast.getFinished())
+        .with("paused", broadcast.getPaused());
   }
 
   private static Value value(TraceEvent event) {

@@ -14,6 +14,7 @@ import io.tern.support.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** From the names that people type to ARNs of topics, and lists of them. For all commands. */
 public final class TopicNames {
@@ -86,14 +87,22 @@ public final class TopicNames {
   /** Subscriptions of one topic: at most so many and one page more. */
   public static List<Subscription> subscriptionsOf(Session session, String arn, int most) {
     List<Subscription> found = new ArrayList<>();
+    forEachSubscription(session, arn, most, found::add);
+    return found;
+  }
+
+  /** The same, with one page in memory at a time. */
+  public static void forEachSubscription(
+      Session session, String arn, int most, Consumer<Subscription> action) {
+    long seen = 0;
     String token = "";
     do {
       ListSubscriptionsByTopicResult page =
           session.sns().listSubscriptionsByTopic(subscriptionsAfter(arn, token));
-      found.addAll(page.getSubscriptionsList());
+      page.getSubscriptionsList().forEach(action);
+      seen += page.getSubscriptionsCount();
       token = page.getNextToken();
-    } while (!token.isEmpty() && found.size() <= most);
-    return found;
+    } while (!token.isEmpty() && seen <= most);
   }
 
   /** Subscriptions of all topics: at most so many and one page more. */

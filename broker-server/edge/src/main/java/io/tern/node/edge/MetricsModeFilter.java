@@ -46,7 +46,9 @@ final class MetricsModeFilter {
 
   private static Message subscriptions(ListSubscriptionFiguresResult.Builder list) {
     for (SubscriptionFigures.Builder each : list.getSubscriptionsBuilderList()) {
-      each.setEndpoint(endpoint(each.getEndpoint()));
+      if (each.getSubscribers() == 0) {
+        each.setEndpoint(endpoint(each.getEndpoint()));
+      }
       each.clearLastFailureDetail();
     }
     return list.build();

@@ -1,7 +1,7 @@
 package io.tern.node.sns;
 
+import io.tern.node.catalogue.SubscriptionMirror;
 import io.tern.node.delivery.Deliveries;
-import io.tern.node.partition.PartitionRouter;
 import io.tern.proto.peer.DeliveryReading;
 import io.tern.proto.peer.HomeAnswer;
 import io.tern.proto.peer.HomeQuestion;
@@ -9,6 +9,7 @@ import io.tern.proto.peer.TopicReading;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.TopologyLimits;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What the leaders of homes said of some topics and subscriptions, for {@link TopicConsoleApi}. */
-record HomeStats(HomeAnswer all) {
+record HomeStats(SubscriptionMirror mirror, HomeAnswer all) {
 
   /**
    * Asks each home once. Never fails: a leader that is silent, or older, has said nothing.
@@ -29,9 +30,10 @@ record HomeStats(HomeAnswer all) {
    * @param subscriptions of those topics
    */
   static CompletableFuture<HomeStats> ask(
-      PartitionRouter router,
+      TopicConsoleApi.Ports ports,
       Collection<TopicDefinition> topics,
       Collection<SubscriptionDefinition> subscriptions) {
+    SubscriptionMirror mirror = ports.mirror().subscriptions();
     Map<PartitionId, HomeQuestion.Builder> byHome = new HashMap<>();
     Map<TopicId, HomeQuestion.Builder> byTopic = new HashMap<>();
     for (TopicDefinition topic : topics) {
@@ -45,19 +47,21 @@ record HomeStats(HomeAnswer all) {
       QueueId queue = subscription.deliveryQueue();
       if (question != null && queue != null) {
         question.addDeliveryQueues(queue.number());
+        retryQueue(mirror, subscription).ifPresent(question::addDeliveryQueues);
       }
     }
     CompletableFuture<HomeAnswer.Builder> all =
         CompletableFuture.completedFuture(HomeAnswer.newBuilder());
     for (Map.Entry<PartitionId, HomeQuestion.Builder> home : byHome.entrySet()) {
       CompletableFuture<HomeAnswer> answer =
-          router
+          ports
+              .router()
               .ask(home.getKey(), Deliveries.READINGS, home.getValue().build())
               .orTimeout(TopologyLimits.PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
               .exceptionally(_ -> HomeAnswer.getDefaultInstance());
       all = all.thenCombine(answer, (before, next) -> before.mergeFrom(next));
     }
-    return all.thenApply(merged -> new HomeStats(merged.build()));
+    return all.thenApply(merged -> new HomeStats(mirror, merged.build()));
   }
 
   Optional<TopicReading> of(TopicDefinition topic) {
@@ -66,6 +70,19 @@ record HomeStats(HomeAnswer all) {
 
   Optional<DeliveryReading> of(SubscriptionDefinition subscription) {
     return Optional.ofNullable(subscription.deliveryQueue())
-        .map(queue -> all.getDeliveriesMap().get(queue.number()));
+        .map(queue -> all.getDeliveriesMap().get(queue.number()))
+        .map(own ->
+            retryQueue(mirror, subscription)
+                .map(all.getDeliveriesMap()::get)
+                .map(retries -> ListViews.combined(subscription, own, retries))
+                .orElse(own));
+  }
+
+  private static Optional<Long> retryQueue(SubscriptionMirror mirror, SubscriptionDefinition row) {
+    return Optional.of(row)
+        .filter(SubscriberLists::isBroadcasts)
+        .flatMap(list -> mirror.find(SubscriberLists.retriesOf(list.subscription())))
+        .map(SubscriptionDefinition::deliveryQueue)
+        .map(QueueId::number);
   }
 }

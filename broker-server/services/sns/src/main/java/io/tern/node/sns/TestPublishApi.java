@@ -11,6 +11,7 @@ import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicName;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
@@ -23,7 +24,6 @@ import io.tern.topics.filter.FilterScope;
 import io.tern.topics.filter.TopicFilter;
 import io.tern.topics.policy.ArnChecks;
 import io.tern.topics.policy.AttributeCall;
-import io.tern.topics.policy.Endpoints;
 import io.tern.topics.policy.MessageAttributeChecks;
 import io.tern.topics.policy.PublishChecks;
 import io.tern.topics.policy.TopicAttributeChecks;
@@ -106,7 +106,7 @@ record TestPublishApi(
 
   private TestPublishResult ofTopic(
       VisibleTopics sight, TopicDefinition topic, TopicMessage message) {
-    List<SubscriptionDefinition> all = directory.subscriptions(topic);
+    List<SubscriptionDefinition> all = ListViews.rows(directory.subscriptions(topic));
     Map<SubscriptionId, ExpectedDelivery> passed =
         ports.matcher().prospects(topic.topic(), message);
     Map<SubscriptionId, FilterPolicy> refusing = new HashMap<>();
@@ -117,7 +117,9 @@ record TestPublishApi(
       }
     }
     FilterReasons reasons = reasons(refusing.values(), message);
-    TestPublishResult.Builder result = TestPublishResult.newBuilder().setSubscriptions(all.size());
+    TestPublishResult.Builder result =
+        TestPublishResult.newBuilder()
+            .setSubscriptions(all.stream().mapToInt(ListViews::count).sum());
     for (SubscriptionDefinition each : all) {
       ExpectedDelivery prospect = passed.get(each.subscription());
       String why;
@@ -129,13 +131,14 @@ record TestPublishApi(
         FilterPolicy policy = refusing.get(each.subscription());
         why = policy == null ? NO_MATCH : reasons.whyNot(policy).orElse(NO_MATCH);
       }
-      result.setMatching(result.getMatching() + (why.isEmpty() ? 1 : 0));
+      result.setMatching(result.getMatching() + (why.isEmpty() ? ListViews.count(each) : 0));
       if (result.getVerdictsCount() < TopologyLimits.VERDICTS) {
         result
             .addVerdictsBuilder()
             .setSubscriptionArn(sight.arn(topic, each))
             .setProtocol(each.protocol())
-            .setEndpoint(Endpoints.shown(each.endpoint()))
+            .setEndpoint(ListViews.name(each))
+            .setSubscribers(SubscriberLists.size(each))
             .setFilter(sight.filter(topic, each))
             .setGets(why.isEmpty())
             .setWhy(why);

@@ -43,7 +43,7 @@ record TopicStatsApi(
             request.getContains(),
             request.getPage());
     var result = ListTopicFiguresResult.newBuilder().setMatching(page.matching());
-    return HomeStats.ask(ports.router(), page.rows(), List.of())
+    return HomeStats.ask(ports, page.rows(), List.of())
         .thenApplyAsync(
             readings -> {
               VisibleTopics sight = sights.apply(caller);
@@ -68,13 +68,13 @@ record TopicStatsApi(
 
   private CompletableFuture<ListSubscriptionFiguresResult> subscriptions(
       Caller caller, TopicDefinition topic, int number) {
-    List<SubscriptionDefinition> all = directory.subscriptions(topic);
+    List<SubscriptionDefinition> all = ListViews.rows(directory.subscriptions(topic));
     List<SubscriptionDefinition> page = Page.of(all, number).rows();
-    return HomeStats.ask(ports.router(), List.of(topic), page)
+    return HomeStats.ask(ports, List.of(topic), page)
         .thenApplyAsync(
             readings -> {
               VisibleTopics sight = sights.apply(caller);
-              var result = ListSubscriptionFiguresResult.newBuilder();
+              var result = ListSubscriptionFiguresResult.newBuilder().setRows(all.size());
               page.forEach(each -> result.addSubscriptions(sight.figures(topic, each, readings)));
               readings
                   .of(topic)
@@ -84,7 +84,9 @@ record TopicStatsApi(
                       result.setSeries(
                           reading.getSeries())); // Whoever may list them can count them.
               return result
-                  .setTopic(sight.figures(topic, readings).toBuilder().setSubscriptions(all.size()))
+                  .setTopic(
+                      sight.figures(topic, readings).toBuilder()
+                          .setSubscriptions(all.stream().mapToInt(ListViews::count).sum()))
                   .build();
             },
             ports.pool());

@@ -79,7 +79,7 @@ record TopologyApi(
         ports.mirror().find(name).ifPresent(queues::add);
       }
     }
-    return HomeStats.ask(ports.router(), found.topics().values(), found.endpoints().values())
+    return HomeStats.ask(ports, found.topics().values(), found.endpoints().values())
         .thenCombineAsync(
             ports.queues().of(caller, queues),
             (readings, counts) -> new Drawing(caller, sight, found, readings, counts).result(),

@@ -161,6 +161,7 @@ final class TopologyWalk {
   /** ListSubscriptions tells what the account subscribed, ListSubscriptionsByTopic the rest. */
   private boolean isSeen(TopicDefinition topic, SubscriptionDefinition subscription) {
     return subscription.state() != SubscriptionState.DELETED
+        && ListViews.count(subscription) > 0
         && sight.isOwn(topic.name())
         && (subscription.owner().equals(caller.account())
             || sight.may("sns:ListSubscriptionsByTopic", topic));

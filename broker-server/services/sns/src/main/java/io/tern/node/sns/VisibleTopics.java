@@ -12,11 +12,11 @@ import io.tern.state.QueueName;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.SubscriptionAttributes;
-import io.tern.topics.policy.Endpoints;
 import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,9 +78,10 @@ final class VisibleTopics {
     return listsQueues && isOwn(queue) && directory.mirror().find(queue).isEmpty();
   }
 
-  /** Lists hide that of a pending one; Subscribe tells it. */
+  /** Empty for a subscriber list. Only Subscribe tells that of a pending subscription. */
   String arn(TopicDefinition topic, SubscriptionDefinition subscription) {
-    return subscription.state() == SubscriptionState.PENDING && !may("sns:Subscribe", topic)
+    return SubscriberLists.isList(subscription)
+            || (subscription.state() == SubscriptionState.PENDING && !may("sns:Subscribe", topic))
         ? ""
         : directory.arn(topic, subscription.subscription());
   }
@@ -126,7 +127,8 @@ final class VisibleTopics {
         SubscriptionFigures.newBuilder()
             .setArn(arn(topic, subscription))
             .setProtocol(subscription.protocol())
-            .setEndpoint(Endpoints.shown(subscription.endpoint()))
+            .setEndpoint(ListViews.name(subscription))
+            .setSubscribers(SubscriberLists.size(subscription))
             .setUnconfirmed(subscription.state() == SubscriptionState.PENDING)
             .setQueueGone(
                 directory
@@ -149,6 +151,10 @@ final class VisibleTopics {
         .ifPresent(reading ->
             figures
                 .setWaiting(reading.getWaiting())
+                .addAllBroadcasts(
+                    reading.getBroadcastsList().stream()
+                        .map(each -> ListViews.figures(subscription, each))
+                        .toList())
                 .setFailing(reading.getFailing())
                 .setLastFailure(reading.getFailure())
                 .setLastFailureDetail(readsAnswers(topic, subscription) ? reading.getDetail() : "")
@@ -162,7 +168,9 @@ final class VisibleTopics {
    * through the operator's gateways tells of his servers too.
    */
   private boolean readsAnswers(TopicDefinition topic, SubscriptionDefinition subscription) {
-    return subscription.owner().equals(caller.account())
+    String owner =
+        SubscriberLists.isList(subscription) ? topic.name().account() : subscription.owner();
+    return owner.equals(caller.account())
         && may("sns:Subscribe", topic)
         && (subscription.protocol().startsWith("http")
             || authorizer.allows(caller, "tern:DescribeCluster"));

@@ -3,24 +3,27 @@ package io.tern.node.trace;
 import io.tern.disk.PeekedRow;
 import io.tern.disk.StoredContent;
 import io.tern.disk.StoredMessage;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.queues.Origins;
 import io.tern.node.queues.PeekedMessages;
 import io.tern.node.queues.QueueLeaderTask;
-import io.tern.node.secrets.Keyring;
 import io.tern.node.topics.PublishEvents;
 import io.tern.proto.content.MessageContent;
+import io.tern.proto.peer.BroadcastReading;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.peer.MessageEventOrBuilder;
 import io.tern.proto.trace.TraceState;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.catalogue.SubscriberLists;
+import io.tern.state.catalogue.SubscriptionDefinition;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 
 /** Identifies the messages in the rows of a led partition. Its methods may read the disk. */
-record Copies(LeaderTerm term, Keyring keyring) {
+record Copies(LeaderTerm term, CatalogueMirror mirror) {
   private static final Set<TraceState> LEAVING =
       Set.of(
           TraceState.DEAD_LETTERED,
@@ -48,11 +51,35 @@ record Copies(LeaderTerm term, Keyring keyring) {
   /** An event with the IDs of this content; without any if its body is gone. */
   MessageEvent.Builder identify(StoredContent content) {
     return content instanceof StoredContent.Plain plain
-        ? about(keyring.messages().ofQueue(plain.content()))
+        ? about(mirror.keyring().messages().ofQueue(plain.content()))
         : QueueLeaderTask.of(term)
             .notification(content)
             .map(PublishEvents::about)
             .orElseGet(MessageEvent::newBuilder);
+  }
+
+  /** The stand-in of the subscriber list whose broadcasts or retries wait in this queue. */
+  Optional<SubscriptionDefinition> list(long queue) {
+    return mirror
+        .subscriptions()
+        .ofDeliveryQueue(term.partition(), new QueueId(queue))
+        .filter(SubscriberLists::isList);
+  }
+
+  /** The progress that the row of a broadcast holds. */
+  BroadcastReading broadcast(StoredContent content) {
+    BroadcastReading.Builder reading = BroadcastReading.newBuilder();
+    QueueLeaderTask.of(term)
+        .notification(content)
+        .ifPresent(row -> {
+          reading
+              .setMessageId(Origins.of(row.getMessage(), 0).getPublishedId())
+              .setPublishedMillis(row.getMessage().getPublishedMillis());
+          if (row.hasProgress()) {
+            reading.setProgress(row.getProgress());
+          }
+        });
+    return reading.build();
   }
 
   /** The state of the message at this position, if it is still there. */

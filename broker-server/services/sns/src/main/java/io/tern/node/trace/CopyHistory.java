@@ -47,7 +47,8 @@ final class CopyHistory {
       MessageEvent identity = identities.getOrDefault(Position.of(event), event);
       // A delivery has its own last event, after which the node deletes the message.
       boolean isCleanup = event.getState() == TraceState.DELETED && scope.isDelivery(event);
-      if (!identity.getId().isEmpty() && !isCleanup) {
+      boolean isBroadcast = scope.list(identity.getOrigin().getSubscription()).isPresent();
+      if (!identity.getId().isEmpty() && !isCleanup && !isBroadcast) {
         history
             .apply(identity)
             .events

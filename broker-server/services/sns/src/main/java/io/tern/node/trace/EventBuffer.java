@@ -6,6 +6,7 @@ import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.peer.SearchCursor;
 import io.tern.proto.trace.TraceState;
 import io.tern.state.PartitionId;
+import io.tern.state.SubscriptionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * The newest events of a node, within a number of bytes. Failures have a share of their own,
- * because they are kept without a recording too. Only the recorder's thread uses it.
+ * because they are kept without a recording too. So do the members of subscriber lists, whose
+ * events would displace all others. Only the recorder's thread uses it.
  */
 final class EventBuffer {
   private static final int OVERHEAD_BYTES = 160;
@@ -53,18 +55,25 @@ final class EventBuffer {
   }
 
   private final Ring failures;
+  private final Ring members;
   private final Ring others;
   private long sequence;
 
   EventBuffer(long mostBytes) {
     failures = new Ring(mostBytes / 4);
-    others = new Ring(mostBytes - mostBytes / 4);
+    members = new Ring(mostBytes / 16);
+    others = new Ring(mostBytes - mostBytes / 4 - mostBytes / 16);
   }
 
   void add(PartitionId partition, MessageEvent event) {
     boolean isFailure =
         event.getState() == TraceState.FAILED || event.getState() == TraceState.DROPPED;
-    (isFailure ? failures : others).add(new Entry(sequence++, partition, event));
+    Ring ring = isOfMember(event) ? members : isFailure ? failures : others;
+    ring.add(new Entry(sequence++, partition, event));
+  }
+
+  private static boolean isOfMember(MessageEvent event) {
+    return new SubscriptionId(event.getOrigin().getSubscription()).isListed();
   }
 
   /** The events of one message in a partition, oldest first. */
@@ -75,9 +84,13 @@ final class EventBuffer {
       copyIds.add(hit.getId());
       positions.add(Position.of(hit));
     }
+    copyIds.add(question.getId());
     copyIds.remove("");
+    // The ID of a publish names only those members of a list whose copies the search has found.
     Predicate<MessageEvent> named =
-        event -> Copies.isOf(event, question.getId()) || copyIds.contains(event.getId());
+        event ->
+            (!isOfMember(event) && Copies.isOf(event, question.getId()))
+                || copyIds.contains(event.getId());
     select(partition, named).stream()
         .filter(event -> event.getQueue() != 0)
         .map(Position::of)
@@ -105,7 +118,8 @@ final class EventBuffer {
   }
 
   private List<MessageEvent> select(PartitionId partition, Predicate<MessageEvent> wanted) {
-    return Stream.concat(failures.entries.stream(), others.entries.stream())
+    return Stream.of(failures, members, others)
+        .flatMap(ring -> ring.entries.stream())
         .filter(entry -> entry.partition().equals(partition) && wanted.test(entry.event()))
         .sorted(Comparator.comparingLong(Entry::sequence))
         .map(Entry::event)

@@ -10,6 +10,8 @@ import io.tern.proto.peer.SearchCursor;
 import io.tern.proto.peer.SearchCursor.Pass;
 import io.tern.proto.peer.SearchQuestion;
 import io.tern.state.QueueId;
+import io.tern.state.catalogue.SubscriberLists;
+import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.limits.GrpcLimits;
 import java.util.Collections;
 import java.util.List;
@@ -110,7 +112,19 @@ final class PartitionSearch {
 
   private void check(PeekedRow row) {
     MessageEvent.Builder copy = copies.identify(row.message().content());
-    if (Copies.isOf(copy, question.getId()) && cursor.getHitsCount() <= TraceLimits.COPIES) {
+    if (!Copies.isOf(copy, question.getId())) {
+      return;
+    }
+    SubscriptionDefinition list = copies.list(cursor.getQueue()).orElse(null);
+    if (list != null && SubscriberLists.isBroadcasts(list)) {
+      cursor.putBroadcasts(list.subscription().number(), copies.broadcast(row.message().content()));
+    } else if (list != null && !copy.getId().equals(question.getId())) {
+      // Retries are only counted, in the pass that reads each row once.
+      if (cursor.getPass() == Pass.ALL) {
+        long number = SubscriberLists.broadcastsOf(list.subscription()).number();
+        cursor.putRetries(number, cursor.getRetriesOrDefault(number, 0) + 1);
+      }
+    } else if (cursor.getHitsCount() <= TraceLimits.COPIES) {
       SearchCursor.Hit hit =
           SearchCursor.Hit.newBuilder()
               .setQueue(cursor.getQueue())

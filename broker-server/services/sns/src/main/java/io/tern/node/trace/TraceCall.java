@@ -120,13 +120,15 @@ final class TraceCall {
       Map<PartitionId, EventsAnswer> answers, Notifications notifications) {
     List<MessageEvent> events = visible(answers, EventsAnswer::getEventsList);
     List<MessageEvent> present = visible(answers, EventsAnswer::getPresentList);
-    List<TracedCopy> copies = CopyHistory.copies(scope, notifications, events, present);
+    BroadcastCopies broadcasts = new BroadcastCopies(scope, cursors.values(), events);
+    List<TracedCopy> copies = new ArrayList<>(broadcasts.copies(id));
+    copies.addAll(CopyHistory.copies(scope, notifications, events, present));
     String topic =
         Stream.concat(present.stream(), events.stream())
             .map(each -> each.getOrigin().getTopicArn())
             .filter(arn -> !arn.isEmpty())
             .findFirst()
-            .orElse("");
+            .orElseGet(broadcasts::topicArn);
     boolean isRecorded =
         events.stream()
             .anyMatch(each ->
@@ -258,8 +260,9 @@ final class TraceCall {
   private boolean hasUnrecordedSubscriptions(String topicArn) {
     return Arn.topic(topicArn)
         .flatMap(node.mirror()::topic)
-        .map(topic -> node.mirror().subscriptions().counts(topic.topic()))
-        .filter(counts -> counts.confirmed() + counts.pending() > PublishEvents.SUBSCRIPTIONS)
+        .map(topic ->
+            node.mirror().subscriptions().list(topic.topic(), 0, PublishEvents.SUBSCRIPTIONS + 1))
+        .filter(first -> first.size() > PublishEvents.SUBSCRIPTIONS)
         .isPresent();
   }
 

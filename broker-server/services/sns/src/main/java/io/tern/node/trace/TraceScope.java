@@ -13,7 +13,9 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
+import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.topics.policy.Endpoints;
@@ -36,6 +38,7 @@ final class TraceScope {
   private final Map<QueueId, SubscriptionDefinition> deliveryQueues = new HashMap<>();
   private final Map<PartitionId, List<Long>> parts = new TreeMap<>();
   private final Set<String> topicsWithHiddenQueues = new HashSet<>();
+  private final Map<SubscriptionId, Optional<SubscriptionDefinition>> members = new HashMap<>();
   private boolean isPartial;
 
   /** Checks every queue of the cluster, so it must not run on an event loop. */
@@ -77,6 +80,9 @@ final class TraceScope {
       if (queue != null && readsSubscriptions(each.topic())) {
         deliveryQueues.put(queue, each);
         partsIn(partition).add(queue.number());
+      } else if (SubscriberLists.isList(each)) {
+        isPartial |=
+            topic(each).filter(name -> name.account().equals(caller.account())).isPresent();
       } else {
         isPartial |= each.owner().equals(caller.account());
       }
@@ -102,6 +108,18 @@ final class TraceScope {
    */
   Set<String> topicsWithHiddenQueues() {
     return topicsWithHiddenQueues;
+  }
+
+  /** The subscriber list with this number, if there is one that the caller may see. */
+  Optional<SubscriptionDefinition> list(long number) {
+    return mirror
+        .subscriptions()
+        .find(new SubscriptionId(number))
+        .filter(each -> SubscriberLists.isBroadcasts(each) && readsSubscriptions(each.topic()));
+  }
+
+  Optional<TopicName> topic(SubscriptionDefinition subscription) {
+    return mirror.topic(subscription.topic()).map(TopicDefinition::name);
   }
 
   boolean isDelivery(MessageEvent event) {
@@ -175,9 +193,12 @@ final class TraceScope {
   }
 
   private Optional<SubscriptionDefinition> subscription(MessageEvent event) {
+    SubscriptionId id = new SubscriptionId(event.getOrigin().getSubscription());
+    if (id.isListed()) {
+      return members.computeIfAbsent(id, _ -> mirror.recipients().find(id).join());
+    }
     return Optional.ofNullable(deliveryQueues.get(new QueueId(event.getQueue())))
-        .or(() ->
-            mirror.subscriptions().find(new SubscriptionId(event.getOrigin().getSubscription())));
+        .or(() -> mirror.subscriptions().find(id));
   }
 
   private boolean readsSubscriptions(TopicId topic) {

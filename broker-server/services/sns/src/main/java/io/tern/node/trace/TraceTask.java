@@ -3,6 +3,7 @@ package io.tern.node.trace;
 import com.google.protobuf.Empty;
 import io.tern.disk.StoreClosed;
 import io.tern.disk.StoredContent;
+import io.tern.node.delivery.Deliveries;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderTask;
@@ -11,6 +12,7 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.peer.EventsAnswer;
 import io.tern.proto.peer.EventsQuestion;
+import io.tern.proto.peer.HomeQuestion;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.peer.MessageEvents;
 import io.tern.proto.peer.SearchCursor;
@@ -24,10 +26,13 @@ import io.tern.state.QueueId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicCommand;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.crossing.MoveReason;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -99,7 +104,7 @@ final class TraceTask implements LeaderTask {
     this.node = node;
     this.recorder = recorder;
     this.reads = reads;
-    this.copies = new Copies(term, node.mirror().keyring());
+    this.copies = new Copies(term, node.mirror());
     this.startMillis = node.clock().wallMillis();
   }
 
@@ -175,7 +180,10 @@ final class TraceTask implements LeaderTask {
     long bytes = 0;
     for (Change change : entry.changes()) {
       Step step = reading.apply(change);
-      if (step != null && recorder.records(step.queue())) {
+      // Each step of a broadcast replaces its row, which is neither an arrival nor an expiry.
+      if (step != null
+          && recorder.records(step.queue())
+          && copies.list(step.queue().number()).isEmpty()) {
         steps.add(step);
         bytes += step.bytes();
       }
@@ -206,7 +214,35 @@ final class TraceTask implements LeaderTask {
 
   private CompletableFuture<SearchCursor> search(SearchQuestion question) {
     long millis = TraceLimits.SEARCH_MILLIS / Math.max(1, node.router().leading().size());
-    return read(() -> new PartitionSearch(copies, question, millis).run());
+    return read(() -> new PartitionSearch(copies, question, millis).run())
+        .thenCompose(cursor -> withRecentBroadcasts(question, cursor));
+  }
+
+  /** A finished broadcast has no row, and that of a running one can move ahead of the search. */
+  private CompletableFuture<SearchCursor> withRecentBroadcasts(
+      SearchQuestion question, SearchCursor cursor) {
+    Map<Long, Long> listsByQueue = new HashMap<>();
+    for (long queue : question.getQueuesList()) {
+      copies
+          .list(queue)
+          .filter(SubscriberLists::isBroadcasts)
+          .ifPresent(list -> listsByQueue.put(queue, list.subscription().number()));
+    }
+    if (listsByQueue.isEmpty()) {
+      return CompletableFuture.completedFuture(cursor);
+    }
+    HomeQuestion queues =
+        HomeQuestion.newBuilder().addAllDeliveryQueues(listsByQueue.keySet()).build();
+    return node.router()
+        .ask(partition, Deliveries.READINGS, queues)
+        .thenApply(answer -> {
+          SearchCursor.Builder found = cursor.toBuilder();
+          listsByQueue.forEach((queue, list) ->
+              answer.getDeliveriesOrThrow(queue).getBroadcastsList().stream()
+                  .filter(each -> each.getMessageId().equals(question.getId()))
+                  .forEach(each -> found.putBroadcasts(list, each)));
+          return found.build();
+        });
   }
 
   private CompletableFuture<EventsAnswer> events(EventsQuestion question) {

@@ -44,6 +44,20 @@ class EventBufferTest {
     assertThat(states("purged")).containsExactly(TraceState.ENQUEUED, TraceState.PURGED);
   }
 
+  @Test
+  void theFailuresOfABroadcastDisplaceNoOthersAndAreFoundOnlyOneByOne() {
+    add(event(TraceState.FAILED, 1).setId("failed"));
+    for (int number = 2; number <= 10_000; number++) {
+      MessageEvent.Builder event = event(TraceState.FAILED, number).setId("m" + number);
+      event.getOriginBuilder().setPublishedId("published").setSubscription((1L << 61) + number);
+      add(event);
+    }
+
+    assertThat(states("failed")).containsExactly(TraceState.FAILED);
+    assertThat(states("m10000")).containsExactly(TraceState.FAILED);
+    assertThat(find("published")).isEqualTo(EventsAnswer.getDefaultInstance());
+  }
+
   private static MessageEvent.Builder event(TraceState state, long number) {
     return MessageEvent.newBuilder()
         .setState(state)
