@@ -74,6 +74,36 @@ class AccountsTest {
   }
 
   @Test
+  void aPhoneInASubscriberListBelongsToTheAccountThatSubscribedIt() {
+    Things ours = new Things(node.owner, "listed");
+    Visitor partner = partner();
+    String subscribe = "sns Subscribe TopicArn={topic} Protocol=sms Endpoint=+155501";
+    for (int i = 10; i < 20; i++) {
+      ours.call(subscribe + i).done();
+    }
+    String own = ours.call(subscribe + 20).get("SubscriptionArn");
+    ours.call(partner, subscribe + 21).refused();
+    ours.call(
+            "sns AddPermission TopicArn={topic} Label=l ActionName.member.1=Subscribe AWSAccountId.member.1="
+                + B)
+        .done();
+    String theirs = ours.call(partner, subscribe + 21).get("SubscriptionArn");
+
+    assertThat(partner.call("sns ListSubscriptions").text()).contains(theirs).doesNotContain(own);
+    assertThat(ours.call("sns ListSubscriptionsByTopic TopicArn={topic}").text())
+        .contains(own, theirs);
+    for (String operation : List.of("sns GetSubscriptionAttributes", "sns Unsubscribe")) {
+      node.nobody.call(operation, "SubscriptionArn=" + own).refused();
+      partner.call(operation, "SubscriptionArn=" + own).refused();
+      partner.call(operation, "SubscriptionArn=" + theirs).done();
+    }
+    assertThat(ours.call("sns ListSubscriptionsByTopic TopicArn={topic}").text())
+        .contains(own)
+        .doesNotContain(theirs);
+    ours.call("sns DeleteTopic TopicArn={topic}").done();
+  }
+
+  @Test
   void whatOneAccountHasTheOtherDoesNotSee() {
     Things ours = new Things(node.owner, "private");
     Things his = new Things(partner(), "curious");

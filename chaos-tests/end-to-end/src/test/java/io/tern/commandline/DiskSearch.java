@@ -23,11 +23,11 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
 /** Looks for markers in files: as they are, in base64 and in hex, and in tables unpacked. */
-final class DiskSearch {
+public final class DiskSearch {
   private DiskSearch() {}
 
   /** The names of the markers that are in any file below these places, in which nothing runs. */
-  static Set<String> found(Map<String, byte[]> markers, List<Path> places) throws Exception {
+  public static Set<String> found(Map<String, byte[]> markers, List<Path> places) throws Exception {
     Set<String> found = new TreeSet<>();
     for (Path place : places) {
       for (Path file : files(place)) {
