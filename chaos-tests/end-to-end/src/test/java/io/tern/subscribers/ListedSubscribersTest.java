@@ -155,14 +155,37 @@ class ListedSubscribersTest {
   @Test
   void runsOfFailingRecipientsDoNotStarveTheOthers() {
     node.subscribeDevices(0, 60);
-    node.answer(token -> token < 30 || token >= 45 ? 503 : 200);
+    node.answer(token -> token < 30 || token >= 55 ? 503 : 200);
     String id = broadcast();
     advance("1m");
-    assertThat(node.delivered(id)).isEqualTo(tokens(30, 45));
+    assertThat(node.delivered(id)).isEqualTo(tokens(30, 55));
 
     node.answer(_ -> 200);
     advance("20m");
     assertThat(node.delivered(id)).isEqualTo(tokens(0, 60));
+  }
+
+  @Test
+  void aBroadcastResumesAlthoughTheEndOfItsListKeepsFailing() {
+    node.subscribeDevices(0, 45);
+    node.answer(_ -> 503);
+    String id = broadcast();
+    node.answer(token -> token < 20 ? 200 : 503);
+    advance("30s");
+    assertThat(node.delivered(id)).isEqualTo(tokens(0, 20));
+  }
+
+  @Test
+  void aDeadLetterQueueThatIsSetLaterCanBeRedriven() {
+    String arn = node.subscribe("application", node.device(0), Map.of());
+    assertThat(node.tern.run("queue", "redrive", "dead").exit()).isEqualTo(1);
+    REDRIVE.forEach((name, value) -> setSubscription(arn, name, value));
+    node.answer(_ -> 400);
+    String id = broadcast();
+    awaitDeadLetters(1);
+    node.answer(_ -> 200);
+    eventually(() -> node.tern.run("queue", "redrive", "dead").done());
+    eventually(() -> assertThat(node.delivered(id)).containsExactly(0));
   }
 
   @Test
