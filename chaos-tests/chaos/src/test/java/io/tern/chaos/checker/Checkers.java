@@ -17,6 +17,7 @@ public final class Checkers {
         new DelayChecker(),
         new DeleteFinalChecker(),
         new FanOutChecker(),
+        new BroadcastChecker(),
         new PurgeChecker(),
         new AdministrationChecker(),
         new SequenceChecker(),

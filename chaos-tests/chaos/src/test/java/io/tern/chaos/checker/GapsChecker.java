@@ -73,6 +73,8 @@ public final class GapsChecker implements Checker {
         || operation.call() instanceof Publish
         || operation.call() instanceof Call.PutRecord
         || operation.call() instanceof Call.Submit
+        // The wide-topic workload publishes too seldom to be measured by that alone.
+        || operation.call() instanceof Call.Subscribe
         || operation.call() instanceof Call.TakeLease;
   }
 
@@ -99,6 +101,9 @@ public final class GapsChecker implements Checker {
           Call.Invoke _,
           Call.GivenUp _,
           Call.Probe _,
+          Call.Subscribe _,
+          Call.Unsubscribe _,
+          Call.Pushed _,
           Call.Counted _ ->
           false;
     };

@@ -7,7 +7,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import io.tern.chaos.ClusterSecrets;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.Security;
-import io.tern.chaos.workload.FirehoseWorkload;
+import io.tern.chaos.workload.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -168,7 +168,7 @@ final class NodeContainers {
     command.addAll(List.of("--data", "/data/node", "--cluster", members));
     // Functions and buckets run in the test, at the network's gateway. Links lead to the nodes.
     command.addAll(List.of("--delivery-allow", subnet + ".0/24"));
-    command.addAll(FirehoseWorkload.nodeFlags(subnet + ".1"));
+    command.addAll(Workloads.nodeFlags(subnet + ".1"));
     command.addAll(options.nodeFlags());
     command.addAll(secrets.nodeFlags(CERTIFICATES));
     GenericContainer<?> container =

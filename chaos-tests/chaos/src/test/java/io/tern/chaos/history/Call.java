@@ -133,4 +133,13 @@ public sealed interface Call {
 
   /** Answered by the description as an {@link Answer.Value}, of null if there is no such rule. */
   record DescribeRule(String target) implements Call {}
+
+  /** Subscribes a device to a topic. A retry is an operation of its own. */
+  record Subscribe(String target, int device) implements Call {}
+
+  /** Ends a device's subscription. The device does not subscribe again. */
+  record Unsubscribe(String target, int device) implements Call {}
+
+  /** After the drain, the devices for which the gateway has accepted a message, with duplicates. */
+  record Pushed(String target, String body, List<Integer> devices) implements Call {}
 }

@@ -13,11 +13,7 @@ final class CallFields {
     json.writeStringField("target", call.target());
     switch (call) {
       case Call.Send send -> write(json, send);
-      case Call.Receive receive -> {
-        json.writeNumberField("maxMessages", receive.maxMessages());
-        json.writeNumberField("visibilitySeconds", receive.visibilitySeconds());
-        json.writeNumberField("waitSeconds", receive.waitSeconds());
-      }
+      case Call.Receive receive -> write(json, receive);
       case Call.Delete delete -> message(json, delete.messageId(), delete.receipt());
       case Call.ChangeVisibility change -> {
         message(json, change.messageId(), change.receipt());
@@ -45,6 +41,9 @@ final class CallFields {
       case Call.GivenUp found -> words(json, "bodies", found.bodies());
       case Call.Probe probe -> json.writeStringField("period", probe.period());
       case Call.PutRule put -> json.writeStringField("description", put.description());
+      case Call.Subscribe join -> json.writeNumberField("device", join.device());
+      case Call.Unsubscribe leave -> json.writeNumberField("device", leave.device());
+      case Call.Pushed pushed -> write(json, pushed);
       case Call.Purge _,
           Call.DescribeRule _,
           Call.DeleteQueue _,
@@ -59,6 +58,17 @@ final class CallFields {
     json.writeNumberField("delaySeconds", send.delaySeconds());
     json.writeStringField("group", send.group());
     json.writeStringField("deduplicationId", send.deduplicationId());
+  }
+
+  private static void write(JsonGenerator json, Call.Receive receive) throws IOException {
+    json.writeNumberField("maxMessages", receive.maxMessages());
+    json.writeNumberField("visibilitySeconds", receive.visibilitySeconds());
+    json.writeNumberField("waitSeconds", receive.waitSeconds());
+  }
+
+  private static void write(JsonGenerator json, Call.Pushed pushed) throws IOException {
+    json.writeStringField("body", pushed.body());
+    words(json, "devices", pushed.devices().stream().map(String::valueOf).toList());
   }
 
   private static void write(JsonGenerator json, Call.TakeLease take) throws IOException {
@@ -114,12 +124,7 @@ final class CallFields {
     String target = call.text("target");
     return switch (call.text("is")) {
       case "Send" -> send(target, call);
-      case "Receive" ->
-          new Call.Receive(
-              target,
-              call.integer("maxMessages"),
-              call.integer("visibilitySeconds"),
-              call.integer("waitSeconds"));
+      case "Receive" -> receive(target, call);
       case "Delete" -> new Call.Delete(target, call.text("messageId"), call.text("receipt"));
       case "ChangeVisibility" ->
           new Call.ChangeVisibility(
@@ -153,8 +158,24 @@ final class CallFields {
       case "Probe" -> new Call.Probe(target, call.text("period"));
       case "PutRule" -> new Call.PutRule(target, call.text("description"));
       case "DescribeRule" -> new Call.DescribeRule(target);
+      case "Subscribe" -> new Call.Subscribe(target, call.integer("device"));
+      case "Unsubscribe" -> new Call.Unsubscribe(target, call.integer("device"));
+      case "Pushed" -> pushed(target, call);
       default -> throw new IOException("no such call: " + call.text("is"));
     };
+  }
+
+  private static Call receive(String target, JsonFields call) throws IOException {
+    return new Call.Receive(
+        target,
+        call.integer("maxMessages"),
+        call.integer("visibilitySeconds"),
+        call.integer("waitSeconds"));
+  }
+
+  private static Call pushed(String target, JsonFields call) throws IOException {
+    return new Call.Pushed(
+        target, call.text("body"), words(call, "devices").stream().map(Integer::valueOf).toList());
   }
 
   private static Call publish(String target, JsonFields call) throws IOException {

@@ -40,6 +40,9 @@ class HistoryFileTest {
           new Call.Reshard("s", "split s0"),
           new Call.ReadLease("t", "k"),
           new Call.TakeLease("t", "k", 7, "o"),
+          new Call.Subscribe("t", 1),
+          new Call.Unsubscribe("t", 1),
+          new Call.Pushed("t", "p", List.of(1, 1, 2)),
           new Call.Submit("q", null, "a/1"),
           new Call.Invoke("q", List.of("a/1", "a/2"), List.of()),
           new Call.GivenUp("q", List.of("a/1")));

@@ -38,6 +38,18 @@ public enum Mutation {
               "if (entry.number() == last + 1) {",
               "if (entry.number() >= 0) {"))),
 
+  /** A broadcast also goes to those who subscribed after its publish. */
+  BROADCASTS_REACH_LATECOMERS(
+      List.of(
+          new Edit(
+              "broker-server/services/sns/src/main/java/io/tern/node/delivery/BroadcastStep.java",
+              "SubscriptionId.listed(message.content().getListVersion())",
+              "SubscriptionId.listed(message.content().getListVersion() + 1_000)"),
+          new Edit(
+              "broker-server/services/sns/src/main/java/io/tern/node/delivery/BroadcastStep.java",
+              "member.sinceVersion() >",
+              "0 >"))),
+
   /** A closed shard reports its end at once, without the records that the reader still lacks. */
   CLOSED_SHARDS_END_EARLY(
       List.of(

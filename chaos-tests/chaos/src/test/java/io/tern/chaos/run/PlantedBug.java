@@ -71,6 +71,12 @@ record PlantedBug(
                 new Step(List.of(nemesis("kill-all")), 2_000, 4_000)),
             Set.of("fan-out")),
         new PlantedBug(
+            "broadcasts-reach-latecomers",
+            Optional.of(Mutation.BROADCASTS_REACH_LATECOMERS),
+            List.of("wide-topic"),
+            List.of(new Step(List.of(), 10_000, 0)),
+            Set.of("broadcasts")),
+        new PlantedBug(
             "clock-not-clamped",
             Optional.of(Mutation.CLOCK_NOT_CLAMPED),
             List.of("standard", "visibility", "delays"),

@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.firehose.model.ProcessorParameter;
  * Direct puts and a stream that is resharded, each through a function that drops and fails some
  * records, into a bucket that fails before and after it stores an object.
  */
-public final class FirehoseWorkload implements LoadedWorkload {
+final class FirehoseWorkload implements LoadedWorkload {
   /** Nodes are told of the bucket and the function before the workload exists. */
   private static final int PORT = 9_339;
 
@@ -55,7 +55,7 @@ public final class FirehoseWorkload implements LoadedWorkload {
   }
 
   /** The options of nodes that reach this process at that address. */
-  public static List<String> nodeFlags(String host) {
+  static List<String> nodeFlags(String host) {
     String url = "http://" + host + ":" + PORT;
     return List.of(
         "--firehose-store=" + url,

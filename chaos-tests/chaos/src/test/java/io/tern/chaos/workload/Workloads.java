@@ -1,5 +1,6 @@
 package io.tern.chaos.workload;
 
+import io.tern.chaos.PushGateway;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,14 @@ public final class Workloads {
 
   public static List<String> names() {
     return new ArrayList<>(ALL.keySet());
+  }
+
+  /** The options that nodes need to reach the workloads' servers at that address. */
+  public static List<String> nodeFlags(String host) {
+    return Stream.concat(
+            FirehoseWorkload.nodeFlags(host).stream(),
+            PushGateway.nodeFlags(host, WideTopicWorkload.PORT).stream())
+        .toList();
   }
 
   public static Workload create(String name, WorkloadContext context) {
@@ -54,6 +63,7 @@ public final class Workloads {
     all.put("links", LinksWorkload::new);
     all.put("events", EventsWorkload::new);
     all.put("catalogue", CatalogueWorkload::new);
+    all.put("wide-topic", WideTopicWorkload::new);
     return all;
   }
 }

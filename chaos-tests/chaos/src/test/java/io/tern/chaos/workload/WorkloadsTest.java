@@ -58,6 +58,7 @@ class WorkloadsTest {
           Map.entry("dead-letter", with(MESSAGES, Set.of("StartMove"))),
           Map.entry("fan-out", PUBLISHES),
           Map.entry("fifo-topic", PUBLISHES),
+          Map.entry("wide-topic", Set.of("Publish", "Subscribe", "Unsubscribe")),
           Map.entry("administration", NAMES),
           Map.entry(
               "mixed",
@@ -100,7 +101,7 @@ class WorkloadsTest {
             ClusterSpec.ofNodes("workloads", 3)
                 .relaxed()
                 .deliversToLoopback()
-                .withFlags(FirehoseWorkload.nodeFlags("127.0.0.1").toArray(String[]::new)))) {
+                .withFlags(Workloads.nodeFlags("127.0.0.1").toArray(String[]::new)))) {
       WorkloadContext context = WorkloadContext.of(cluster, recorder, SEED, OPERATIONS_PER_SECOND);
       List<Workload> workloads =
           Workloads.names().stream().map(name -> Workloads.create(name, context)).toList();
