@@ -37,9 +37,9 @@ public interface MachineFactory {
         switch (image) {
           case null ->
               partition.isCatalogue()
-                  ? CatalogueMachine.empty(cache.rows())
+                  ? CatalogueMachine.empty(cache.uncachedRows())
                   : PartitionMachine.of(PartitionImage.EMPTY, hosted(all, partition), cache);
-          case CatalogueImage catalogue -> CatalogueMachine.of(catalogue, cache.rows());
+          case CatalogueImage catalogue -> CatalogueMachine.of(catalogue, cache.uncachedRows());
           case PartitionImage data -> PartitionMachine.of(data, hosted(all, partition), cache);
         };
   }

@@ -31,10 +31,10 @@ class RandomHistoryTest {
       assertThat(verdicts.verdicts()).as("seed " + seed).allSatisfy(RandomHistoryTest::isClean);
       assertThat(verdicts.verdicts())
           .as("seed " + seed)
-          // These histories have no streams, lease tables, connectors, rules or probes.
+          // These histories have no streams, lease tables, connectors, rules, probes or devices.
           .filteredOn(v ->
               !v.checker().matches("stream-.*|conditional-writes|mappings|accounting|occurrences"))
-          .filteredOn(v -> !v.checker().matches("catalogue-reads|availability"))
+          .filteredOn(v -> !v.checker().matches("catalogue-reads|availability|broadcasts"))
           .allSatisfy(v -> assertThat(v.checked()).as(v.checker()).isPositive());
     }
   }

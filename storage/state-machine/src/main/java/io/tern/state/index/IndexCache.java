@@ -104,7 +104,11 @@ public final class IndexCache {
   }
 
   /** For the catalogue, which bypasses the cache because other threads read its rows. */
-  public IndexRows rows() {
+  public IndexRows uncachedRows() {
+    return rows == null ? new MemoryRows() : rows;
+  }
+
+  IndexRows rows() {
     return Objects.requireNonNull(rows, "this machine has no storage");
   }
 
