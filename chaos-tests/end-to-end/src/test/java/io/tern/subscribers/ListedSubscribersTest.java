@@ -246,6 +246,12 @@ class ListedSubscribersTest {
     assertThat(node.delivered(broadcast())).containsExactly(0);
     assertThat(node.delivered(byAttribute)).containsExactly(0, 1);
     assertThat(node.delivered(byBody)).containsExactly(0, 2);
+    assertThat(
+            node.cluster
+                .node(0)
+                .metric(
+                    "sns_number_of_notifications_filtered_out_total{reason=\"invalid-message-body\""))
+        .isEqualTo(2);
     setSubscription(arns.get(1), "FilterPolicy", "{}");
     assertThat(node.delivered(broadcast())).containsExactly(0, 1);
   }

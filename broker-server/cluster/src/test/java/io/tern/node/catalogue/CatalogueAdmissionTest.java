@@ -53,6 +53,13 @@ class CatalogueAdmissionTest {
         .isTrue();
   }
 
+  @Test
+  void fullDisksRejectNewDevicesButNotChangesToThem() {
+    assertThat(admission.fillsDisk(put(ResourceKind.PLATFORM_ENDPOINT, 0, 0))).isTrue();
+    assertThat(admission.fillsDisk(put(ResourceKind.PLATFORM_ENDPOINT, 0, 1))).isFalse();
+    assertThat(admission.fillsDisk(put(ResourceKind.ACCESS_KEY, 0, 0))).isFalse();
+  }
+
   private boolean fits(Command command) {
     return admission.fits(command, MemoryPressure.CRITICAL);
   }

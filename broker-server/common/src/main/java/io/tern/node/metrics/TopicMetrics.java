@@ -9,6 +9,7 @@ import io.tern.topics.filter.FilteredOut;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -32,7 +33,12 @@ public final class TopicMetrics {
       Map<FilteredOut, Integer> filteredOut, int deadLettered, int notDeadLettered, int dropped) {}
 
   /** The counters of one topic. */
-  private record OfTopic(Counter published, Map<FilteredOut, Counter> filteredOut) {}
+  private record OfTopic(Counter published, Map<FilteredOut, Counter> filteredOut) {
+    void count(Map<FilteredOut, Integer> reasons) {
+      reasons.forEach(
+          (reason, count) -> Objects.requireNonNull(filteredOut.get(reason)).increment(count));
+    }
+  }
 
   private final MeterRegistry registry;
   private final ResourceSamples samples;
@@ -83,14 +89,7 @@ public final class TopicMetrics {
   public void published(String topic, Fates fates) {
     OfTopic meters = find(topic);
     meters.published().increment();
-    fates
-        .filteredOut()
-        .forEach((reason, count) -> {
-          Counter counter = meters.filteredOut().get(reason);
-          if (counter != null) {
-            counter.increment(count);
-          }
-        });
+    meters.count(fates.filteredOut());
     deadLettered.increment(fates.deadLettered());
     notDeadLettered.increment(fates.notDeadLettered());
     dropped.increment(fates.dropped());
@@ -110,12 +109,20 @@ public final class TopicMetrics {
         (long) fates.deadLettered() + fates.notDeadLettered() + fates.dropped());
     samples.add(SnsMetrics.REDRIVEN, id, 1, fates.deadLettered());
     samples.add(SnsMetrics.NOT_REDRIVEN, id, 1, fates.notDeadLettered());
-    fates
-        .filteredOut()
-        .forEach((reason, count) -> {
-          samples.add(SnsMetrics.FILTERED_OUT, id, 1, count);
-          samples.add(SnsMetrics.filteredOut(reason), id, 1, count);
-        });
+    sampleFilteredOut(id, fates.filteredOut());
+  }
+
+  /** Filters that were applied after the publish have rejected a message. */
+  public void filteredOut(TopicId topic, String name, Map<FilteredOut, Integer> reasons) {
+    find(name).count(reasons);
+    sampleFilteredOut(topic.number(), reasons);
+  }
+
+  private void sampleFilteredOut(long id, Map<FilteredOut, Integer> reasons) {
+    reasons.forEach((reason, count) -> {
+      samples.add(SnsMetrics.FILTERED_OUT, id, 1, count);
+      samples.add(SnsMetrics.filteredOut(reason), id, 1, count);
+    });
   }
 
   /** One that was on its way went nowhere. */

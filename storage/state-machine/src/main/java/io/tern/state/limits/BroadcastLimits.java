@@ -49,8 +49,5 @@ public final class BroadcastLimits {
   /** Reads of subscribers and endpoints that may wait at a node. */
   public static final int WAITING_READS = 10_000;
 
-  /** The length of a device's token. A step holds those of all its subscribers. */
-  public static final int TOKEN_CHARACTERS = 8_192;
-
   private BroadcastLimits() {}
 }

@@ -6,7 +6,6 @@ import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.outbound.CallSlots;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.ReceivedNotification;
-import io.tern.node.topics.TopicMatcher;
 import io.tern.proto.content.BroadcastProgress;
 import io.tern.state.Bytes;
 import io.tern.state.SubscriptionId;
@@ -208,7 +207,9 @@ final class BroadcastStep {
             message.sentMillis(),
             message.group(),
             message.content().toBuilder().setSubscription(member.number()).build());
-    if (!TopicMatcher.passesFilter(to.topic(), member.definition(), copy.content().getMessage())) {
+    if (!ports
+        .matcher()
+        .passesFilter(to.topic(), member.definition(), copy.content().getMessage())) {
       progress.setFiltered(progress.getFiltered() + 1);
     } else {
       Written written = writer.write(to, copy);

@@ -14,7 +14,7 @@ import io.tern.node.queues.QueueLeaderTask;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.Recorder;
 import io.tern.node.topics.Notifications;
-import io.tern.node.topics.TopicTraffic;
+import io.tern.node.topics.TopicMatcher;
 import io.tern.proto.peer.HomeAnswer;
 import io.tern.proto.peer.HomeQuestion;
 import io.tern.state.Command.CatalogueCommand;
@@ -74,7 +74,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
       CatalogueMirror mirror,
       QueueRoutes routes,
       Notifications notifications,
-      TopicTraffic traffic,
+      TopicMatcher matcher,
       Recorder recorder,
       NodeMetrics metrics,
       Function<CatalogueCommand, CompletableFuture<Reply>> catalogue)
@@ -102,7 +102,7 @@ public final class Deliveries implements Tenant, AutoCloseable {
             config.streams() == null ? 0 : config.streams().batchMillis(),
             DeliveryLimits.DELIVERIES_WAITING,
             metrics.deliveries(),
-            traffic,
+            matcher,
             metrics.tracing(),
             recorder,
             clock,

@@ -13,6 +13,7 @@ import io.tern.node.queues.ReceivedNotification;
 import io.tern.node.queues.Recorder;
 import io.tern.node.topics.DropLog;
 import io.tern.node.topics.Notifications;
+import io.tern.node.topics.TopicMatcher;
 import io.tern.node.topics.TopicTraffic;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.node.tracing.Tracing;
@@ -42,7 +43,7 @@ public record DeliveryPorts(
     long streamMillis,
     long mostWaiting,
     DeliveryMetrics metrics,
-    TopicTraffic traffic,
+    TopicMatcher matcher,
     Tracing tracing,
     Recorder recorder,
     WallClock clock,
@@ -69,7 +70,7 @@ public record DeliveryPorts(
       long streamMillis,
       long mostWaiting,
       DeliveryMetrics metrics,
-      TopicTraffic traffic,
+      TopicMatcher matcher,
       Tracing tracing,
       Recorder recorder,
       WallClock clock,
@@ -84,7 +85,7 @@ public record DeliveryPorts(
         streamMillis,
         mostWaiting,
         metrics,
-        traffic,
+        matcher,
         tracing,
         recorder,
         clock,
@@ -101,6 +102,10 @@ public record DeliveryPorts(
             new CallSlots(4 * BroadcastLimits.GATEWAY_REQUESTS, BroadcastLimits.GATEWAY_REQUESTS),
             new CallSlots(DeliveryLimits.MAILS_UNDER_WAY, DeliveryLimits.MAIL_CONNECTIONS - 1),
             new MemoryShare(HeapBudget.ofThisNode().notificationBytes())));
+  }
+
+  TopicTraffic traffic() {
+    return matcher.traffic();
   }
 
   /** Renders a notification and sends it. */

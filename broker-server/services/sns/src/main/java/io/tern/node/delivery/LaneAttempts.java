@@ -65,30 +65,26 @@ final class LaneAttempts {
       return deliver(to, message, meters);
     }
     long startNanos = ports.clock().real().monotonicNanos();
-    // A step needs every change of the list. A retry needs them only if its member seems to be
-    // gone.
-    CompletableFuture<Boolean> isKnown =
+    CompletableFuture<Attempt> attempt =
         SubscriberLists.isRetries(to.subscription())
-            ? ports.mirror().recipients().read(() -> member(message).isPresent())
-            : CompletableFuture.completedFuture(false);
-    return isKnown
-        .thenCompose(known ->
-            known ? CompletableFuture.<Void>completedFuture(null) : ports.routes().caughtUp())
-        .thenComposeAsync(
-            _ ->
-                SubscriberLists.isRetries(to.subscription())
-                    ? retry(to, message, meters)
-                    : step(
-                        new BroadcastStep(
-                            ports, to, message, settlement, meters, isClosed, startNanos),
-                        message),
-            ports.work())
-        .exceptionally(failure -> {
-          if (!(RaftFailure.causeOf(failure) instanceof RaftFailure) && !isClosed.getAsBoolean()) {
-            LOG.warn("a broadcast is postponed topic={}", to.topic().name().name(), failure);
-          }
-          return new Attempt(false, () -> settlement.postpone(message.delivery()));
-        });
+            ? member(message)
+                .thenComposeAsync(member -> retry(to, member, message, meters), ports.work())
+            : ports
+                .routes()
+                .caughtUp()
+                .thenComposeAsync(
+                    _ ->
+                        step(
+                            new BroadcastStep(
+                                ports, to, message, settlement, meters, isClosed, startNanos),
+                            message),
+                    ports.work());
+    return attempt.exceptionally(failure -> {
+      if (!(RaftFailure.causeOf(failure) instanceof RaftFailure) && !isClosed.getAsBoolean()) {
+        LOG.warn("a broadcast is postponed topic={}", to.topic().name().name(), failure);
+      }
+      return new Attempt(false, () -> settlement.postpone(message.delivery()));
+    });
   }
 
   /** Those that last took a step, the latest first. */
@@ -122,9 +118,10 @@ final class LaneAttempts {
   /** One member's failure does not slow the retries of the others. */
   private CompletableFuture<Attempt> retry(
       DeliveryTarget list,
+      Optional<SubscriptionDefinition> subscriber,
       ReceivedNotification message,
       DeliveryMetrics.@Nullable OfSubscription meters) {
-    return member(message)
+    return subscriber
         .map(member ->
             deliver(list.forMember(member), message, meters)
                 .thenApply(attempt -> new Attempt(true, attempt.settle())))
@@ -133,12 +130,22 @@ final class LaneAttempts {
                 new Attempt(true, () -> settlement.discard(message.delivery()))));
   }
 
-  private Optional<SubscriptionDefinition> member(ReceivedNotification message) {
+  /** Asks the catalogue's leader only if the member seems to be gone. */
+  private CompletableFuture<Optional<SubscriptionDefinition>> member(ReceivedNotification message) {
+    SubscriptionId id = new SubscriptionId(message.content().getSubscription());
+    return confirmed(id)
+        .thenCompose(found ->
+            found.isPresent()
+                ? CompletableFuture.completedFuture(found)
+                : ports.routes().caughtUp().thenCompose(_ -> confirmed(id)));
+  }
+
+  private CompletableFuture<Optional<SubscriptionDefinition>> confirmed(SubscriptionId id) {
     return ports
         .mirror()
         .recipients()
-        .subscription(new SubscriptionId(message.content().getSubscription()))
-        .filter(member -> member.state() == SubscriptionState.CONFIRMED);
+        .find(id)
+        .thenApply(found -> found.filter(member -> member.state() == SubscriptionState.CONFIRMED));
   }
 
   private CompletableFuture<Attempt> step(BroadcastStep step, ReceivedNotification message) {

@@ -8,7 +8,6 @@ import io.tern.state.Arn;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
-import io.tern.state.limits.BroadcastLimits;
 import io.tern.topics.policy.ArnChecks;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +121,7 @@ final class Platforms {
           "Attributes Reason: Invalid value for attribute: CustomUserData: must be at most 2048"
               + " bytes long in UTF-8 encoding");
     }
-    if (stored.getOrDefault(TOKEN, "").length() > BroadcastLimits.TOKEN_CHARACTERS) {
-      throw invalid(
-          "Token Reason: must be at most " + BroadcastLimits.TOKEN_CHARACTERS + " characters long");
-    }
+
     return stored;
   }
 

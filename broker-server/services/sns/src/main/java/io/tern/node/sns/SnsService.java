@@ -127,7 +127,7 @@ public final class SnsService implements Service {
             mirror,
             routes,
             notifications,
-            matcher.traffic(),
+            matcher,
             recorder,
             node.metrics(),
             command -> node.router().send(PartitionId.CATALOGUE, command));

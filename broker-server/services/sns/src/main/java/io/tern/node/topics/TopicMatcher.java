@@ -171,11 +171,21 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     traffic.published(id, filteredOut, fates.dropped() + fates.notDeadLettered());
   }
 
-  /** Whether a message passes the filter of a member of a subscriber list. */
-  public static boolean passesFilter(
+  /**
+   * Whether a message passes the filter of a member of a subscriber list. If not, it is counted.
+   */
+  public boolean passesFilter(
       TopicDefinition topic, SubscriptionDefinition member, TopicMessage message) {
-    return !SubscriptionAttributes.hasFilterPolicy(member.attributes())
-        || !MatchedTopic.of(topic, List.of(member), null).matching(message).subscribers().isEmpty();
+    if (!SubscriptionAttributes.hasFilterPolicy(member.attributes())) {
+      return true;
+    }
+    Map<FilteredOut, Integer> reasons =
+        MatchedTopic.of(topic, List.of(member), null).matching(message).others();
+    if (!reasons.isEmpty()) {
+      metrics.filteredOut(topic.topic(), topic.name().name(), reasons);
+      traffic.filteredOut(topic.topic());
+    }
+    return reasons.isEmpty();
   }
 
   /** What was counted of the messages that were matched here. */

@@ -61,6 +61,11 @@ public final class TopicTraffic {
     count(topic, 1, filteredOut, 0, lost);
   }
 
+  /** A broadcast has skipped a member because of its filter. */
+  void filteredOut(TopicId topic) {
+    count(topic, 0, 1, 0, 0);
+  }
+
   /** An attempt to deliver has failed. */
   public void failed(TopicId topic) {
     count(topic, 0, 0, 1, 0);

@@ -2,6 +2,7 @@ package io.tern.node.trace;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.SubscribedQueues;
+import io.tern.node.catalogue.SubscriptionMirror;
 import io.tern.node.topics.PublishEvents;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -11,7 +12,6 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +45,7 @@ final class Coverage {
         queueStarts.put(deliveries, startMillis);
       }
       add(SubscribedQueues.of(mirror, each.endpoint()).orElse(null), startMillis, seen);
-      add(SubscriptionAttributeChecks.deadLetterOf(each.attributes()), startMillis, seen);
+      SubscriptionMirror.deadLetterQueues(each).forEach(name -> add(name, startMillis, seen));
     }
   }
 

@@ -2,10 +2,12 @@ package io.tern.node.delivery;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tern.node.access.QueuePermissions;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.DeliveryMetrics;
 import io.tern.node.metrics.ResourceSamples;
+import io.tern.node.metrics.TopicMetrics;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.node.queues.Recorder;
@@ -13,7 +15,7 @@ import io.tern.node.queues.StoredNotifications;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.topics.Notifications;
 import io.tern.node.topics.SampleSigningKey;
-import io.tern.node.topics.TopicTraffic;
+import io.tern.node.topics.TopicMatcher;
 import io.tern.node.tracing.Tracing;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.AppliedEntry;
@@ -203,7 +205,7 @@ final class LedTopic implements LedQueues, AutoCloseable {
                 0,
                 mostWaiting,
                 new DeliveryMetrics(meters, new ResourceSamples()),
-                new TopicTraffic(WallClock.system()),
+                matcher(known),
                 Tracing.OFF,
                 Recorder.OFF,
                 WallClock.system(),
@@ -218,6 +220,18 @@ final class LedTopic implements LedQueues, AutoCloseable {
             applying)
         .join();
     return leaderTask;
+  }
+
+  private static TopicMatcher matcher(CatalogueMirror known) {
+    return new TopicMatcher(
+        known,
+        () -> CompletableFuture.completedFuture(null),
+        new Notifications(known, "http://tern.example"),
+        QueuePermissions.ALL,
+        new TopicMetrics(new SimpleMeterRegistry(), new ResourceSamples()),
+        Tracing.OFF,
+        Recorder.OFF,
+        WallClock.system());
   }
 
   /** The home's queue as it stands, null when it is gone. */
