@@ -13,7 +13,7 @@ fail() {
 
 command -v python3 >/dev/null || fail "python3 is needed"
 [ -x "${JAVA_HOME:-}/bin/java" ] || fail "set JAVA_HOME to a JDK 25, or use: make bench"
-case ${1:-} in streams | connectors | events)
+case ${1:-} in streams | connectors | events | chart)
   program=$1
   shift
   PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"
@@ -21,11 +21,16 @@ case ${1:-} in streams | connectors | events)
 esac
 command -v "${CC:-cc}" >/dev/null || fail "a C compiler is needed: install one, or name it in CC"
 
-if [ -z "$(find "$target/sqsload" -newer "$0" 2>/dev/null)" ] ||
-  [ -n "$(find "$here/sqsload" -type f -newer "$target/sqsload")" ]; then
-  "${CC:-cc}" -O2 -Wall -Wextra -Werror -o "$target/sqsload" "$here"/sqsload/*.c -lssl -lcrypto ||
-    fail "the load generator cannot be built; it needs the headers of OpenSSL (libssl-dev)"
-fi
+# Compiles the folder $1, unless its program is up to date; the other arguments are for the linker.
+compile() {
+  name=$1
+  shift
+  if [ ! -x "$target/$name" ] || [ -n "$(find "$0" "$here/$name" -type f -newer "$target/$name")" ]; then
+    "${CC:-cc}" -O2 -Wall -Wextra -Werror -o "$target/$name" "$here/$name"/*.c "$@"
+  fi
+}
+compile sqsload -lssl -lcrypto -lm || fail "the load generator cannot be built; it needs the headers of OpenSSL (libssl-dev)"
+compile relay -pthread || fail "the relay cannot be built"
 
 if [ "${1:-}" = full_index ]; then
   shift

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Seconds from the downloaded file until a first message has been sent and received: Tern beside its peers, on loopback.
 
-Needs `make package`, JAVA_HOME with a JDK 25, nats-server on the PATH, and rabbitmq-server.
+Needs `make package`, JAVA_HOME with a JDK 25, nats-server on the PATH, and micromamba or RABBITMQ_SCRIPTS.
 Arguments choose among: jar archive elasticmq nats rabbitmq.
 """
 

@@ -15,6 +15,7 @@ from steady_stream import steady_stream
 GENERATOR_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Xmx1g"]
 LEAD_IN_SECONDS = 0.5  # a fresh queue settles; the server itself is warm by then
 JVM_LEAD_IN_SECONDS = 3  # a generator that has just started batches badly
+MANY_QUEUES_LEAD_IN_SECONDS = 2  # all connections begin at once
 IDLE_LEAD_IN_SECONDS = 4  # Ratis has a timer for each append, which runs out three seconds after the load
 PREFILL_A_SECOND = 40_000  # messages loaded for each second of receive-delete; it may end early
 SLOWEST_RUN_SECONDS = 300  # beyond its duration: prefill, drain
@@ -27,6 +28,8 @@ class LoadFailed(Exception):
 
 
 def lead_in_seconds(row, server):
+    if row.keeps_queues():
+        return MANY_QUEUES_LEAD_IN_SECONDS
     return JVM_LEAD_IN_SECONDS if row.by_client or server.kind == "rabbitmq" else LEAD_IN_SECONDS
 
 
@@ -49,7 +52,7 @@ def run(row, server, queue, duration, lead_in):
         line["commands_per_entry"] = used["commands"] / used["entries"]
     if messages := line["msgs_per_s"] * (line["seconds"] + lead_in):
         line["per_message"] = {name: used[name] / messages for name in COUNTS if name in used}
-    return line | {"compiler_share": max(0, used["compiler"]) / used["cpu"]}
+    return line | {"compiler_share": used["compiler"] / used["cpu"]}
 
 
 @contextlib.contextmanager
@@ -70,10 +73,10 @@ def generator(row, server, queue, duration, lead_in, *more):
     else:
         program, urls = [str(TARGET / "sqsload")], server.urls
     command = [
-        *program, *row.arguments, "--url", ",".join(urls), "--queue", queue,
+        *program, *row.arguments, "--url", ",".join(urls), "--queue", "bench-kept" if row.keeps_queues() else queue,
         "--pid", ",".join(map(str, server.pids())), "--duration", str(duration), "--warmup", str(lead_in), *more,
     ]  # fmt: skip
-    if not row.by_client:
+    if not row.by_client and not row.keeps_queues():
         command.append("--delete-after")
     if row.is_prefilled():
         command += ["--prefill", str(int((duration + lead_in) * PREFILL_A_SECOND))]
@@ -135,7 +138,7 @@ def perf_test(row, server, queue, duration, lead_in):
                 clocks.append((time.monotonic(), server.cpu_seconds(), cpu_seconds(process.pid), host_seconds()))
     server.control("delete_queue", queue)
     used = (after - before for before, after in zip(clocks[skipped - 1], clocks[-1]))
-    return perf_test_line("".join(seconds[skipped:]), *used)
+    return perf_test_line("".join(seconds[skipped:]), *used) | {"began_monotonic_s": clocks[skipped - 1][0]}
 
 
 def perf_test_line(text, seconds, server_seconds, client_seconds, busy_seconds):

@@ -15,6 +15,8 @@ import urllib.request
 from pathlib import Path
 from xml.etree import ElementTree
 
+from compilers import CompilerClock
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 TARGET = HERE / "target"
@@ -67,6 +69,7 @@ class Node:
         self.log.write_bytes(b"")
         self.cores = os.sched_getaffinity(0)
         self.process = None
+        self.compilers = None
 
     def prepare_child(self):
         end_with_parent()
@@ -83,6 +86,7 @@ class Node:
                 start_new_session=True,  # so that ctrl-C reaches bench.py alone, which stops all in order
                 preexec_fn=self.prepare_child,
             )
+        self.compilers = CompilerClock(self.process)
 
     def check_alive(self):
         if self.process.poll() is not None:
@@ -102,12 +106,7 @@ class Node:
 
     def compiler_seconds(self):
         """What the compiler threads of a JVM have used."""
-        nanos = 0
-        for thread in Path(f"/proc/{self.process.pid}/task").glob("*"):
-            with contextlib.suppress(OSError):  # threads end at any time
-                if "CompilerThre" in (thread / "comm").read_text():
-                    nanos += int((thread / "schedstat").read_text().split()[0])
-        return nanos / 1e9
+        return self.compilers.seconds()
 
     def wake_ups(self) -> int:
         """How often its present threads have gone to sleep, and so had to be woken."""
@@ -134,7 +133,7 @@ class Node:
 class Server:
     """One side of the comparison: one node or several that form one service."""
 
-    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None, folders=()):
+    def __init__(self, name, kind, durability, nodes, urls, grpc=(), closing=None, folders=(), sidecars=()):
         self.name = name
         self.kind = kind
         self.durability = durability
@@ -143,8 +142,12 @@ class Server:
         self.grpc = grpc  # where the Java client connects to
         self.closing = closing
         self.folders = folders  # where the nodes store their data
+        self.sidecars = sidecars  # processes that the nodes need, and whose CPU is not counted
 
     def start(self):
+        for sidecar in self.sidecars:
+            sidecar.launch()
+            sidecar.await_ready()
         for node in self.nodes:
             node.launch()
         for node in self.nodes:
@@ -159,7 +162,7 @@ class Server:
 
     def kill(self):
         """Nobody needs its data, so nobody waits for an orderly end."""
-        for node in self.nodes:
+        for node in (*self.nodes, *self.sidecars):
             node.kill()
 
     def forget(self):
@@ -176,7 +179,7 @@ class Server:
         }
 
     def check_alive(self):
-        for node in self.nodes:
+        for node in (*self.nodes, *self.sidecars):
             node.check_alive()
 
     def pids(self):
@@ -194,6 +197,11 @@ def answers(url, body=None, headers=None):
             return reply.status == 200
     except (urllib.error.URLError, OSError):
         return False
+
+
+def listens(port: int, host: str = "127.0.0.1") -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex((host, port)) == 0
 
 
 def require_free(ports):

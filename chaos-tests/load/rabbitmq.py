@@ -3,33 +3,36 @@
 import os
 import re
 import secrets
-import socket
+import shutil
 import subprocess
 from functools import partial
 from pathlib import Path
 
-from processes import START_LIMIT_SECONDS, Node, Server, ServerFailed, end_with_parent, fetched, require_free
+from processes import ROOT, START_LIMIT_SECONDS, Node, Server, ServerFailed, end_with_parent, fetched, listens, require_free
 
-# Not those on the PATH: Debian's wrappers change to the user and the folders of the machine's own service.
-SCRIPTS = Path(os.environ.get("RABBITMQ_SCRIPTS", "/usr/lib/rabbitmq/bin"))
+PACKAGE = "rabbitmq-server=4.2.5"
 NAMES = [f"bench{number}@localhost" for number in (1, 2, 3)]
 
 
-def listens(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
+def install() -> tuple[Path, str]:
+    """Returns the folder of RabbitMQ's scripts, and a PATH that has its Erlang."""
+    if named := os.environ.get("RABBITMQ_SCRIPTS"):
+        return Path(named), os.environ["PATH"]
+    prefix = Path(subprocess.check_output([ROOT / "chaos-tests/clients/conda.sh", PACKAGE], text=True).strip())
+    return prefix / "lib/rabbitmq/sbin", f"{prefix / 'bin'}:{os.environ['PATH']}"
 
 
 class RabbitMq(Server):
     """A cluster with a port mapper, a cookie and folders of its own."""
 
     @staticmethod
-    def is_installed():
-        return (SCRIPTS / "rabbitmq-server").exists()
+    def is_available() -> bool:
+        return bool(os.environ.get("RABBITMQ_SCRIPTS") or shutil.which("micromamba"))
 
     def __init__(self, name, first_port, data, size=len(NAMES)):
-        if not self.is_installed():
-            raise ServerFailed(f"RabbitMQ is not in {SCRIPTS}. Install rabbitmq-server, or set RABBITMQ_SCRIPTS")
+        self.scripts, path = install()
+        if not (self.scripts / "rabbitmq-server").exists():
+            raise ServerFailed(f"rabbitmq-server is not in {self.scripts}")
         self.names = NAMES[:size]
         ports = [first_port + 2 * i for i in range(size)]
         mapper_port = ports[-1] + 2
@@ -40,6 +43,7 @@ class RabbitMq(Server):
         cookie.chmod(0o400)
         self.environment = {
             "HOME": str(data),
+            "PATH": path,
             "LC_ALL": "C.UTF-8",
             "ERL_EPMD_ADDRESS": "127.0.0.1",
             "ERL_EPMD_PORT": str(mapper_port),
@@ -51,7 +55,7 @@ class RabbitMq(Server):
         durability = "fsync before the confirm, quorum queues of 3 replicas (a majority has it)"
         urls = [f"amqp://127.0.0.1:{port}" for port in ports]
         folders = [node.environment["RABBITMQ_MNESIA_BASE"] for node in nodes]
-        super().__init__(name, "rabbitmq", durability, nodes, urls, folders=folders)
+        super().__init__(name, "rabbitmq", durability, nodes, urls, folders=folders, sidecars=[self.mapper])
 
     def node(self, name, erlang_name, port, folder):
         folder.mkdir()
@@ -74,24 +78,18 @@ class RabbitMq(Server):
             "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # else the first schedulers of all nodes share the first core
             "RUNNING_UNDER_SYSTEMD": "true",  # the script then becomes the server, instead of its parent
         }
-        return Node(name, [str(SCRIPTS / "rabbitmq-server")], environment, partial(listens, port))
+        return Node(name, [str(self.scripts / "rabbitmq-server")], environment, partial(listens, port))
 
     def start(self):
-        self.mapper.launch()
-        self.mapper.await_ready()
         super().start()
         self.control("await_online_nodes", str(len(self.names)))
         version = re.search(r"RabbitMQ \S+ on Erlang \S+", self.nodes[0].log.read_text(errors="replace"))
         if version and version[0] not in self.durability:
             self.durability += f"; {version[0]}"
 
-    def kill(self):
-        super().kill()
-        self.mapper.kill()
-
     def control(self, *arguments):
         subprocess.run(
-            [SCRIPTS / "rabbitmqctl", "--node", NAMES[0], *arguments], env=os.environ | self.environment,
+            [self.scripts / "rabbitmqctl", "--node", NAMES[0], *arguments], env=os.environ | self.environment,
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True, timeout=START_LIMIT_SECONDS,
             preexec_fn=end_with_parent,
         )  # fmt: skip

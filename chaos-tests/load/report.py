@@ -9,8 +9,10 @@ import sys
 from statistics import median
 
 import cost_tables
+import warmup_tables
 from rows import WARM_ROW
 from starts import COLD_SECONDS
+from warmup_tables import SLOW_SECOND_MILLIS, slow_seconds
 
 HEADINGS = [
     "row", "server", "messages/s", "p50 ms", "p99 ms",
@@ -18,7 +20,6 @@ HEADINGS = [
 ]  # fmt: skip
 HTTP_CYCLES = ["cycle-16", "cycle-batch10-8"]  # what the Java client's cycles are compared with
 NOISY_CORES = 0.3
-SLOW_SECOND_MILLIS = 100
 
 
 def latency(row, line):
@@ -151,9 +152,11 @@ def yardsticks(server):
     size = len(server.nodes)
     if "#" in server.name:
         return [server.name.partition("#")[0]]
+    if "+" in server.name:
+        return [server.name.partition("+")[0], f"rabbitmq-{size}"]
     if server.name == f"tern-{size}":
         return [f"rabbitmq-{size}", f"first-{size}", "elasticmq", "moto"]
-    return [f"tern-{size}"] if server.name.startswith("tern") else []
+    return [f"tern-{size}", server.name.replace("tern", "first")] if server.name.startswith("tern") else []
 
 
 def ratio_table(rows, servers, lines):
@@ -219,9 +222,8 @@ ROLLING_HEADINGS = [
 
 def rolling_table(_rows, _servers, lines):
     body = []
-    for line in (line for line in lines if line["row"] == "rolling-restart"):
+    for line in (line for line in lines if "steps_s" in line):
         seconds = line["timeline"]
-        slow = sum(not second["n"] or second["p99"] >= SLOW_SECOND_MILLIS * 1000 for second in seconds)
         body.append([
             line["row"],
             line["server"],
@@ -229,7 +231,7 @@ def rolling_table(_rows, _servers, lines):
             f"{rate(line):,}",
             f"{seconds[-1]['p50_so_far'] / 1000:.1f}",
             f"{max(second['p99'] for second in seconds) / 1000:,.0f}",
-            f"{slow} of {len(seconds)}",
+            f"{slow_seconds(seconds)} of {len(seconds)}",
             line["errors"] + line["unanswered"],
             line["hand_overs"],
             line["elections"],
@@ -238,26 +240,27 @@ def rolling_table(_rows, _servers, lines):
 
 
 ORDINARY_HEADINGS = [
-    "row", "server", "messages/s", "% of a core", "first tenth", "last tenth", "compiler", "resident MiB",
+    "row", "server", "messages/s", "% of a core", "first minute", "last minute", "compiler", "resident MiB",
     "p99 ms", "median second's", "worst second's", "slow seconds", "others' cores",
 ]  # fmt: skip
 
 
 def ordinary_table(_rows, _servers, lines):
     body = []
-    for line in (line for line in lines if line["row"] == "ordinary"):
-        periods, millis = line["periods"], [second["p99"] / 1000 for second in line["timeline"]]
+    for line in (line for line in lines if "usage" in line):
+        minutes = [warmup_tables.cores(line, *period) for period in warmup_tables.periods(line)]
+        millis = [second["p99"] / 1000 for second in line["timeline"]]
         body.append([
-            f"ordinary, {line['seconds']:.0f} s",
+            f"{line['row']}, {line['seconds']:.0f} s",
             line["server"],
             f"{rate(line):,.0f}{' !' if has_failures(line) else ''}",
-            *(f"{cores * 100:.0f}" for cores in (line["server_cores"], periods[0]["cores"], periods[-1]["cores"])),
+            *(f"{cores * 100:.0f}" for cores in (line["server_cores"], minutes[0], minutes[-1])),
             f"{line['compiler_share'] * 100:.0f} %",
-            f"{max(period['resident_mib'] for period in periods):,.0f}",
+            f"{max(reading['resident_mib'] for reading in line['usage']):,.0f}",
             "-" if line["mode"] == "perf-test" else f"{line['send_us']['p99'] / 1000:.1f}",
             f"{median(millis):.1f}",
             f"{max(millis):,.0f}",
-            sum(each >= SLOW_SECOND_MILLIS for each in millis),
+            slow_seconds(line["timeline"]),
             f"{others_cores(line):.2f}",
         ])  # fmt: skip
     return body
@@ -342,27 +345,28 @@ SECTIONS = [
         COLD_HEADINGS, cold_table,
     ),
     (
-        f"A rolling restart at half the rate of {WARM_ROW}. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms "
+        f"A rolling restart under load. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms "
         "or more, counted from when each request was due, or no answer at all.",
         ROLLING_HEADINGS, rolling_table,
     ),
     (
         "Ordinary use after a start. CPU and memory are sums over all nodes; the CPU includes the compiler, and the "
-        "memory is the highest of ten readings. p99 is that of a send: over the whole run, which PerfTest does not "
-        f"report, and within single seconds. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms or more.",
+        "memory is the highest reading. p99 is that of a send: over the whole run, which PerfTest does not "
+        f"report, and within single seconds. A slow second has a p99 of {SLOW_SECOND_MILLIS} ms or more, or no answer.",
         ORDINARY_HEADINGS, ordinary_table,
     ),
+    warmup_tables.MINUTES_SECTION,
     *cost_tables.SECTIONS,
 ]  # fmt: skip
 
 
-def render(plan, servers, lines, warmups, failures, data_root):
+def render(plan, servers, lines, warming, warmups, failures, data_root):
     """The whole report as Markdown."""
     now = datetime.datetime.now(datetime.timezone.utc)
     parts = [
         "# Tern benchmark",
         f"{now:%Y-%m-%d %H:%M} UTC. {machine()}. Data on {filesystem_of(data_root)}. Body 256 bytes. "
-        f"Rows of {plan.duration:g} s, median of {plan.repeat}.",
+        f"Rows of {plan.duration:g} s unless the command says otherwise, median of {plan.repeat}.",
         f'    make bench ARGS="{shlex.join(sys.argv[1:])}"',
         markdown_table(
             ["server", "durability", "warm-up"], [[s.name, s.durability, warmups.get(s.name, "-")] for s in servers]
@@ -372,6 +376,8 @@ def render(plan, servers, lines, warmups, failures, data_root):
     for legend, headings, make_body in SECTIONS:
         if body := make_body(steady_rows, servers, lines):
             parts += [legend, markdown_table(headings, body)]
+    if body := warmup_tables.stages_table(warming, lines):
+        parts += [warmup_tables.STAGES_LEGEND, markdown_table(warmup_tables.STAGES_HEADINGS, body)]
     if doubts := problems(lines, failures):
         parts.append("Mind:\n\n" + "\n".join(f"- {doubt}" for doubt in doubts))
     return "\n\n".join(parts) + "\n"

@@ -5,6 +5,7 @@ import dataclasses
 WARM_ROW = "send-16"  # what the rows about starts are compared with
 ALONE_ROW = "pc-16-rate200"  # what the queue beside a stream is compared with
 EVERYDAY = "pc --conns 16 --consumers 8 --rate 200 --wait 1 --verify"
+MANY_QUEUES = "pc --random --queues 100 --conns 132 --consumers 100 --wait 20 --verify"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -22,6 +23,12 @@ class Row:
     restarts: bool = False
     stream_megabytes: int = 0  # a second, written to a stream meanwhile
     only_on: str = ""  # the name of a server
+    seconds: int = 0  # replaces the length that the options give
+    warmed_by: str = ""  # the row that takes its place in the warm-up
+
+    def keeps_queues(self) -> bool:
+        """The first calls to 100 new queues would decide the p99 of a short run."""
+        return self.name.startswith("production")
 
     def is_publish(self):
         return self.arguments[0] == "publish"
@@ -41,6 +48,8 @@ class Row:
             return False
         if self.is_idle():
             return True
+        if self.keeps_queues():
+            return server.kind == "tern"
         if self.needs_cluster or self.stream_megabytes or (self.restarts and not self.perf_test):
             return server.kind == "tern" and not server.closing and (len(server.nodes) > 1 or not self.needs_cluster)
         if self.at and server.closing and len(server.nodes) > 1:
@@ -48,7 +57,7 @@ class Row:
         if server.kind == "rabbitmq":
             return bool(self.perf_test)
         if self.by_client:
-            return server.kind == "tern"
+            return server.kind == "tern" and not server.sidecars  # behind a relay, only nodes know the nodes' names
         if server.kind == "moto":
             return self.is_publish() or self.arguments[0] == "send"
         return server.kind != "elasticmq" or not self.is_publish()
@@ -101,4 +110,12 @@ ROWS = [
         "ordinary", f"{EVERYDAY} --timeline", by_default=False,
         restarts=True, perf_test="--producers 1 --rate 200 --confirm 8 --consumers 8 --qos 10",
     ),  # fmt: skip
+    row("production", f"{MANY_QUEUES} --rate 200", by_default=False, warmed_by="production-full"),
+    row("production-full", MANY_QUEUES, by_default=False),
+    row("production-cold", f"{MANY_QUEUES} --rate 200 --timeline", by_default=False, restarts=True),
+    row(
+        "rolling-restart-200", f"{EVERYDAY} --conns 72 --random --timeline --balanced", by_default=False,
+        needs_cluster=True, restarts=True,
+    ),  # fmt: skip
 ]
+BY_NAME = {each.name: each for each in ROWS}

@@ -2,7 +2,9 @@
 
 import os
 import shutil
+from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 
 from processes import HERE, LOGS, Node, Server, ServerFailed, answers, fetched, java, require_free
 from rabbitmq import RabbitMq
@@ -54,10 +56,23 @@ KINDS = {
     "tern-3-closed": partial(tern, node_count=3, closed=True),
     "tern-1-tls": partial(tern, node_count=1, closed=True, tls=True),
     "tern-3-tls": partial(tern, node_count=3, closed=True, tls=True),
+    "tern-3-production": partial(tern, node_count=3, closed=True, tls=True, delayed=True),
+    "first-3-production": partial(tern, node_count=3, closed=True, tls=True, delayed=True, first=True),
 }
 DEFAULT_SERVERS = ["tern-1", "tern-1-closed", "tern-1-tls", "tern-3", "elasticmq"] + (
-    ["rabbitmq-3"] if RabbitMq.is_installed() else []
+    ["rabbitmq-3"] if RabbitMq.is_available() else []
 )
+
+
+def with_variants(java_options: dict[str, str], checkouts: dict[str, str]) -> dict[str, Callable[..., Server]]:
+    """All kinds, and KIND+NAME for each kind of Tern and each name that has JVM options or a checkout."""
+    folders = {name: Path(folder).resolve() for name, folder in checkouts.items()}
+    return KINDS | {
+        f"{kind}+{name}": partial(make, java_options=java_options.get(name, ""), checkout=folders.get(name))
+        for kind, make in KINDS.items()
+        if kind.startswith(("tern", "first"))
+        for name in java_options | checkouts
+    }
 
 
 def share_cores(nodes):

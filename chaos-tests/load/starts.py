@@ -8,11 +8,12 @@ import time
 import urllib.request
 
 import loads
+from processes import Server
 
 COLD_SECONDS = 10
 PROBE_SECONDS = 0.5  # how often the load balancer asks each node whether it is ready
 LONGEST_ROLL_SECONDS = 900
-ORDINARY_PERIODS = 10
+READING_SECONDS = 0.5
 
 
 def cold(row, server, queue, duration):
@@ -34,18 +35,23 @@ def cold(row, server, queue, duration):
         server.kill()
 
 
-def usage_by_period(server, duration, ended):
-    """The CPU used in each tenth of the duration, in cores, and the resident memory of all nodes at its end."""
-    periods, seconds = [], duration / ORDINARY_PERIODS
-    began = last = time.monotonic()
-    used = server.cpu_seconds()
-    while len(periods) < ORDINARY_PERIODS and not ended.is_set():
-        ended.wait(began + (len(periods) + 1) * seconds - time.monotonic())
-        now, total = time.monotonic(), server.cpu_seconds()
-        resident = sum(node.resident_bytes() for node in server.nodes)
-        periods.append({"cores": (total - used) / (now - last), "resident_mib": resident / 2**20})
-        last, used = now, total
-    return periods
+def read_usage(server: Server, launched: float, ended: threading.Event) -> list[dict[str, float]]:
+    """What all nodes have used since their launch, again and again until the load has ended."""
+    readings = []
+    while True:
+        readings.append({
+            "at_s": round(time.monotonic() - launched, 3),
+            "cpu_s": round(server.cpu_seconds(), 3),
+            "compiler_s": round(sum(node.compiler_seconds() for node in server.nodes), 3),
+            "resident_mib": sum(node.resident_bytes() for node in server.nodes) // 2**20,
+        })  # fmt: skip
+        if ended.is_set():
+            return readings
+        ended.wait(READING_SECONDS)
+
+
+def nearest(readings: list[dict[str, float]], at_seconds: float) -> dict[str, float]:
+    return min(readings, key=lambda reading: abs(reading["at_s"] - at_seconds))
 
 
 def put_alarm(url: str, name: str, queue: str) -> None:
@@ -62,18 +68,20 @@ def put_alarm(url: str, name: str, queue: str) -> None:
 def ordinary(row, server, queue, duration, alarms=0):
     """A new cluster, under a light and steady load from the moment at which all its nodes are ready."""
     server.forget()
-    ended = threading.Event()
+    launched, ended = time.monotonic(), threading.Event()
     try:
         server.start()
         for number in range(alarms):
             put_alarm(server.urls[0], f"age-{number}", queue)
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
-            periods = pool.submit(usage_by_period, server, duration, ended)
+            readings = pool.submit(read_usage, server, launched, ended)
             try:
                 line = loads.run(row, server, queue, duration, 0)
             finally:
                 ended.set()
-        return line | {"periods": periods.result()}
+        began = line["began_monotonic_s"] - launched
+        del line["timeline"][duration:]  # the few answers that came as the clock stopped
+        return line | {"usage": [nearest(readings.result(), began + second) for second in range(duration + 1)]}
     finally:
         server.kill()
 

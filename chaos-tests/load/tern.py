@@ -8,11 +8,13 @@ import subprocess
 import urllib.request
 from pathlib import Path
 
+import network
 from closing import OWNER, Closing
 from processes import ROOT, Node, Server, ServerFailed, answers, java, require_free
 from stream_clients import signed
 
 JAR = "broker-server/node/target/tern.jar"
+FIRST_RELEASE = os.environ.pop("TERN_FIRST_RELEASE", "")  # nodes would take it for a mistyped option
 HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node that leaves; by the controller
 PROBE_MESSAGES = 20
 COUNTERS = {
@@ -34,6 +36,13 @@ class Tern(Server):
         super().__init__(**server)
         self.admin_urls = admin_urls
         self.recording = recording
+
+    def start(self) -> None:
+        """The report names the AOT cache, because serve.sh silently leaves out one that is older than the jars."""
+        super().start()
+        cache = re.search(r"-XX:AOTCache=([^\0]+)", Path(f"/proc/{self.pids()[0]}/cmdline").read_text())
+        note = f"; AOT cache: {Path(cache[1]).name if cache else 'none'}"
+        self.durability = self.durability.removesuffix(note) + note
 
     def record(self, row, name):
         """Creates the row's queue or topic before the load generator does, and records it."""
@@ -97,8 +106,8 @@ class Tern(Server):
 @functools.cache
 def first_release():
     """The checkout in which the first release is built."""
-    if named := os.environ.pop("TERN_FIRST_RELEASE", ""):  # nodes would take it for a mistyped option
-        return Path(named)
+    if FIRST_RELEASE:
+        return Path(FIRST_RELEASE)
     jar = subprocess.check_output([ROOT / "chaos-tests/first-release.sh"], text=True).strip()
     return Path(jar.removesuffix(JAR))
 
@@ -112,13 +121,17 @@ def tern_command(checkout, node, cluster, data, relaxed):
         "--data", str(data / node["id"]),
     ]  # fmt: skip
     if len(cluster) > 1:
-        members = [f"{n['id']}/{n['zone']}=127.0.0.1:{n['peer']}:{n['raft']}:{n['grpc']}" for n in cluster]
+        members = [f"{n['id']}/{n['zone']}={n['host']}:{n['peer']}:{n['raft']}:{n['grpc']}" for n in cluster]
         command += ["--cluster", ",".join(members)]
     return command + ["--relaxed"] if relaxed else command
 
 
-def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False, recording=False):
-    checkout = first_release() if first else ROOT
+def tern(
+    name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False, recording=False,
+    delayed: bool = False, checkout: Path | None = None, java_options: str = "",
+):  # fmt: skip
+    differences = "".join(f"; {each}" for each in (checkout or (first and "an earlier release"), java_options) if each)
+    checkout = checkout or (first_release() if first else ROOT)
     if not (checkout / JAR).exists():
         raise ServerFailed(f"{checkout / JAR} is missing. Build it with: make build")
     cluster = []
@@ -127,23 +140,29 @@ def tern(name, first_port, data, node_count, relaxed=False, closed=False, tls=Fa
         cluster.append(
             {"id": f"n{i + 1}", "zone": "zone-" + "abc"[i], "port": port}
             | {"admin": port + 1, "peer": port + 2, "raft": port + 3, "grpc": port + 4}
+            | {"host": f"n{i + 1}.localhost" if delayed else "127.0.0.1"}
         )
     require_free(range(first_port, first_port + 5 * node_count))
     closing = Closing([str(checkout / "deploy/local/tern")], data, tls) if closed else None
     closing_options = closing.options() if closing else []
-    environment = {"PATH": f"{Path(java()).parent}:{os.environ['PATH']}"}
     nodes = []
     for member in cluster:
         health = f"http://127.0.0.1:{member['admin']}/health/ready"
         command = tern_command(checkout, member, cluster, data, relaxed) + closing_options
+        options = [os.environ.get("TERN_JAVA_OPTIONS", ""), java_options]
+        if delayed:
+            options.append(network.hosts_option(data, member["host"], [each["host"] for each in cluster]))
+        environment = {"PATH": f"{Path(java()).parent}:{os.environ['PATH']}", "TERN_JAVA_OPTIONS": " ".join(options)}
         nodes.append(Node(f"{name}-{member['id']}", command, environment, lambda url=health: answers(url)))
     replicas = "1 replica" if node_count == 1 else f"{node_count} replicas (a majority has it)"
     durability = f"{'page cache, no fsync' if relaxed else 'fsync'} before the acknowledgement, {replicas}"
     durability += ("; closed, encrypted at rest" if closed else "") + (", TLS" if tls else "")
+    durability += f"; {network.ROUND_TRIP_MICROS / 1000:g} ms round trip between nodes" if delayed else ""
+    relays = [network.relay(name, [member[port] for member in cluster for port in ("peer", "raft")])] if delayed else []
     urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
     grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
     return Tern(
         [f"http://127.0.0.1:{member['admin']}" for member in cluster], recording,
-        name=name, kind="tern", durability=durability + ("; the first release" if first else ""),
+        name=name, kind="tern", durability=durability + differences, sidecars=relays,
         nodes=nodes, urls=urls, grpc=grpc, closing=closing, folders=[data / member["id"] for member in cluster],
     )  # fmt: skip

@@ -143,11 +143,19 @@ bool http_parse_reply(char *buffer, size_t *bytes, struct http_reply *reply) {
 }
 
 static char call_buffer[1 << 16];
+static bool keeping;
+static int kept_fd = -1;
+
+void http_keep_connection(bool keep) {
+  if (kept_fd >= 0) wire_close(kept_fd);
+  kept_fd = -1;
+  keeping = keep;
+}
 
 // Sends what is in the buffer and puts the reply there.
 static const char *call(const struct endpoint *endpoint, size_t request_bytes, int *status) {
   char *buffer = call_buffer;
-  int fd = wire_connect(endpoint);
+  int fd = kept_fd >= 0 ? kept_fd : wire_connect(endpoint);
   if (fd < 0) die("cannot connect");
   if (wire_write(fd, buffer, request_bytes) != (ssize_t)request_bytes) die("cannot send the request");
   size_t bytes = 0;
@@ -158,7 +166,8 @@ static const char *call(const struct endpoint *endpoint, size_t request_bytes, i
     bytes += (size_t)got;
     buffer[bytes] = 0;
   } while (!http_parse_reply(buffer, &bytes, &reply));
-  wire_close(fd);
+  kept_fd = keeping && !reply.closing ? fd : -1;
+  if (kept_fd < 0) wire_close(fd);
   reply.body[reply.body_bytes] = 0;
   *status = reply.status;
   return reply.body;

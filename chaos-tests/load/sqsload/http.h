@@ -27,6 +27,9 @@ size_t http_write_form(char *out, const struct endpoint *endpoint, const char *f
 // False while the reply is not complete. A chunked body is joined in place. `buffer` may change.
 bool http_parse_reply(char *buffer, size_t *bytes, struct http_reply *reply);
 
+// While this is on, blocking requests share one connection, and so must all go to the same endpoint.
+void http_keep_connection(bool keep);
+
 // One blocking request for set-up and tidying. The body, ended by a zero, stays valid until the next call.
 const char *http_call(const struct endpoint *endpoint, const char *operation, const char *body,
                       int *status);

@@ -70,10 +70,12 @@ static void open_queue(struct run *run, int index) {
 // Tern puts a new queue into its emptiest partition, so fillers take the turns of those that are to stay unused.
 static void open_queues(struct run *run) {
   const struct options *options = &run->options;
+  http_keep_connection(true);
   for (int turn = 0, opened = 0; opened < options->queue_count; turn++) {
     bool used = turn % options->partitions < options->used_partitions;
     open_queue(run, used ? opened++ : options->queue_count + run->filler_count++);
   }
+  http_keep_connection(false);
 }
 
 static enum role role_of(const struct options *options, int index) {
@@ -101,6 +103,8 @@ static void open_connections(struct run *run) {
     connection->endpoint = i % options->endpoint_count;
     connection->queue = i % options->queue_count;
     connection->role = role_of(options, i);
+    // Queues get their leaders in turn too, so that otherwise all consumers or none might be at their leader.
+    if (options->random && connection->role == CONSUMER) connection->endpoint = (int)(random() % options->endpoint_count);
     connection->out = malloc(request_bytes + HTTP_MAX_HEADER_BYTES);
     if (!connection->out) die("out of memory");
     loop_open(run, connection);
@@ -108,9 +112,14 @@ static void open_connections(struct run *run) {
   }
 }
 
+// With --random, long polls stay open to the end, and are then closed instead of being waited for.
+static bool is_awaited(const struct run *run, const struct connection *connection) {
+  return connection->busy && !(run->options.random && connection->operation == RECEIVE);
+}
+
 static bool all_answered(const struct run *run) {
   for (int i = 0; i < run->options.connections; i++) {
-    if (run->connections[i].busy) return false;
+    if (is_awaited(run, &run->connections[i])) return false;
   }
   return true;
 }
@@ -197,7 +206,7 @@ static void warm_up_and_measure(struct run *run, struct outcome *outcome) {
 
 // Empty answers alone would not do: they come at once, and overtake the receives that have the last messages.
 static bool all_received(const struct run *run) {
-  return !run->ledger.missing && workload_drained(run);
+  return !run->ledger.missing && (run->options.random ? all_answered(run) : workload_drained(run));
 }
 
 // Receives what is left, to see that every acknowledged message comes.
@@ -216,7 +225,7 @@ static void finish(struct run *run, struct outcome *outcome) {
   run->phase = PHASE_DONE;
   loop_until(run, in_seconds(run->options.wait_seconds + FINISH_LIMIT_SECONDS), all_answered);
   for (int i = 0; i < run->options.connections; i++) {
-    if (run->connections[i].busy) outcome->unanswered++;
+    if (is_awaited(run, &run->connections[i])) outcome->unanswered++;
   }
 }
 

@@ -19,6 +19,7 @@ static const char *const USAGE =
     "  --conns C (16)        --duration S (10)   --warmup S (3)   --body BYTES (256)\n"
     "  --batch N             messages in a send  --groups G (100; FIFO)\n"
     "  --rate R              open loop: R send requests a second, latency from the time each was due\n"
+    "  --random              mode pc: each send goes to a random queue, with --rate at a random time (Poisson) and URL\n"
     "  --consumers K         mode pc: K of the C connections receive and delete, the others send (C/2)\n"
     "  --prefill N           receive-delete: messages loaded first, untimed (6000 a second of run)\n"
     "  --hold N              N messages are in flight before the warm-up, and stay so\n"
@@ -33,7 +34,7 @@ static const char *const USAGE =
 enum {
   OPT_URL = 1, OPT_QUEUE, OPT_QUEUES, OPT_ATTRS, OPT_NO_CREATE, OPT_PURGE, OPT_DELETE_AFTER, OPT_CONNS,
   OPT_DURATION, OPT_WARMUP, OPT_BODY, OPT_BATCH, OPT_GROUPS, OPT_RATE, OPT_CONSUMERS, OPT_PREFILL,
-  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_PARTITIONS, OPT_TIMELINE, OPT_BALANCED, OPT_HELP
+  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_PARTITIONS, OPT_TIMELINE, OPT_BALANCED, OPT_RANDOM, OPT_HELP
 };
 
 static const struct option LONG_OPTIONS[] = {
@@ -61,6 +62,7 @@ static const struct option LONG_OPTIONS[] = {
     {"partitions", required_argument, NULL, OPT_PARTITIONS},
     {"timeline", no_argument, NULL, OPT_TIMELINE},
     {"balanced", no_argument, NULL, OPT_BALANCED},
+    {"random", no_argument, NULL, OPT_RANDOM},
     {"help", no_argument, NULL, OPT_HELP},
     {NULL, 0, NULL, 0}};
 
@@ -153,6 +155,7 @@ static void apply(struct options *options, int option, char *value) {
       break;
     case OPT_TIMELINE: options->timeline = true; break;
     case OPT_BALANCED: options->balanced = true; break;
+    case OPT_RANDOM: options->random = true; break;
     case OPT_HELP: fputs(USAGE, stdout); exit(0);
     default: fputs(USAGE, stderr); exit(2);
   }
@@ -176,6 +179,9 @@ static void check(const struct options *options) {
   if (!within(options->consumers, 0, options->connections)) die("--consumers is out of range");
   if (options->duration_seconds <= 0 || options->warmup_seconds < 0 || options->rate < 0) {
     die("--duration, --warmup and --rate are not negative");
+  }
+  if (options->random && (options->workload != WORKLOAD_PRODUCE_CONSUME || options->consumers < options->queue_count)) {
+    die("--random needs the mode pc, and a consumer for each queue");
   }
   if (strlen(options->queue_name) > 80) die("--queue is too long");
   if (options->queue_attributes && strlen(options->queue_attributes) > 2000) die("--attrs is too long");

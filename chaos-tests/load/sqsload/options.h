@@ -55,6 +55,7 @@ struct options {
   double duration_seconds;
   double warmup_seconds;
   double rate;        // send requests a second in all; 0 means closed loop
+  bool random;
   bool verify;
   bool timeline;
   bool balanced;

@@ -69,6 +69,7 @@ struct run {
   int *waiting;  // connections free for the next open-loop send
   int waiting_count;
   int64_t next_due_nanos, period_nanos;
+  unsigned short arrivals[3];  // --random: a generator of its own, so that every run has the same gaps
   char *scratch;  // where a request body is written
   struct tally tally;
   struct ledger ledger;

@@ -22,6 +22,7 @@ void timeline_add(struct timeline *timeline, int64_t nanos, int64_t latency_nano
 }
 
 void timeline_print(const struct timeline *timeline) {
+  printf(",\"began_monotonic_s\":%.3f", (double)timeline->start_nanos / 1e9);
   printf(",\"first_answer_monotonic_s\":%.3f,\"timeline\":[", (double)timeline->first_answer_nanos / 1e9);
   for (int i = 0; i < timeline->ended; i++) {
     const struct second *second = &timeline->seconds[i];

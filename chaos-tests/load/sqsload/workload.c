@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include "workload.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +35,7 @@ static size_t write_body(struct run *run, struct connection *connection, const c
       int wanted = options->workload == WORKLOAD_CYCLE ? options->batch : options->receive_max;
       *operation_name = "ReceiveMessage";
       return sqs_write_receive(run->scratch, queue_url, bulk ? MAX_BATCH : wanted,
-                               bulk ? 0 : options->wait_seconds);
+                               bulk && !options->random ? 0 : options->wait_seconds);
     }
     case DELETE:
       *operation_name = sqs_delete_operation(connection->handle_count);
@@ -58,6 +59,11 @@ static size_t write_request(struct run *run, struct connection *connection) {
   return http_write_request(connection->out, endpoint, operation_name, run->scratch, body_bytes);
 }
 
+static int64_t next_gap_nanos(struct run *run) {
+  if (!run->options.random) return run->period_nanos;
+  return (int64_t)(-log(1 - erand48(run->arrivals)) * (double)run->period_nanos);
+}
+
 // An open-loop send waits for its time; anything else goes out at once.
 static void issue(struct run *run, struct connection *connection, enum operation operation) {
   connection->busy = false;
@@ -69,7 +75,8 @@ static void issue(struct run *run, struct connection *connection, enum operation
     return;
   }
   connection->due_nanos = paced ? run->next_due_nanos : nanos;
-  if (paced) run->next_due_nanos += run->period_nanos;
+  if (paced) run->next_due_nanos += next_gap_nanos(run);
+  if (run->options.random && operation == SEND) connection->queue = (int)(random() % run->options.queue_count);
   if (run->options.balanced) loop_follow_balancer(run, connection);
   connection->operation = operation;
   connection->busy = true;
@@ -81,7 +88,7 @@ static void issue(struct run *run, struct connection *connection, enum operation
 static enum operation first_operation(const struct run *run, const struct connection *connection) {
   switch (run->phase) {
     case PHASE_PREFILL: return workload_prefilled(run) ? NOTHING : SEND;
-    case PHASE_DRAIN: return RECEIVE;
+    case PHASE_DRAIN: return run->options.random && connection->role == SENDER ? NOTHING : RECEIVE;
     case PHASE_DONE: return NOTHING;
     case PHASE_WARM_UP:
     case PHASE_MEASURE: break;
@@ -231,7 +238,10 @@ void workload_start_phase(struct run *run) {
 
 void workload_issue_due(struct run *run, int64_t nanos) {
   while (run->waiting_count > 0 && run->next_due_nanos <= nanos) {
-    issue(run, &run->connections[run->waiting[--run->waiting_count]], SEND);
+    int place = run->options.random ? (int)(random() % run->waiting_count) : run->waiting_count - 1;
+    int chosen = run->waiting[place];
+    run->waiting[place] = run->waiting[--run->waiting_count];
+    issue(run, &run->connections[chosen], SEND);
   }
 }
 
