@@ -18,13 +18,22 @@ public record SegmentFrame(
     long firstNumber, int records, long millis, boolean encrypted, int crc, ByteBuffer content) {
   public static final int HEADER_BYTES = 33;
   private static final int CHECKED_BYTES = HEADER_BYTES - Integer.BYTES;
-  private static final int LENGTH_OFFSET = CHECKED_BYTES - 2 * Integer.BYTES;
+  private static final int CRC_OFFSET = CHECKED_BYTES - Integer.BYTES;
+  private static final int LENGTH_OFFSET = CRC_OFFSET - Integer.BYTES;
   private static final byte ENCRYPTED = 1;
 
   /** The CRC-32C of the remaining bytes. The buffer's position stays. */
   public static int crcOf(ByteBuffer bytes) {
+    return crcOf(bytes, bytes.position(), bytes.remaining());
+  }
+
+  private static int crcOf(ByteBuffer bytes, int start, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.duplicate());
+    if (bytes.hasArray()) {
+      crc.update(bytes.array(), bytes.arrayOffset() + start, length);
+    } else {
+      crc.update(bytes.slice(start, length));
+    }
     return (int) crc.getValue();
   }
 
@@ -39,7 +48,7 @@ public record SegmentFrame(
     }
     int start = bytes.position();
     int length = bytes.getInt(start + LENGTH_OFFSET);
-    if (bytes.getInt(start + CHECKED_BYTES) != crcOf(bytes.slice(start, CHECKED_BYTES))
+    if (bytes.getInt(start + CHECKED_BYTES) != crcOf(bytes, start, CHECKED_BYTES)
         || length < 0
         || length > Integer.MAX_VALUE - HEADER_BYTES) {
       throw new UnreadableBytes("The header of a frame has a wrong checksum.");
@@ -53,18 +62,28 @@ public record SegmentFrame(
    * @throws UnreadableBytes if the frame is damaged or incomplete
    */
   public static SegmentFrame read(ByteBuffer bytes) {
-    SegmentFrame frame = reread(bytes);
-    if (crcOf(frame.content) != frame.crc) {
-      throw new UnreadableBytes("The content of a frame has a wrong checksum.");
-    }
-    return frame;
+    verify(bytes, bytesAt(bytes));
+    return reread(bytes);
   }
 
-  /** The same for a frame whose content was verified when it was read from its file. */
-  public static SegmentFrame reread(ByteBuffer bytes) {
-    if (bytesAt(bytes) > bytes.remaining()) {
+  /**
+   * Verifies the content of the frame at the buffer's position. The position stays.
+   *
+   * @param frameBytes the result of {@link #bytesAt}, which has verified the header
+   */
+  static void verify(ByteBuffer bytes, int frameBytes) {
+    if (frameBytes > bytes.remaining()) {
       throw new UnreadableBytes("The content of a frame is incomplete.");
     }
+    int start = bytes.position();
+    if (bytes.getInt(start + CRC_OFFSET)
+        != crcOf(bytes, start + HEADER_BYTES, frameBytes - HEADER_BYTES)) {
+      throw new UnreadableBytes("The content of a frame has a wrong checksum.");
+    }
+  }
+
+  /** As {@link #read}, for a frame that was verified when it was read from its file. */
+  public static SegmentFrame reread(ByteBuffer bytes) {
     long firstNumber = bytes.getLong();
     int records = bytes.getInt();
     long millis = bytes.getLong();
@@ -88,7 +107,7 @@ public record SegmentFrame(
             .put(encrypted ? ENCRYPTED : 0)
             .putInt(content.remaining())
             .putInt(crc);
-    return header.putInt(crcOf(header.slice(0, CHECKED_BYTES))).array();
+    return header.putInt(crcOf(header, 0, CHECKED_BYTES)).array();
   }
 
   /** The size of the header and the content. */

@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.Bytes;
 import io.tern.state.limits.SegmentLimits;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -39,19 +40,24 @@ public final class SegmentReader {
         read = read(file, segment, offset, first);
       }
       ByteBuffer bytes = ByteBuffer.wrap(read);
-      while (bytes.hasRemaining() && (end == 0 || bytes.limit() == left || isWhole(bytes))) {
-        SegmentFrame.read(bytes);
-        end = bytes.position();
+      while (bytes.hasRemaining()) {
+        // The range may end within a frame, but the segment may not.
+        boolean mayBeCut = end > 0 && read.length < left;
+        if (mayBeCut && bytes.remaining() < SegmentFrame.HEADER_BYTES) {
+          break;
+        }
+        int frameBytes = SegmentFrame.bytesAt(bytes);
+        if (mayBeCut && bytes.remaining() < frameBytes) {
+          break;
+        }
+        SegmentFrame.verify(bytes, frameBytes);
+        end += frameBytes;
+        bytes.position(end);
       }
     } catch (UnreadableBytes e) {
       throw new SegmentDamaged(segment.path(), offset + end, String.valueOf(e.getMessage()));
     }
     return Bytes.of(end == read.length ? read : Arrays.copyOf(read, end));
-  }
-
-  private static boolean isWhole(ByteBuffer bytes) {
-    return bytes.remaining() >= SegmentFrame.HEADER_BYTES
-        && SegmentFrame.bytesAt(bytes) <= bytes.remaining();
   }
 
   /**
@@ -80,10 +86,6 @@ public final class SegmentReader {
   private static byte[] read(Path file, Segment segment, long offset, int length) {
     // Unlike a channel, this neither fails on an interrupt nor keeps a buffer for each thread.
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      if (in.length() < offset + length) {
-        throw new SegmentDamaged(
-            segment.path(), offset, "The file has only " + in.length() + " bytes.");
-      }
       byte[] bytes = new byte[length];
       in.seek(offset);
       // The JDK reads through a native buffer of the requested size, which should fit in the cache.
@@ -91,6 +93,9 @@ public final class SegmentReader {
         in.readFully(bytes, at, Math.min(READ_STEP_BYTES, length - at));
       }
       return bytes;
+    } catch (EOFException _) {
+      throw new SegmentDamaged(
+          segment.path(), offset, "The file has only " + file.toFile().length() + " bytes.");
     } catch (IOException e) {
       if (DiskFault.of(e).orElse(null) == DiskFault.TOO_MANY_FILES) {
         throw new UncheckedIOException("Cannot open " + file + ".", e);

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -25,7 +24,7 @@ import org.rocksdb.Slice;
 
 /** Encodes and reads the rows of {@link Table#SEGMENTS}, of an open store or of a checkpoint. */
 public final class SegmentRows {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+(/[A-Za-z0-9_-]+)*");
+
   private static final int ROW_BYTES = Long.BYTES + 1 + Segment.DIGEST_BYTES;
 
   private final Database database;
@@ -36,7 +35,24 @@ public final class SegmentRows {
 
   /** Whether it is a segment's name or path. Such a one cannot lead out of its folder. */
   public static boolean isName(String name) {
-    return name.length() <= SegmentLimits.NAME_CHARACTERS && NAME.matcher(name).matches();
+    // Every read and append checks a name several times, and a regular expression costs more.
+    char previous = '/';
+    for (int i = 0; i < name.length(); i++) {
+      char next = name.charAt(i);
+      if (next == '/' ? previous == '/' : !isNameCharacter(next)) {
+        return false;
+      }
+      previous = next;
+    }
+    return previous != '/' && name.length() <= SegmentLimits.NAME_CHARACTERS;
+  }
+
+  private static boolean isNameCharacter(char c) {
+    return (c >= '0' && c <= '9')
+        || (c >= 'a' && c <= 'z')
+        || (c >= 'A' && c <= 'Z')
+        || c == '_'
+        || c == '-';
   }
 
   /**

@@ -116,6 +116,26 @@ class SegmentStoreTest {
   }
 
   @Test
+  void everyWrongOrMissingByteOfSmallFramesIsFoundAndEveryRangeEndsWithAFrame() throws IOException {
+    replica.apply(rows -> {
+      rows.append(NAME, 0, C);
+      rows.append(NAME, C.bytes(), A);
+    });
+    byte[] sound = bytesOf(C, A);
+    for (int length = 1; length < sound.length; length++) {
+      assertThat(read(0, length)).isEqualTo(bytesOf(C));
+    }
+    for (int at = 0; at < sound.length; at++) {
+      byte[] altered = sound.clone();
+      altered[at] ^= 1;
+      Files.write(replica.file(NAME), altered);
+      assertThatThrownBy(() -> read(0, sound.length)).hasMessageContaining("wrong checksum");
+      Files.write(replica.file(NAME), Arrays.copyOf(sound, at));
+      assertThatThrownBy(() -> read(0, sound.length)).hasMessageContaining("only " + at + " bytes");
+    }
+  }
+
+  @Test
   void appendingGoesOnAfterAShortFileWhoseGapIsNeverServed() throws IOException {
     appendTwoFrames();
     replica.checkpoint();

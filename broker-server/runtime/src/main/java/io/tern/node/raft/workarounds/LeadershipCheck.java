@@ -5,13 +5,13 @@ import io.tern.node.raft.SharedBarrier;
 import io.tern.node.raft.ratis.RatisProperties;
 import io.tern.node.raft.transport.PeerAppenders;
 import io.tern.node.raft.transport.StreamSteps;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -141,10 +141,15 @@ public final class LeadershipCheck {
 
   /** While the members change, both the old and the new voters must agree. */
   private static boolean isMajority(RaftConfiguration members, Set<RaftPeerId> answered) {
-    return Stream.of(members.getCurrentPeers(), members.getPreviousPeers())
-        .filter(voters -> !voters.isEmpty())
-        .allMatch(voters ->
-            2 * voters.stream().map(RaftPeer::getId).filter(answered::contains).count()
-                > voters.size());
+    return agree(members.getCurrentPeers(), answered)
+        && agree(members.getPreviousPeers(), answered);
+  }
+
+  private static boolean agree(Collection<RaftPeer> voters, Set<RaftPeerId> answered) {
+    int count = 0;
+    for (RaftPeer voter : voters) {
+      count += answered.contains(voter.getId()) ? 1 : 0;
+    }
+    return voters.isEmpty() || 2 * count > voters.size();
   }
 }

@@ -42,11 +42,13 @@ final class ShardIterators {
       DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss 'UTC' yyyy", Locale.US)
           .withZone(ZoneOffset.UTC);
 
-  private final SecretKeySpec key;
+  /** Finding the algorithm and preparing the key cost more than signing an iterator. */
+  private final ThreadLocal<Mac> macs;
+
   private final WallClock clock;
 
   ShardIterators(Bytes clusterKey, WallClock clock) {
-    this.key = new SecretKeySpec(clusterKey.array(), ALGORITHM);
+    this.macs = ThreadLocal.withInitial(() -> newMac(clusterKey));
     this.clock = clock;
   }
 
@@ -134,12 +136,17 @@ final class ShardIterators {
   }
 
   private byte[] mac(byte[] token) {
+    Mac mac = macs.get();
+    mac.update(PURPOSE);
+    mac.update(token, 0, token.length - BLOCK_BYTES);
+    return Arrays.copyOf(mac.doFinal(), BLOCK_BYTES);
+  }
+
+  private static Mac newMac(Bytes key) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(key);
-      mac.update(PURPOSE);
-      mac.update(token, 0, token.length - BLOCK_BYTES);
-      return Arrays.copyOf(mac.doFinal(), BLOCK_BYTES);
+      mac.init(new SecretKeySpec(key.array(), ALGORITHM));
+      return mac;
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", impossible);
     }

@@ -70,7 +70,15 @@ public final class ShardReader {
   /** Whole frames that cover the request. The first ones may hold records before its position. */
   public ReadResult read(ReadRequest request) {
     StreamState stream = row(StreamKeys.stream(key.stream()), StreamState.parser());
-    ShardState shard = row(StreamKeys.shard(key), ShardState.parser());
+    return read(request, stream, row(StreamKeys.shard(key), ShardState.parser()));
+  }
+
+  /**
+   * The same for a caller that has the states in memory, as {@link #withoutFrames} takes them. They
+   * must not be newer than the rows.
+   */
+  public ReadResult read(
+      ReadRequest request, @Nullable StreamState stream, @Nullable ShardState shard) {
     ReadResult.Builder result = withoutFrames(request, stream, shard);
     if (shard == null || result.getBehind() || result.getAtEnd()) {
       return result.build();
@@ -146,7 +154,9 @@ public final class ShardReader {
   private Blocks blocks(ShardState shard, ReadRequest request) {
     long from = request.getPosition().getNumber();
     List<Extent> indexed = List.of();
-    if (shard.getSegment() == 0 || from < shard.getBlockNumber()) {
+    boolean hasIndexRows =
+        shard.getStoredBytes() > shard.getSegmentBytes() - shard.getBlockOffset();
+    if (shard.getSegment() == 0 || (hasIndexRows && from < shard.getBlockNumber())) {
       indexed = indexed(from, USUAL_BLOCKS);
     }
     if (!indexed.isEmpty() && Shards.isBefore(indexed.getFirst(), request)) {

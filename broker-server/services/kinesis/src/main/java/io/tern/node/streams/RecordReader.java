@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Reads records for clients. A node that has a replica of the shard reads from it, so that records
@@ -102,12 +101,11 @@ public final class RecordReader {
       ReadResult result,
       Executor home) {
 
-    CompletableFuture<List<ShardDefinition>> children =
-        result.getClosed() && page.caughtUp() && page.records().isEmpty()
-            ? children(stream, shard, home)
-            : CompletableFuture.completedFuture(List.of());
-    return children.thenApply(
-        found -> new RecordPage(page.records(), page.next(), page.caughtUp(), found));
+    if (!result.getClosed() || !page.caughtUp() || !page.records().isEmpty()) {
+      return CompletableFuture.completedFuture(page);
+    }
+    return children(stream, shard, home)
+        .thenApply(found -> new RecordPage(page.records(), page.next(), page.caughtUp(), found));
   }
 
   /** A shard is closed in its partition before the catalogue lists its children. */
@@ -184,19 +182,26 @@ public final class RecordReader {
   private CompletableFuture<ReadResult> askLeader(
       KinesisStream stream, ShardDefinition shard, ReadRequest request, Executor home) {
     PartitionId partition = new PartitionId(shard.getPartition());
-    Supplier<CompletableFuture<ReadResult>> ask =
-        () ->
-            node.router()
-                .poll(partition, ShardRead.CALL, new ShardRead(request), _ -> {})
-                .whenCompleteAsync((_, _) -> {}, home);
-    return ask.get()
+    return poll(partition, request, home)
         .thenCompose(result ->
             result.getBehind()
-                ? directory
-                    .refresh(stream, home)
-                    .thenCompose(newest -> commands.sync(newest, partition, home))
-                    .thenCompose(_ -> ask.get())
-                : CompletableFuture.completedFuture(result))
+                ? syncAndAsk(stream, partition, request, home)
+                : CompletableFuture.completedFuture(result));
+  }
+
+  private CompletableFuture<ReadResult> poll(
+      PartitionId partition, ReadRequest request, Executor home) {
+    return node.router()
+        .poll(partition, ShardRead.CALL, new ShardRead(request), _ -> {})
+        .whenCompleteAsync((_, _) -> {}, home);
+  }
+
+  private CompletableFuture<ReadResult> syncAndAsk(
+      KinesisStream stream, PartitionId partition, ReadRequest request, Executor home) {
+    return directory
+        .refresh(stream, home)
+        .thenCompose(newest -> commands.sync(newest, partition, home))
+        .thenCompose(_ -> poll(partition, request, home))
         .thenApply(result -> {
           if (result.getBehind()) {
             throw RaftFailure.unavailable("The partition does not know the stream yet");

@@ -222,8 +222,10 @@ public final class ShardLeader implements LeaderTask {
   }
 
   private ReadResult readFromDisk(ReadRequest request) {
+    ShardKey key = key(request);
     try {
-      return new ShardRead(request).from(term.rows());
+      return new ShardReader(ShardMachine.STORAGE.rows(term.rows()), key)
+          .read(request, streams.get(key.stream()), shards.get(key));
     } catch (StoreClosed _) {
       throw RaftFailure.notLeader(null);
     } catch (SegmentDamaged _) {

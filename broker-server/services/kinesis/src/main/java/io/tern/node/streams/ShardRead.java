@@ -25,7 +25,9 @@ record ShardRead(ReadRequest request) implements LeaderCall.Waiting<ShardRead> {
 
   @Override
   public ShardRead waiting(long millis) {
-    return new ShardRead(request.toBuilder().setWaitMillis(millis).build());
+    return millis == waitMillis()
+        ? this
+        : new ShardRead(request.toBuilder().setWaitMillis(millis).build());
   }
 
   /** Reads from a replica. It blocks. */

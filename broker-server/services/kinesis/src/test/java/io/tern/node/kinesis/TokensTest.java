@@ -11,6 +11,12 @@ import io.tern.node.streams.TestStreams;
 import io.tern.proto.streams.Position;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Base64;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 /** What clients carry from one call to the next: iterators, page tokens and sequence numbers. */
@@ -38,6 +44,21 @@ class TokensTest {
         .hasMessageContaining("created at time Thu Jan 22 01:22:02 UTC 2015");
     assertThatThrownBy(() -> iterators(2, START).read(text))
         .hasMessageContaining("Invalid ShardIterator.");
+  }
+
+  @Test
+  void everyIteratorHasTheMacThatReleasedVersionsExpect() throws GeneralSecurityException {
+    ShardIterators iterators = iterators(1, START);
+    for (int shard = 0; shard < 3; shard++) {
+      byte[] token =
+          Base64.getDecoder().decode(iterators.write(STREAM, shard, Position.getDefaultInstance()));
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(new byte[] {1}, "HmacSHA256"));
+      mac.update("shard iterator".getBytes(StandardCharsets.UTF_8));
+      mac.update(token, 0, token.length - 16);
+
+      assertThat(token).endsWith(Arrays.copyOf(mac.doFinal(), 16));
+    }
   }
 
   @Test

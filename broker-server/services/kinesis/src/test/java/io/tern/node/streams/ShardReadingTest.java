@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.tern.proto.streams.Position;
+import io.tern.proto.streams.ReadRequest;
+import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
+import io.tern.proto.streams.StreamState;
 import io.tern.state.Logic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +55,34 @@ class ShardReadingTest {
         assertThat(readToEnd(partition, byTime, random))
             .isEqualTo(
                 written.stream().filter(r -> r.arrivalMillis() >= start.arrivalMillis()).toList());
+      }
+    }
+  }
+
+  @Test
+  void aStateThatIsOlderThanTheRowsGivesTheRecordsOfItsTime(@TempDir Path folder) {
+    Random random = new Random(1);
+    ReadRequest all =
+        ReadRequest.newBuilder()
+            .setStream(TestPartition.STREAM)
+            .setMaxRecords(1_000)
+            .setMaxBytes(StreamLimits.CALL_BYTES)
+            .build();
+    try (TestPartition partition = new TestPartition(folder, Logic.STREAM_CLOCK)) {
+      partition.sync(1, 0);
+      StreamState stream = partition.image().getFirst().getStream();
+      List<ShardState> states = new ArrayList<>();
+      for (int step = 0; step < 30; step++) {
+        write(partition, random);
+        states.add(partition.image().getLast().getShard());
+        partition.pass(Duration.ofHours(step % 10 == 9 ? 4 : 0));
+      }
+
+      for (ShardState state : states) {
+        RecordPage page =
+            RecordPage.of(partition.chunks, all, partition.reader().read(all, stream, state));
+        assertThat(page.records()).isEqualTo(written.subList(0, (int) state.getNextNumber() - 1));
+        assertThat(page.caughtUp()).isTrue();
       }
     }
   }
