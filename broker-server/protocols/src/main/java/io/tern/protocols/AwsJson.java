@@ -2,6 +2,7 @@ package io.tern.protocols;
 
 import com.google.protobuf.Message;
 import io.tern.state.limits.ApiError;
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 
@@ -60,16 +61,26 @@ public final class AwsJson implements WireProtocol {
           : new TernException(ErrorCode.UNKNOWN_OPERATION);
     }
     Message message =
-        reader.read(request.body(), operation.requestPlan(), operation.requestPrototype());
+        isSqs
+            ? SqsMessages.read(
+                request.body(), operation.requestPlan(), operation.requestPrototype())
+            : null;
+    if (message == null) {
+      message = reader.read(request.body(), operation.requestPlan(), operation.requestPrototype());
+    }
     return new Decoded(this, operation, message, isSqs ? QueuePath.of(request.path()) : null);
   }
 
   @Override
   public WireResponse render(Operation operation, Message response, String requestId) {
-    JsonWriter out = new JsonWriter();
+    JsonWriter out = new JsonWriter(SqsMessages.expectedBytes(response));
     out.shape(operation.responsePlan(), response);
-    return new WireResponse(
-        200, contentType, List.of(WireResponse.requestId(requestId)), out.toByteArray());
+    // A slow client must not hold a large buffer that is half empty.
+    WireBody body =
+        out.size <= ConnectionLimits.UPLOAD_STEP_BYTES
+            ? out.toBody()
+            : new WireBody(out.toByteArray());
+    return new WireResponse(200, contentType, List.of(WireResponse.requestId(requestId)), body);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.tern.protocols;
 
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record CredentialScope(String accessKey, String region, String service) {
   private static final String HEADER = "Credential=";
   private static final String PRESIGNED = "X-Amz-Credential=";
-  private static final String TERMINATOR = "aws4_request";
+  private static final String TERMINATOR = "/aws4_request";
   private static final int ACCESS_KEY_CHARACTERS = 128;
   private static final int CREDENTIAL_CHARACTERS = 512;
   private static final int REGION_CHARACTERS = 64;
@@ -38,29 +36,40 @@ public record CredentialScope(String accessKey, String region, String service) {
         && isPartOfCredential(text.charAt(end))) {
       end++;
     }
+    if (text.indexOf('%', start, end) < 0) {
+      return parse(text, start, end);
+    }
     String credential = text.substring(start, end).replace("%2F", "/").replace("%2f", "/");
-    List<String> parts = Arrays.asList(credential.split("/", -1));
-    String accessKey = accessKey(parts.getFirst());
-    int count = parts.size();
-    if (count < 4 || !parts.getLast().equals(TERMINATOR)) {
+    return parse(credential, 0, credential.length());
+  }
+
+  /** Reads key/date/region/service/aws4_request from its end; the region may be missing. */
+  private static @Nullable CredentialScope parse(String text, int start, int end) {
+    String accessKey = accessKey(text, start, end);
+    int afterService = end - TERMINATOR.length();
+    int beforeService = text.lastIndexOf('/', afterService - 1);
+    int beforeRegion = text.lastIndexOf('/', beforeService - 1);
+    if (beforeRegion < start || !text.startsWith(TERMINATOR, afterService)) {
       return accessKey.isEmpty() ? null : new CredentialScope(accessKey, "", "");
     }
-    String region = count == 4 ? "" : parts.get(count - 3);
-    return new CredentialScope(accessKey, isRegion(region) ? region : "", parts.get(count - 2));
+    boolean hasRegion = text.indexOf('/', start) < beforeRegion;
+    String region = hasRegion ? text.substring(beforeRegion + 1, beforeService) : "";
+    return new CredentialScope(
+        accessKey, isRegion(region) ? region : "", text.substring(beforeService + 1, afterService));
   }
 
   private static boolean isPartOfCredential(char c) {
     return c != ',' && c != '&' && c > ' ';
   }
 
-  private static String accessKey(String text) {
-    int end = 0;
-    while (end < text.length()
-        && end < ACCESS_KEY_CHARACTERS
+  private static String accessKey(String text, int start, int limit) {
+    int end = start;
+    while (end < limit
+        && end - start < ACCESS_KEY_CHARACTERS
         && (Character.isLetterOrDigit(text.charAt(end)) || text.charAt(end) == '_')) {
       end++;
     }
-    return text.substring(0, end);
+    return text.substring(start, end);
   }
 
   /** Whether the text can be a region's name, which becomes a part of ARNs. */

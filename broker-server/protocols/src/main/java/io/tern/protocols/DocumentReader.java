@@ -120,7 +120,7 @@ public abstract sealed class DocumentReader permits JsonScanner, CborReader {
     return message.build();
   }
 
-  private void readMember(Member member, Message.Builder message) {
+  final void readMember(Member member, Message.Builder message) {
     FieldDescriptor field = member.field();
     message.clearField(field);
     Kind kind = peek();
@@ -213,7 +213,8 @@ public abstract sealed class DocumentReader permits JsonScanner, CborReader {
 
   /** Reads a key. Returns null for an unknown member, whose value has then been skipped. */
   final @Nullable Member member(ShapePlan plan) {
-    for (Member member : plan.members()) {
+    for (int i = 0; i < plan.members().size(); i++) {
+      Member member = plan.members().get(i);
       if (skip(usualKey(member))) {
         return member;
       }

@@ -14,10 +14,20 @@ import org.jspecify.annotations.Nullable;
  * JsonWriter} and {@link CborWriter} spell the values.
  */
 public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
-  byte[] bytes = new byte[512];
+  static final int USUAL_BYTES = 512;
+
+  byte[] bytes;
   public int size;
   private int depth;
   private @Nullable DeferredBlobs deferred;
+
+  DocumentWriter() {
+    this(USUAL_BYTES);
+  }
+
+  DocumentWriter(int expectedBytes) {
+    bytes = new byte[expectedBytes];
+  }
 
   public abstract void startObject();
 
@@ -78,7 +88,12 @@ public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
   /** Writes a message as an object; empty members are left out unless the API requires them. */
   public final void shape(ShapePlan plan, Message message) {
     startObject();
-    for (Member member : plan.members()) {
+    List<Member> members = plan.members();
+    for (int i = 0; i < members.size(); i++) {
+      Member member = members.get(i);
+      if (SqsMessages.write(this, member, message)) {
+        continue;
+      }
       switch (member.arity()) {
         case SINGLE -> single(member, message);
         case LIST -> list(member, message);

@@ -22,6 +22,7 @@ public final class JsonScanner extends DocumentReader {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long AFTER_QUOTES = 0x2323_2323_2323_2323L;
   private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
+  private static final int SHORT_RUN_BYTES = 32;
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
@@ -128,11 +129,26 @@ public final class JsonScanner extends DocumentReader {
     if (bytes[at++] == '"') {
       return plain;
     }
-    StringBuilder text = new StringBuilder(plain);
+    StringBuilder text = new StringBuilder(plain.length() + bytesToClosingQuote()).append(plain);
     do {
-      text.append(escaped()).append(plainText());
+      text.append(escaped());
+      // A text with JSON in it has many short runs of ASCII, which need no strings of their own.
+      int end = Math.min(bytes.length, at + SHORT_RUN_BYTES);
+      while (at < end && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
+        text.append((char) bytes[at++]);
+      }
+      text.append(plainText());
     } while (bytes[at++] != '"');
     return text.toString();
+  }
+
+  /** Counts from just after a backslash. */
+  private int bytesToClosingQuote() {
+    int end = at + 1;
+    while (end < bytes.length && bytes[end] != '"') {
+      end += bytes[end] == '\\' ? 2 : 1;
+    }
+    return end - at;
   }
 
   /** Reads up to the next quote or backslash. */

@@ -23,6 +23,12 @@ public final class JsonWriter extends DocumentWriter {
 
   private byte @Nullable [] lastTime;
 
+  public JsonWriter() {}
+
+  JsonWriter(int expectedBytes) {
+    super(expectedBytes);
+  }
+
   @Override
   void integer(long value) {
     raw(Long.toString(value));

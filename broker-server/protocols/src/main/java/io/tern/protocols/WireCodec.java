@@ -25,7 +25,8 @@ public final class WireCodec {
 
   /** The protocol in which the request is made and must be answered; never throws. */
   public WireProtocol protocolOf(WireRequest request) {
-    for (WireProtocol protocol : ownProtocols) {
+    for (int i = 0; i < ownProtocols.size(); i++) {
+      WireProtocol protocol = ownProtocols.get(i);
       if (protocol.claims(request)) {
         return protocol;
       }

@@ -3,17 +3,14 @@ package io.tern.disk;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import io.tern.proto.log.LogEntry;
-import io.tern.proto.log.LoggedCommand;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,7 +37,7 @@ public final class CommandCodec {
    * @param catalogueIndex the index of the catalogue that its leader knew; 0 writes none
    */
   public static byte[] encode(
-      EntryTime time, long catalogueIndex, List<MessageLite> encodedCommands) {
+      EntryTime time, long catalogueIndex, List<EncodedCommand> encodedCommands) {
     LogEntry head =
         LogEntry.newBuilder()
             .setQueueMillis(time.queueMillis())
@@ -48,15 +45,17 @@ public final class CommandCodec {
             .setCatalogueIndex(catalogueIndex)
             .build();
     int bytes = head.getSerializedSize();
-    for (MessageLite command : encodedCommands) {
-      bytes += entryBytes(command.getSerializedSize());
+    for (EncodedCommand command : encodedCommands) {
+      bytes += entryBytes(command.bytes());
     }
     byte[] entry = new byte[bytes];
     CodedOutputStream out = CodedOutputStream.newInstance(entry);
     try {
       head.writeTo(out);
-      for (MessageLite command : encodedCommands) {
-        out.writeMessage(LogEntry.COMMANDS_FIELD_NUMBER, command);
+      for (EncodedCommand command : encodedCommands) {
+        out.writeTag(LogEntry.COMMANDS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        out.writeUInt32NoTag(command.bytes());
+        command.writeTo(out);
       }
       out.checkNoSpaceLeft();
     } catch (IOException e) {
@@ -74,28 +73,20 @@ public final class CommandCodec {
 
   /** Reads an entry; throws {@link UnreadableBytes}. */
   public static Entry decodeEntry(byte[] bytes) {
-    return decodeEntry(UnsafeByteOperations.unsafeWrap(bytes).newCodedInput(), bytes.length);
+    return decodeEntry(UnsafeByteOperations.unsafeWrap(bytes));
   }
 
   /** Reads an entry from what remains of the buffer, whose position does not move. */
   public static Entry decodeEntry(ByteBuffer bytes) {
-    ByteBuffer view = bytes.duplicate();
-    return decodeEntry(CodedInputStream.newInstance(view), bytes.remaining());
+    return decodeEntry(UnsafeByteOperations.unsafeWrap(bytes.duplicate()));
   }
 
-  private static Entry decodeEntry(CodedInputStream in, int bytes) {
+  /** The same from a byte string. */
+  public static Entry decodeEntry(ByteString bytes) {
     try {
-      // The content of a message is then copied once, from the entry into its own array.
-      in.enableAliasing(true);
-      LogEntry words = LogEntry.parseFrom(in);
-      Known.all(words);
-      List<Command> commands = new ArrayList<>(words.getCommandsCount());
-      for (LoggedCommand command : words.getCommandsList()) {
-        commands.add(CommandProtoCodec.command(command));
-      }
-      return new Entry(new EntryTime(words.getQueueMillis(), words.getWallMillis()), commands);
+      return new CommandReader(bytes).entry();
     } catch (IOException e) {
-      throw new UnreadableBytes("A log entry of " + bytes + " bytes is damaged.", e);
+      throw new UnreadableBytes("A log entry of " + bytes.size() + " bytes is damaged.", e);
     }
   }
 
@@ -116,13 +107,20 @@ public final class CommandCodec {
   }
 
   /** One command as a part of an entry. Its content is copied only when the entry is encoded. */
-  public static MessageLite message(Command command) {
-    return CommandProtoCodec.words(command);
+  public static EncodedCommand message(Command command) {
+    return EncodedCommand.of(command);
   }
 
   /** One command for a peer call. */
   public static byte[] encode(Command command) {
-    return CommandProtoCodec.words(command).toByteArray();
+    EncodedCommand encoded = EncodedCommand.of(command);
+    byte[] bytes = new byte[encoded.bytes()];
+    try {
+      encoded.writeTo(CodedOutputStream.newInstance(bytes));
+    } catch (IOException e) {
+      throw new IllegalStateException("An array of the exact size did not hold the command.", e);
+    }
+    return bytes;
   }
 
   /** Reads one command; throws {@link UnreadableBytes}. */
@@ -132,10 +130,8 @@ public final class CommandCodec {
 
   /** The same from a part of a peer call. */
   public static Command decodeCommand(ByteString bytes) {
-    CodedInputStream in = bytes.newCodedInput();
-    in.enableAliasing(true);
     try {
-      return CommandProtoCodec.command(LoggedCommand.parseFrom(in));
+      return new CommandReader(bytes).command(bytes.size());
     } catch (IOException e) {
       throw new UnreadableBytes("A command of " + bytes.size() + " bytes is damaged.", e);
     }

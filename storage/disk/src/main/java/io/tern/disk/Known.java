@@ -1,6 +1,7 @@
 package io.tern.disk;
 
 import com.google.protobuf.Message;
+import java.util.Set;
 
 /**
  * Refuses a message that holds fields this version does not know: skipping them in the log would
@@ -11,12 +12,14 @@ final class Known {
   /** The same message. */
   static <M extends Message> M all(M message) {
     if (!message.getUnknownFields().isEmpty()) {
-      throw new UnreadableBytes(
-          message.getDescriptorForType().getName()
-              + " has fields this version does not know: "
-              + message.getUnknownFields().asMap().keySet());
+      throw refusal(
+          message.getDescriptorForType().getName(), message.getUnknownFields().asMap().keySet());
     }
     return message;
+  }
+
+  static UnreadableBytes refusal(String message, Set<Integer> fields) {
+    return new UnreadableBytes(message + " has fields this version does not know: " + fields);
   }
 
   private Known() {}

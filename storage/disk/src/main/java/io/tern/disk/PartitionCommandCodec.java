@@ -23,21 +23,8 @@ final class PartitionCommandCodec {
     switch (command) {
       case TopicCommand ofTopic -> TopicCommandCodec.put(ofTopic, words);
       case Command.SendMessage send -> words.setSendMessage(words(send));
-      case Command.ReceiveMessages receive ->
-          words.setReceiveMessages(
-              ReceiveMessages.newBuilder()
-                  .setQueue(receive.queue().number())
-                  .setMaxMessages(receive.maxMessages())
-                  .setVisibilityMillis(receive.visibilityMillis())
-                  .setAttemptId(receive.attemptId())
-                  .build());
-      case Command.DeleteMessage delete ->
-          words.setDeleteMessage(
-              DeleteMessage.newBuilder()
-                  .setQueue(delete.queue().number())
-                  .setNumber(delete.number())
-                  .setReceiveCount(delete.receiveCount())
-                  .build());
+      case Command.ReceiveMessages receive -> words.setReceiveMessages(words(receive));
+      case Command.DeleteMessage delete -> words.setDeleteMessage(words(delete));
       case Command.ChangeVisibility change ->
           words.setChangeVisibility(
               ChangeVisibility.newBuilder()
@@ -77,6 +64,23 @@ final class PartitionCommandCodec {
       words.setDeduplication(TopicCodec.deduplication(send.deduplication()));
     }
     return words.build();
+  }
+
+  static ReceiveMessages words(Command.ReceiveMessages receive) {
+    return ReceiveMessages.newBuilder()
+        .setQueue(receive.queue().number())
+        .setMaxMessages(receive.maxMessages())
+        .setVisibilityMillis(receive.visibilityMillis())
+        .setAttemptId(receive.attemptId())
+        .build();
+  }
+
+  static DeleteMessage words(Command.DeleteMessage delete) {
+    return DeleteMessage.newBuilder()
+        .setQueue(delete.queue().number())
+        .setNumber(delete.number())
+        .setReceiveCount(delete.receiveCount())
+        .build();
   }
 
   private static StartMoveTask words(Command.StartMoveTask start) {

@@ -131,6 +131,30 @@ class CodecTest {
   }
 
   @Test
+  void anEntryOfALaterVersionIsRefused() {
+    UnknownFieldSet later =
+        UnknownFieldSet.newBuilder()
+            .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+            .build();
+    byte[] bytes = LogEntry.newBuilder().setUnknownFields(later).build().toByteArray();
+
+    assertThatThrownBy(() -> CommandCodec.decodeEntry(bytes))
+        .isInstanceOf(UnreadableBytes.class)
+        .hasMessage("LogEntry has fields this version does not know: [99]");
+  }
+
+  @Property
+  void aCommandIsWrittenAndReadAsByTheGeneratedCode(Input in) {
+    Command command = in.draw(commands());
+    LoggedCommand generated = CommandProtoCodec.words(command);
+    byte[] entry = CommandCodec.encode(EntryTime.ZERO, 7, List.of(CommandCodec.message(command)));
+
+    assertThat(CommandCodec.encode(command)).isEqualTo(generated.toByteArray());
+    assertThat(CommandCodec.decodeEntry(entry).commands())
+        .containsExactly(CommandProtoCodec.command(generated));
+  }
+
+  @Test
   void aCommandOfALaterVersionIsRefused() {
     UnknownFieldSet later =
         UnknownFieldSet.newBuilder()

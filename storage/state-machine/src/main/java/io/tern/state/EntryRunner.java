@@ -39,14 +39,17 @@ public final class EntryRunner {
   private void apply(
       Command command, Decision decision, List<Change> changes, List<Effect> effects) {
     evolveAll(decision.changes(), changes);
-    effects.addAll(decision.effects());
+    for (int i = 0; i < decision.effects().size(); i++) {
+      effects.add(decision.effects().get(i));
+    }
     for (int i = 0; i < decision.steps().size(); i++) {
       apply(command, decide(command, decision.steps().get(i)), changes, effects);
     }
   }
 
   private void evolveAll(List<Change> facts, List<Change> all) {
-    for (Change change : facts) {
+    for (int i = 0; i < facts.size(); i++) {
+      Change change = facts.get(i);
       machine.evolve(change);
       all.add(change);
     }

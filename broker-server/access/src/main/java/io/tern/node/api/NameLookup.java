@@ -5,6 +5,7 @@ import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,7 +24,8 @@ public record NameLookup<D>(
 
   /** The definition; only a miss waits for the mirror. */
   public CompletableFuture<D> find() {
-    return known.get().map(CompletableFuture::completedFuture).orElseGet(this::fresh);
+    Optional<D> found = known.get();
+    return found.isPresent() ? CompletableFuture.completedFuture(found.get()) : fresh();
   }
 
   /** The newest definition. */
@@ -41,19 +43,31 @@ public record NameLookup<D>(
    */
   public <T> CompletableFuture<T> use(
       Function<D, ?> id, ErrorCode gone, Function<D, CompletableFuture<T>> operation) {
-    return find()
-        .thenCompose(old ->
-            operation
-                .apply(old)
-                .exceptionallyCompose(failure -> {
-                  Throwable cause = RaftFailure.causeOf(failure);
-                  CompletableFuture<T> failed = CompletableFuture.failedFuture(cause);
-                  if (!(cause instanceof TernException told) || told.code() != gone) {
-                    return failed;
-                  }
-                  return fresh()
-                      .thenCompose(now ->
-                          id.apply(now).equals(id.apply(old)) ? failed : operation.apply(now));
-                }));
+    Optional<D> found = known.get();
+    if (found.isEmpty()) {
+      return fresh().thenCompose(now -> use(now, id, gone, operation));
+    }
+    try {
+      return use(found.get(), id, gone, operation);
+    } catch (RuntimeException failure) {
+      return CompletableFuture.failedFuture(
+          failure instanceof CompletionException ? failure : new CompletionException(failure));
+    }
+  }
+
+  private <T> CompletableFuture<T> use(
+      D old, Function<D, ?> id, ErrorCode gone, Function<D, CompletableFuture<T>> operation) {
+    return operation
+        .apply(old)
+        .exceptionallyCompose(failure -> {
+          Throwable cause = RaftFailure.causeOf(failure);
+          CompletableFuture<T> failed = CompletableFuture.failedFuture(cause);
+          if (!(cause instanceof TernException told) || told.code() != gone) {
+            return failed;
+          }
+          return fresh()
+              .thenCompose(
+                  now -> id.apply(now).equals(id.apply(old)) ? failed : operation.apply(now));
+        });
   }
 }

@@ -24,6 +24,9 @@ record Diagnosis(
 
   /** Empty if this node may lead a partition with these voters. */
   Optional<Handover> handover(Set<String> voters) {
+    if (problems.isEmpty()) {
+      return Optional.empty();
+    }
     return problems.stream()
         .filter(problem -> problem.millis() >= problem.symptom().handOverMillis)
         .filter(problem -> isWorthAnElection(problem, voters))
@@ -34,6 +37,9 @@ record Diagnosis(
 
   /** Why this node should lead nothing. */
   Optional<Problem> unfit() {
+    if (problems.isEmpty()) {
+      return Optional.empty();
+    }
     return groups.stream()
         .flatMap(voters -> handover(voters).stream())
         .map(Handover::problem)

@@ -49,8 +49,15 @@ public final class RequestMetrics {
    * too.
    */
   public void done(String operation, @Nullable ApiError error, long nanos, RequestTrace trace) {
-    Timer timer = timers.computeIfAbsent(new Kind(operation, error), this::timer);
-    trace.end(error == null ? "" : error.shape(), () -> timer.record(nanos, TimeUnit.NANOSECONDS));
+    Kind kind = new Kind(operation, error);
+    Timer known = timers.get(kind);
+    Timer timer = known != null ? known : timers.computeIfAbsent(kind, this::timer);
+    if (trace.equals(RequestTrace.NONE)) {
+      timer.record(nanos, TimeUnit.NANOSECONDS);
+    } else {
+      trace.end(
+          error == null ? "" : error.shape(), () -> timer.record(nanos, TimeUnit.NANOSECONDS));
+    }
   }
 
   private Timer timer(Kind kind) {

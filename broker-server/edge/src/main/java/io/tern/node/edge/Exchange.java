@@ -180,10 +180,11 @@ final class Exchange {
       return;
     }
     running = true;
+    RequestOrigin.Resolved from = origin.resolve();
     handler.handle(
         EarlyErrors.withBody(request, body.whole()),
-        origin.origin(),
-        origin.baseUrl(),
+        from.origin(),
+        from.baseUrl(),
         home,
         gone,
         new Reply());

@@ -13,7 +13,6 @@ import io.tern.node.config.RandomIds;
 import io.tern.node.config.WallClock;
 import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.RequestMetrics;
-import io.tern.node.tracing.RequestTrace;
 import io.tern.protocols.CredentialScope;
 import io.tern.protocols.Decoded;
 import io.tern.protocols.Operation;
@@ -28,7 +27,6 @@ import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,96 +86,129 @@ final class RequestHandler implements Exchange.Handler {
       Executor home,
       CompletableFuture<Void> gone,
       Exchange.Answer answer) {
-    long started = clock.monotonicNanos();
-    Supplier<CompletableFuture<Void>> work =
-        () -> {
-          CompletableFuture<Origin> came = CompletableFuture.completedFuture(origin);
-          CompletableFuture<Read> read =
-              codec.isSlowToRead(request)
-                  ? came.thenComposeAsync(_ -> read(request, origin, workers, gone), workers)
-                      .whenCompleteAsync((_, _) -> {}, home)
-                  : came.thenCompose(_ -> read(request, origin, home, gone));
-          return read.thenCompose(call ->
-              serve(
-                  request,
-                  call.decoded(),
-                  caller(request, call.identity(), baseUrl, home, gone),
-                  started,
-                  answer));
-        };
-    var _ =
-        withMemory(request, home, work)
-            .exceptionally(failure -> {
-              TernException error = Failures.told(failure);
-              metrics.done("unknown", error.code(), clock.monotonicNanos() - started);
-              answer.accept(renderError(request, error, requestId()));
-              return null;
-            });
-  }
-
-  /** Reserves the decoded form of a request, if that can be many times as large as its body. */
-  private CompletableFuture<Void> withMemory(
-      WireRequest request, Executor home, Supplier<CompletableFuture<Void>> work) {
+    Call call = new Call(request, origin, baseUrl, home, gone, answer);
+    // The decoded form is reserved if it can be many times as large as the body.
     long bytes = codec.protocolOf(request).decodedBytes(request);
-
-    return bytes == 0 ? work.get() : parsing.run("requests", "requests", bytes, home, work);
+    CompletableFuture<Void> answered =
+        bytes == 0 ? call.start() : parsing.run("requests", "requests", bytes, home, call::start);
+    var _ =
+        answered.exceptionally(failure -> {
+          call.failed(failure);
+          return null;
+        });
   }
 
   /** Who calls, and what. */
   private record Read(Identity identity, Decoded decoded) {}
 
-  /** The two steps whose work grows with the body. */
-  private CompletableFuture<Read> read(
-      WireRequest request, Origin origin, Executor executor, CompletableFuture<Void> gone) {
-    if (gone.isDone()) {
-      throw new TernException(ErrorCode.SERVICE_UNAVAILABLE);
-    }
-    if (!authenticator.isOpen()) {
-      RequestOrigin.requireAddress(origin);
-    }
-    return authenticator
-        .authenticate(request, origin, executor)
-        .thenApply(identity -> new Read(identity, codec.decode(request)));
-  }
+  /** One request, from its arrival to its answer. */
+  private final class Call {
+    private final WireRequest request;
+    private final Origin origin;
+    private final String baseUrl;
+    private final Executor home;
+    private final CompletableFuture<Void> gone;
+    private final Exchange.Answer answer;
+    private final long startedNanos = clock.monotonicNanos();
 
-  /**
-   * Completes when the request is answered.
-   *
-   * @throws TernException for a request that was signed for another service
-   */
-  private CompletableFuture<Void> serve(
-      WireRequest request, Decoded decoded, Caller untraced, long started, Exchange.Answer answer) {
-    String requestId = requestId();
-    authenticator.checkService(untraced.identity(), decoded.operation().service());
-    Caller caller = untraced.with(metrics.tracing().begin(decoded.request(), request.headers()));
-    LinkPage page = page(request, decoded, caller);
-    if (page != null && !request.method().equals("POST")) {
-      metrics.done("page", null, clock.monotonicNanos() - started);
-      answer.accept(page.question());
-      return CompletableFuture.completedFuture(null);
+    Call(
+        WireRequest request,
+        Origin origin,
+        String baseUrl,
+        Executor home,
+        CompletableFuture<Void> gone,
+        Exchange.Answer answer) {
+      this.request = request;
+      this.origin = origin;
+      this.baseUrl = baseUrl;
+      this.home = home;
+      this.gone = gone;
+      this.answer = answer;
     }
-    return run(decoded, caller)
-        .handle((result, failure) -> {
-          TernException error = failure == null ? null : Failures.told(failure);
-          Message message = result instanceof Message whole ? whole : null;
-          metrics.done(
-              decoded.operation().name(),
-              error == null ? null : error.code(),
-              clock.monotonicNanos() - started,
-              caller.trace());
-          AuditLog.answered(
-              operations.auditedArns(), caller, decoded.request(), message, requestId, error);
-          if (error != null) {
-            answer.accept(refused(decoded, page, error, requestId));
-          } else if (message != null) {
-            answer.accept(answered(decoded, page, message, requestId));
-          } else {
-            caller
-                .home()
-                .execute(() -> stream(decoded, caller, (EventSource) result, requestId, answer));
-          }
-          return null;
-        });
+
+    /** Completes when the request is answered, or fails if it has not been. */
+    CompletableFuture<Void> start() {
+      if (codec.isSlowToRead(request)) {
+        return CompletableFuture.completedFuture(workers)
+            .thenComposeAsync(pool -> authenticate(pool).thenApply(this::read), workers)
+            .whenCompleteAsync((_, _) -> {}, home)
+            .thenCompose(this::serve);
+      }
+      try {
+        CompletableFuture<Identity> identity = authenticate(home);
+        return identity.isDone()
+            ? serve(read(identity.join()))
+            : identity.thenApply(this::read).thenCompose(this::serve);
+      } catch (RuntimeException | Error failure) {
+        // As in a stage of a future: whatever is thrown, the caller gets an answer.
+        return CompletableFuture.failedFuture(failure);
+      }
+    }
+
+    void failed(Throwable failure) {
+      TernException error = Failures.told(failure);
+      metrics.done("unknown", error.code(), clock.monotonicNanos() - startedNanos);
+      answer.accept(renderError(request, error, requestId()));
+    }
+
+    private CompletableFuture<Identity> authenticate(Executor executor) {
+      if (gone.isDone()) {
+        throw new TernException(ErrorCode.SERVICE_UNAVAILABLE);
+      }
+      if (!authenticator.isOpen()) {
+        RequestOrigin.requireAddress(origin);
+      }
+      return authenticator.authenticate(request, origin, executor);
+    }
+
+    private Read read(Identity identity) {
+      return new Read(identity, codec.decode(request));
+    }
+
+    /**
+     * @throws TernException for a request that was signed for another service
+     */
+    private CompletableFuture<Void> serve(Read read) {
+      Decoded decoded = read.decoded();
+      authenticator.checkService(read.identity(), decoded.operation().service());
+      String trace = request.header("x-amzn-trace-id");
+      Caller caller =
+          new Caller(
+              read.identity(),
+              baseUrl,
+              trace.isEmpty() ? null : trace,
+              metrics.tracing().begin(decoded.request(), request.headers()),
+              isBrowser(request),
+              home,
+              gone);
+      LinkPage page = page(request, decoded, caller);
+      if (page != null && !request.method().equals("POST")) {
+        metrics.done("page", null, clock.monotonicNanos() - startedNanos);
+        answer.accept(page.question());
+        return CompletableFuture.completedFuture(null);
+      }
+      return run(decoded, caller)
+          .handle((result, failure) -> {
+            String requestId = requestId();
+            TernException error = failure == null ? null : Failures.told(failure);
+            Message message = result instanceof Message whole ? whole : null;
+            metrics.done(
+                decoded.operation().name(),
+                error == null ? null : error.code(),
+                clock.monotonicNanos() - startedNanos,
+                caller.trace());
+            AuditLog.answered(
+                operations.auditedArns(), caller, decoded.request(), message, requestId, error);
+            if (error != null) {
+              answer.accept(refused(decoded, page, error, requestId));
+            } else if (message != null) {
+              answer.accept(answered(decoded, page, message, requestId));
+            } else {
+              home.execute(() -> stream(decoded, caller, (EventSource) result, requestId, answer));
+            }
+            return null;
+          });
+    }
   }
 
   private void stream(
@@ -202,23 +233,6 @@ final class RequestHandler implements Exchange.Handler {
     return error.code().isThrottling() && !authenticator.isOpen()
         ? refusal.with(COME_BACK)
         : refusal;
-  }
-
-  private Caller caller(
-      WireRequest request,
-      Identity identity,
-      String baseUrl,
-      Executor home,
-      CompletableFuture<Void> gone) {
-    String trace = request.header("x-amzn-trace-id");
-    return new Caller(
-        identity,
-        baseUrl,
-        trace.isEmpty() ? null : trace,
-        RequestTrace.NONE,
-        isBrowser(request),
-        home,
-        gone);
   }
 
   /**

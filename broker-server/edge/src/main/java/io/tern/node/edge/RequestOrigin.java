@@ -1,18 +1,23 @@
 package io.tern.node.edge;
 
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
 import io.netty.util.NetUtil;
 import io.tern.node.access.Origin;
 import io.tern.node.config.TernConfig;
 import io.tern.protocols.TernException;
+import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.ErrorCode;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a request comes from, and where its caller reaches this cluster: from the connection, or
@@ -30,6 +35,37 @@ record RequestOrigin(HttpServerRequest request, TernConfig.Identity identity) {
               + "|(?<v6>[\\p{XDigit}:.]+)(?:%[\\w.-]+)?");
 
   private static final Pattern PORT = Pattern.compile("[1-9]\\d{0,4}");
+
+  private static final AttributeKey<Resolved> LAST = AttributeKey.valueOf("tern.origin");
+
+  /**
+   * {@link RequestOrigin#origin} and {@link RequestOrigin#baseUrl}, for requests with this scheme
+   * and host.
+   */
+  record Resolved(@Nullable String scheme, String host, Origin origin, String baseUrl) {}
+
+  /** Without a proxy, a connection's requests usually have the same, so it keeps the last. */
+  Resolved resolve() {
+    String scheme = request.scheme();
+    String host = host();
+    String agent = Objects.requireNonNullElse(request.getHeader(HttpHeaders.USER_AGENT), "");
+    if (identity.behindProxy()
+        || request.headers().contains(HttpHeaders.REFERER)
+        || host.length() + agent.length() > ConnectionLimits.REPEATED_CHARACTERS
+        || !(request.connection() instanceof HttpServerConnection connection)) {
+      return new Resolved(scheme, host, origin(), baseUrl());
+    }
+    Attribute<Resolved> kept = connection.channelHandlerContext().channel().attr(LAST);
+    Resolved last = kept.get();
+    if (last == null
+        || !Objects.equals(last.scheme(), scheme)
+        || !last.host().equals(host)
+        || !last.origin().userAgent().equals(agent)) {
+      last = new Resolved(scheme, host, origin(), baseUrl());
+      kept.set(last);
+    }
+    return last;
+  }
 
   /** Refuses a caller whose address no policy could match: a Deny by address would miss it. */
   static void requireAddress(Origin origin) {

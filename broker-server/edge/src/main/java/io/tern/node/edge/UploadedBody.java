@@ -17,7 +17,7 @@ final class UploadedBody {
 
   private final List<Part> parts = new ArrayList<>();
 
-  /** The last part, if that is a block. */
+  /** What follows the parts. Most bodies are a single block and have no parts. */
   private byte[] block = NOTHING;
 
   private int length;
@@ -56,48 +56,53 @@ final class UploadedBody {
     }
     free -= fitting;
     if (bytes - fitting >= KEPT_BYTES) {
+      closeBlock();
       parts.add(new Part(chunk, fitting, bytes));
-      block = NOTHING;
     } else if (memory > 0) {
-      add(new byte[memory]);
+      closeBlock();
+      block = new byte[memory];
       chunk.copy(fitting, bytes, block, 0);
       free = memory - (bytes - fitting);
     }
     length += bytes;
   }
 
-  private void add(byte[] added) {
-    block = added;
-    Chunk source = (from, to, target, at) -> System.arraycopy(added, from, target, at, to - from);
-    parts.add(new Part(source, 0, added.length));
+  private void closeBlock() {
+    byte[] full = block;
+    if (full.length > 0) {
+      Chunk source = (from, to, target, at) -> System.arraycopy(full, from, target, at, to - from);
+      parts.add(new Part(source, 0, full.length));
+      block = NOTHING;
+    }
   }
 
   /** Its first bytes: they tell in which protocol the caller speaks. */
   byte[] start() {
-    return parts.isEmpty() ? NOTHING : first(parts.getFirst().to());
+    return parts.isEmpty() ? block : first(parts.getFirst().to());
   }
 
   /** All of it in one piece. */
   byte[] whole() {
     byte[] whole = first(length);
     parts.clear();
-    add(whole);
+    block = whole;
     free = 0;
     return whole;
   }
 
   private byte[] first(int bytes) {
-    if (parts.size() <= 1 && block.length == bytes) {
+    if (parts.isEmpty() && block.length == bytes) {
       return block;
     }
     byte[] first = new byte[bytes];
     int at = 0;
-    for (int i = 0; at < bytes; i++) {
+    for (int i = 0; i < parts.size() && at < bytes; i++) {
       Part part = parts.get(i);
       int used = Math.min(part.to() - part.from(), bytes - at);
       part.source().copy(part.from(), part.from() + used, first, at);
       at += used;
     }
+    System.arraycopy(block, 0, first, at, bytes - at);
     return first;
   }
 

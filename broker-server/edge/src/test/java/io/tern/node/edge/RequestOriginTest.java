@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.config.TernConfig;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,22 +108,67 @@ class RequestOriginTest {
         .startsWith("https://chosen ");
   }
 
+  @Test
+  void eachRequestOfAConnectionHasItsOwnHeaders() throws Exception {
+    assertThat(
+            onOneConnection(
+                false,
+                "Host: a",
+                "Host: b",
+                "Host: b\r\nReferer: r",
+                "Host: b",
+                "Host: b\r\nUser-Agent: u"))
+        .containsSubsequence(
+            "http://a,,,", "http://b,,,", "http://b,,r,", "http://b,,,", "http://b,u,,");
+    assertThat(
+            onOneConnection(
+                true,
+                "Host: a\r\nX-Forwarded-For: 192.0.2.1",
+                "Host: a\r\nX-Forwarded-For: 192.0.2.2"))
+        .containsSubsequence("192.0.2.1", "192.0.2.2");
+  }
+
+  private String onOneConnection(boolean behindProxy, String... headers) throws Exception {
+    HttpServer server =
+        serve(
+            identity("", behindProxy),
+            from ->
+                String.join(
+                    ",",
+                    from.baseUrl(),
+                    from.origin().userAgent(),
+                    from.origin().referer(),
+                    from.origin().address()));
+    String line = "GET / HTTP/1.1\r\n";
+    String requests =
+        line + String.join("\r\n\r\n" + line, headers) + "\r\nConnection: close\r\n\r\n";
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
+      socket.setSoTimeout(30_000);
+      socket.getOutputStream().write(requests.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   private static TernConfig.Identity identity(String baseUrl, boolean behindProxy) {
     return new TernConfig.Identity("000000000000", "us-east-1", baseUrl, behindProxy);
   }
 
+  private HttpServer serve(
+      TernConfig.Identity identity, Function<RequestOrigin.Resolved, String> shown) {
+    return vertx
+        .createHttpServer()
+        .requestHandler(request -> {
+          var _ =
+              request.response().end(shown.apply(new RequestOrigin(request, identity).resolve()));
+        })
+        .listen(0, "127.0.0.1")
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join();
+  }
+
   private String origin(TernConfig.Identity identity, String... headers) throws Exception {
-    HttpServer server =
-        vertx
-            .createHttpServer()
-            .requestHandler(request -> {
-              RequestOrigin origin = new RequestOrigin(request, identity);
-              var _ = request.response().end(origin.baseUrl() + " " + origin.remoteAddress());
-            })
-            .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .join();
+    HttpServer server = serve(identity, from -> from.baseUrl() + " " + from.origin().address());
     URI uri = URI.create("http://127.0.0.1:" + server.actualPort());
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client

@@ -89,8 +89,7 @@ public final class AdmissionControl {
    * partition has room.
    */
   boolean spend(Reserve share, Command command) {
-    return spentBytes.merge(
-            share, (long) CommandCodec.message(command).getSerializedSize(), Long::sum)
+    return spentBytes.merge(share, (long) CommandCodec.message(command).bytes(), Long::sum)
         <= DiskLimits.ALARM_RESERVE_BYTES;
   }
 
@@ -135,8 +134,9 @@ public final class AdmissionControl {
   /** The answers to the commands if any adds to a backlog that is throttled, or else null. */
   public @Nullable List<Reply> throttled(List<Command> commands, boolean usesReserve) {
     for (LeaderTask leaderTask : leaderTasks) {
-      for (Command command : commands) {
-        Reply refusal = leaderTask.throttle(command, usesReserve);
+      // By index: there are many leader tasks, and each would allocate an iterator.
+      for (int i = 0; i < commands.size(); i++) {
+        Reply refusal = leaderTask.throttle(commands.get(i), usesReserve);
         if (refusal != null) {
           return Collections.nCopies(commands.size(), refusal);
         }

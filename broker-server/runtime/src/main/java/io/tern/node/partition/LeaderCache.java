@@ -43,13 +43,12 @@ public final class LeaderCache {
   /** The node that probably leads the partition, or knows who does. */
   public Optional<String> ask(PartitionId partition) {
     Optional<String> known = replicated.apply(partition);
-    boolean waits = known.isPresent() && known.get().isEmpty() && !isMoving(partition);
-    return waits
+    if (known.isPresent() && !known.get().isEmpty()) {
+      return known;
+    }
+    return known.isPresent() && !isMoving(partition)
         ? Optional.empty()
-        : known
-            .filter(leader -> !leader.isEmpty())
-            .or(() -> Optional.ofNullable(answered.get(partition)))
-            .or(() -> anyReplica(partition));
+        : Optional.ofNullable(answered.get(partition)).or(() -> anyReplica(partition));
   }
 
   /**

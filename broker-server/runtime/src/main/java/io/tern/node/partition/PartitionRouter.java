@@ -124,7 +124,7 @@ public final class PartitionRouter implements CommandSender {
           @Override
           public CompletableFuture<Reply> there(String node) {
             return forward(node, partition, List.of(command))
-                .thenApply(told -> PeerCodec.replies(told.getExecuted()).getFirst());
+                .thenApply(told -> PeerCodec.reply(told.getExecuted()));
           }
         });
   }

@@ -1,7 +1,7 @@
 package io.tern.node.partition;
 
-import com.google.protobuf.MessageLite;
 import io.tern.disk.CommandCodec;
+import io.tern.disk.EncodedCommand;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.AppliedEntry;
@@ -28,7 +28,7 @@ public final class PendingEntry {
 
   private final List<WaitingCommands> callers = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
-  private final List<MessageLite> encoded = new ArrayList<>();
+  private final List<EncodedCommand> encoded = new ArrayList<>();
   private int bytes = HEAD_BYTES;
   private long catalogueIndex;
 

@@ -1,6 +1,7 @@
 package io.tern.node.partition;
 
 import io.grpc.stub.StreamObserver;
+import io.tern.disk.CommandCodec;
 import io.tern.node.peers.AnswerStream;
 import io.tern.node.peers.PeerCodec;
 import io.tern.node.raft.RaftFailure;
@@ -85,6 +86,11 @@ public final class ServedStream implements StreamObserver<PeerCall> {
     LeaderCall<?, ?> known = call.getExecute().getCommandsCount() > 0 ? null : calls.find(call);
     if (known != null) {
       ask(term, known, call);
+    } else if (call.getExecute().getCommandsCount() == 1) {
+      answer(
+          call.getId(),
+          term.submit(CommandCodec.decodeCommand(call.getExecute().getCommands(0))),
+          (answer, reply) -> answer.setExecuted(PeerCodec.executed(reply)));
     } else if (call.hasExecute()) {
       answer(
           call.getId(),

@@ -1,7 +1,7 @@
 package io.tern.node.partition;
 
-import com.google.protobuf.MessageLite;
 import io.tern.disk.CommandCodec;
+import io.tern.disk.EncodedCommand;
 import io.tern.state.Command;
 import io.tern.state.Reply;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ sealed interface WaitingCommands {
   /** What they add to an entry. */
   int entryBytes();
 
-  void addTo(List<Command> commands, List<MessageLite> encoded);
+  void addTo(List<Command> commands, List<EncodedCommand> encoded);
 
   /** The replies of the whole entry; those of this caller begin at {@code from}. */
   void answered(List<Reply> replies, int from);
@@ -26,7 +26,7 @@ sealed interface WaitingCommands {
   /** A single command, by far the most frequent. */
   final class One implements WaitingCommands {
     private final Command command;
-    private final MessageLite encoded;
+    private final EncodedCommand encoded;
     private final CompletableFuture<Reply> reply = new CompletableFuture<>();
 
     One(Command command) {
@@ -45,11 +45,11 @@ sealed interface WaitingCommands {
 
     @Override
     public int entryBytes() {
-      return CommandCodec.entryBytes(encoded.getSerializedSize());
+      return CommandCodec.entryBytes(encoded.bytes());
     }
 
     @Override
-    public void addTo(List<Command> commands, List<MessageLite> all) {
+    public void addTo(List<Command> commands, List<EncodedCommand> all) {
       commands.add(command);
       all.add(encoded);
     }
@@ -68,7 +68,7 @@ sealed interface WaitingCommands {
   /** The commands of a batch request. */
   final class Several implements WaitingCommands {
     private final List<Command> commands;
-    private final List<MessageLite> encoded;
+    private final List<EncodedCommand> encoded;
     private final int entryBytes;
     private final CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
 
@@ -77,9 +77,9 @@ sealed interface WaitingCommands {
       this.encoded = new ArrayList<>(commands.size());
       int bytes = 0;
       for (Command command : commands) {
-        MessageLite message = CommandCodec.message(command);
+        EncodedCommand message = CommandCodec.message(command);
         encoded.add(message);
-        bytes += CommandCodec.entryBytes(message.getSerializedSize());
+        bytes += CommandCodec.entryBytes(message.bytes());
       }
       this.entryBytes = bytes;
     }
@@ -99,7 +99,7 @@ sealed interface WaitingCommands {
     }
 
     @Override
-    public void addTo(List<Command> all, List<MessageLite> allEncoded) {
+    public void addTo(List<Command> all, List<EncodedCommand> allEncoded) {
       all.addAll(commands);
       allEncoded.addAll(encoded);
     }

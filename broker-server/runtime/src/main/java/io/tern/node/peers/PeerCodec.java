@@ -16,6 +16,9 @@ import java.util.List;
 
 /** Commands, replies and failures between nodes, to Protobuf and back. */
 public final class PeerCodec {
+  /** The answer to every delete. */
+  private static final ExecuteAnswer DONE = executed(List.of(new Reply.Done()));
+
   private PeerCodec() {}
 
   public static ExecuteCall execute(List<Command> commands) {
@@ -34,12 +37,24 @@ public final class PeerCodec {
     return commands;
   }
 
+  public static ExecuteAnswer executed(Reply reply) {
+    return reply instanceof Reply.Done ? DONE : executed(List.of(reply));
+  }
+
   public static ExecuteAnswer executed(List<Reply> replies) {
     ExecuteAnswer.Builder answer = ExecuteAnswer.newBuilder();
     for (Reply reply : replies) {
       answer.addReplies(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)));
     }
     return answer.build();
+  }
+
+  /** The reply to a single command. */
+  public static Reply reply(ExecuteAnswer answer) {
+    ByteString bytes = answer.getReplies(0);
+    return bytes.equals(DONE.getReplies(0))
+        ? new Reply.Done()
+        : ReplyCodec.decode(bytes.toByteArray());
   }
 
   public static List<Reply> replies(ExecuteAnswer answer) {

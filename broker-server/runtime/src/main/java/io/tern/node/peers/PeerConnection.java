@@ -76,7 +76,7 @@ final class PeerConnection {
     if (silentSinceNanos == ANSWERING) {
       silentSinceNanos = clock.monotonicNanos();
     }
-    return receive(partition, patienceMillis, fill, new CompletableFuture<>());
+    return receive(partition, patienceMillis, fill, null);
   }
 
   /** For how long the node has owed an answer and given none at all. */
@@ -90,7 +90,7 @@ final class PeerConnection {
       PartitionId partition,
       long patienceMillis,
       Consumer<PeerCall.Builder> fill,
-      CompletableFuture<Void> enough) {
+      @Nullable CompletableFuture<Void> enough) {
     if (pending.size() >= Limits.PEER_CALLS) {
       return CompletableFuture.failedFuture(RaftFailure.unavailable("Too many calls to that node"));
     }
@@ -106,16 +106,19 @@ final class PeerConnection {
     }
     var _ =
         answer.whenComplete((told, failure) -> {
-          if (pending.remove(id) != null && answer.isCancelled()) {
+          // An answer has removed its call already.
+          if (failure != null && pending.remove(id) != null && answer.isCancelled()) {
             tell(PeerCall.newBuilder().setId(id).setCancel(CancelCall.getDefaultInstance()));
           }
         });
-    var _ =
-        enough.thenRun(() -> {
-          if (pending.containsKey(id)) {
-            tell(PeerCall.newBuilder().setId(id).setEndWait(EndWaitCall.getDefaultInstance()));
-          }
-        });
+    if (enough != null) {
+      var _ =
+          enough.thenRun(() -> {
+            if (pending.containsKey(id)) {
+              tell(PeerCall.newBuilder().setId(id).setEndWait(EndWaitCall.getDefaultInstance()));
+            }
+          });
+    }
     return answer;
   }
 

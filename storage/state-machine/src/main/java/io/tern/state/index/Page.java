@@ -108,13 +108,18 @@ final class Page<V> extends CachedRow {
     int low = isLeaf ? 0 : 1;
     for (int high = size; low < high; ) {
       int middle = (low + high) >>> 1;
-      if (key(middle) < key || (key(middle) == key && subkey(middle) < subkey)) {
+      if (isLower(middle, key, subkey)) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
     return low;
+  }
+
+  boolean isLower(int at, long key, long subkey) {
+    long own = key(at);
+    return own < key || (own == key && subkey(at) < subkey);
   }
 
   boolean hasAt(int at, long key, long subkey) {

@@ -43,7 +43,10 @@ public final class PagedMap<V> {
   /** Of a map that is not empty. */
   public Entry<V> first() {
     if (first == null) {
-      first = from(Long.MIN_VALUE).next();
+      first = ceiling(Long.MIN_VALUE);
+      if (first == null) {
+        throw new NoSuchElementException();
+      }
     }
     return first;
   }
@@ -54,14 +57,18 @@ public final class PagedMap<V> {
   }
 
   public @Nullable V get(long key) {
-    Entry<V> found = ceiling(key);
-    return found != null && found.key() == key ? found.value() : null;
+    Page<V> leaf = leafFrom(key, lowestSubkey());
+    if (leaf == null) {
+      return null;
+    }
+    int at = leaf.ceiling(key, lowestSubkey());
+    return leaf.key(at) == key ? leaf.value(at) : null;
   }
 
   /** The first entry whose key is not lower. */
   public @Nullable Entry<V> ceiling(long key) {
-    Iterator<Entry<V>> entries = from(key);
-    return entries.hasNext() ? entries.next() : null;
+    Page<V> leaf = leafFrom(key, lowestSubkey());
+    return leaf == null ? null : entry(leaf, leaf.ceiling(key, lowestSubkey()));
   }
 
   /** The entries from that key on. The map must not change meanwhile. */
@@ -88,7 +95,7 @@ public final class PagedMap<V> {
   public void put(long key, long subkey, V value) {
     forgetFirst(key);
     Page<V> top = root == null ? newRoot(/* isLeaf= */ true) : page(root);
-    Page<V> right = insert(top, new Entry<>(key, subkey, value), /* isLast= */ true);
+    Page<V> right = insert(top, key, subkey, value, /* isLast= */ true);
     if (right != null) {
       Page<V> parent = newRoot(/* isLeaf= */ false);
       parent.insert(0, top.key(0), top.subkey(0), top.number());
@@ -153,6 +160,30 @@ public final class PagedMap<V> {
     return space.page(number, format);
   }
 
+  private long lowestSubkey() {
+    return format.keyNumbers() == 1 ? 0 : Long.MIN_VALUE;
+  }
+
+  private Entry<V> entry(Page<V> leaf, int at) {
+    return new Entry<>(leaf.key(at), leaf.subkey(at), leaf.value(at));
+  }
+
+  /** The leaf with the first entry that is not lower. */
+  private @Nullable Page<V> leafFrom(long key, long subkey) {
+    return root == null ? null : descend(page(root), key, subkey);
+  }
+
+  private @Nullable Page<V> descend(Page<V> page, long key, long subkey) {
+    if (page.isLeaf()) {
+      return page.isLower(page.size() - 1, key, subkey) ? null : page;
+    }
+    Page<V> found = null;
+    for (int child = page.childFor(key, subkey); found == null && child < page.size(); child++) {
+      found = descend(page(page.child(child)), key, subkey);
+    }
+    return found;
+  }
+
   private Page<V> newRoot(boolean isLeaf) {
     Page<V> page = new Page<>(space, format, isLeaf);
     space.add(page);
@@ -161,19 +192,20 @@ public final class PagedMap<V> {
   }
 
   /** Returns the page's new neighbour if it had to be split. */
-  private @Nullable Page<V> insert(Page<V> page, Entry<V> entry, boolean isLast) {
+  private @Nullable Page<V> insert(Page<V> page, long key, long subkey, V value, boolean isLast) {
     int at;
     if (page.isLeaf()) {
-      at = page.ceiling(entry.key(), entry.subkey());
-      if (page.hasAt(at, entry.key(), entry.subkey())) {
-        page.replace(at, entry.value());
+      at = page.ceiling(key, subkey);
+      if (page.hasAt(at, key, subkey)) {
+        page.replace(at, value);
       } else {
-        page.insert(at, entry.key(), entry.subkey(), entry.value());
+        page.insert(at, key, subkey, value);
         size++;
       }
     } else {
-      at = page.childFor(entry.key(), entry.subkey()) + 1;
-      Page<V> child = insert(page(page.child(at - 1)), entry, isLast && at == page.size());
+      at = page.childFor(key, subkey) + 1;
+      Page<V> child =
+          insert(page(page.child(at - 1)), key, subkey, value, isLast && at == page.size());
       if (child == null) {
         return null;
       }
@@ -216,7 +248,7 @@ public final class PagedMap<V> {
     private int at;
 
     Cursor(long key) {
-      seek(key, format.keyNumbers() == 1 ? 0 : Long.MIN_VALUE);
+      seek(key, lowestSubkey());
     }
 
     @Override
@@ -232,25 +264,12 @@ public final class PagedMap<V> {
       if (!hasNext() || leaf == null) {
         throw new NoSuchElementException();
       }
-      Entry<V> entry = new Entry<>(leaf.key(at), leaf.subkey(at), leaf.value(at));
-      at++;
-      return entry;
+      return entry(leaf, at++);
     }
 
     private void seek(long key, long subkey) {
-      leaf = root == null ? null : descend(page(root), key, subkey);
-    }
-
-    private @Nullable Page<V> descend(Page<V> page, long key, long subkey) {
-      if (page.isLeaf()) {
-        at = page.ceiling(key, subkey);
-        return at < page.size() ? page : null;
-      }
-      Page<V> found = null;
-      for (int child = page.childFor(key, subkey); found == null && child < page.size(); child++) {
-        found = descend(page(page.child(child)), key, subkey);
-      }
-      return found;
+      leaf = leafFrom(key, subkey);
+      at = leaf == null ? 0 : leaf.ceiling(key, subkey);
     }
   }
 }

@@ -37,14 +37,17 @@ final class ReceiveRules {
   private final PartitionView state;
   private final QueueView queue;
   private final long visibilityMillis;
-  private final Parking parking;
-  private final List<Change> changes = new ArrayList<>();
-  private final List<Delivery> deliveries = new ArrayList<>();
+  private final List<Change> changes;
+  private final List<Delivery> deliveries;
 
-  private ReceiveRules(PartitionView state, QueueView queue, ReceiveMessages command) {
+  /** Made for the first dead letter. */
+  private @Nullable Parking parking;
+
+  private ReceiveRules(PartitionView state, QueueView queue, ReceiveMessages command, int max) {
     this.state = state;
     this.queue = queue;
-    this.parking = new Parking(state);
+    this.changes = new ArrayList<>(max);
+    this.deliveries = new ArrayList<>(max);
     this.visibilityMillis =
         command.visibilityMillis() == Command.QUEUE_DEFAULT
             ? queue.settings().visibilityMillis()
@@ -75,7 +78,7 @@ final class ReceiveRules {
           : Rejections.of(ErrorCode.OVER_LIMIT, "The queue has too many in-flight messages.");
     }
     int max = Math.clamp(command.maxMessages(), 1, Limits.BATCH_ENTRIES);
-    return new ReceiveRules(state, queue, command)
+    return new ReceiveRules(state, queue, command, max)
         .take(Math.min(room, max), expiredUpTo, fifo ? command.attemptId() : "");
   }
 
@@ -122,7 +125,7 @@ final class ReceiveRules {
     QueueSettings.Redrive redrive = queue.settings().redrive();
     if (redrive != null && before != null && before.receivesHere() >= redrive.maxReceiveCount()) {
       MessageParked parked =
-          parking.park(queue.queue(), candidate.number(), redrive.target(), deadLetter(before));
+          parking().park(queue.queue(), candidate.number(), redrive.target(), deadLetter(before));
       if (parked == null) {
         // The outbox is full: the dead letter waits, and in a FIFO queue its group with it.
         return !queue.settings().fifo();
@@ -154,7 +157,7 @@ final class ReceiveRules {
         MoveReason.DEAD_LETTER,
         "",
         new Arrival(settings.name(), message.receiveCount(), message.firstReceivedMillis()),
-        parking.ageMillis(queue, message.number()));
+        parking().ageMillis(queue, message.number()));
   }
 
   private MessageHidden hide(Candidate candidate, @Nullable Touched before) {
@@ -172,11 +175,19 @@ final class ReceiveRules {
 
   /** With no visibility timeout the messages stay visible for others. */
   private List<Effect> effects() {
-    List<Effect> effects = new ArrayList<>();
-    if (!deliveries.isEmpty() && visibilityMillis <= 0) {
-      effects.add(new MessagesReady(queue.queue(), deliveries.size()));
+    List<Effect> parked = parking == null ? List.of() : parking.effects();
+    if (deliveries.isEmpty() || visibilityMillis > 0) {
+      return parked;
     }
-    effects.addAll(parking.effects());
+    List<Effect> effects = new ArrayList<>(parked);
+    effects.addFirst(new MessagesReady(queue.queue(), deliveries.size()));
     return effects;
+  }
+
+  private Parking parking() {
+    if (parking == null) {
+      parking = new Parking(state);
+    }
+    return parking;
   }
 }

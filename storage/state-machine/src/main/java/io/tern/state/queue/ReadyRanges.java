@@ -46,34 +46,37 @@ final class ReadyRanges {
   }
 
   void add(long number) {
-    if (contains(number)) {
+    PagedMap.Entry<Boolean> next = ranges.ceiling(number);
+    if (next != null && next.subkey() <= number) {
       return;
     }
-    MessageRange left = around(number - 1);
-    MessageRange right = around(number + 1);
-    append(
-        new MessageRange(
-            left == null ? number : left.first(), right == null ? number : right.last()));
+    PagedMap.Entry<Boolean> left = around(number - 1);
+    PagedMap.Entry<Boolean> right = next != null && next.subkey() == number + 1 ? next : null;
+    append(left == null ? number : left.subkey(), right == null ? number : right.key());
     drop(left);
     drop(right);
   }
 
   /** Adds an interval without joining it to others. An empty one is left out. */
   void append(MessageRange added) {
-    if (added.first() <= added.last()) {
-      ranges.put(added.last(), added.first(), true);
-      count += added.last() - added.first() + 1;
+    append(added.first(), added.last());
+  }
+
+  private void append(long first, long last) {
+    if (first <= last) {
+      ranges.put(last, first, true);
+      count += last - first + 1;
     }
   }
 
   /** Takes the number out; false when it was not in. */
   boolean remove(long number) {
-    MessageRange range = around(number);
+    PagedMap.Entry<Boolean> range = around(number);
     if (range == null) {
       return false;
     }
-    append(new MessageRange(range.first(), number - 1));
-    append(new MessageRange(number + 1, range.last()));
+    append(range.subkey(), number - 1);
+    append(number + 1, range.key());
     drop(range);
     return true;
   }
@@ -81,8 +84,8 @@ final class ReadyRanges {
   /** Takes out every number up to this one. */
   void removeUpTo(long number) {
     while (first() <= number) {
-      MessageRange range = rangeOf(ranges.first());
-      append(new MessageRange(number + 1, range.last()));
+      PagedMap.Entry<Boolean> range = ranges.first();
+      append(number + 1, range.key());
       drop(range);
     }
   }
@@ -91,9 +94,9 @@ final class ReadyRanges {
   int lowestAbove(long floor, int max, long[] into) {
     int found = 0;
     for (var each = ranges.from(floor + 1); found < max && each.hasNext(); ) {
-      MessageRange range = rangeOf(each.next());
-      for (long number = Math.max(range.first(), floor + 1);
-          number <= range.last() && found < max;
+      PagedMap.Entry<Boolean> range = each.next();
+      for (long number = Math.max(range.subkey(), floor + 1);
+          number <= range.key() && found < max;
           number++) {
         into[found++] = number;
       }
@@ -120,16 +123,16 @@ final class ReadyRanges {
     count = in.number();
   }
 
-  private void drop(@Nullable MessageRange range) {
+  private void drop(PagedMap.@Nullable Entry<Boolean> range) {
     if (range != null) {
-      ranges.remove(range.last(), range.first());
-      count -= range.last() - range.first() + 1;
+      ranges.remove(range.key(), range.subkey());
+      count -= range.key() - range.subkey() + 1;
     }
   }
 
-  private @Nullable MessageRange around(long number) {
+  private PagedMap.@Nullable Entry<Boolean> around(long number) {
     PagedMap.Entry<Boolean> next = ranges.ceiling(number);
-    return next == null || next.subkey() > number ? null : rangeOf(next);
+    return next == null || next.subkey() > number ? null : next;
   }
 
   private static MessageRange rangeOf(PagedMap.Entry<Boolean> entry) {

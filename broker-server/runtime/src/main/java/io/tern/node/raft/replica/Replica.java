@@ -233,7 +233,7 @@ public final class Replica extends BaseStateMachine {
       Proposal proposal = Proposal.in(transaction);
       var data = logged.getStateMachineLogEntry().getLogData();
       Entry entry =
-          proposal == null ? CommandCodec.decodeEntry(data.toByteArray()) : proposal.entry();
+          proposal == null ? CommandCodec.decodeEntry(SharedBytes.of(data)) : proposal.entry();
       AppliedEntry applied = live.apply(index, entry);
       countLogBytes(data.size());
       meter.applied(entry, data.size(), applied);

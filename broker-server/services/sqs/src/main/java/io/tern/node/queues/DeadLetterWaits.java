@@ -68,6 +68,10 @@ final class DeadLetterWaits {
         });
   }
 
+  synchronized boolean hasAny(QueueId queue) {
+    return newest.containsKey(queue);
+  }
+
   /** Done when all that left the queue until now has arrived, or cannot for the moment. */
   CompletableFuture<Void> ofQueue(QueueId queue) {
     List<CompletableFuture<Void>> all = new ArrayList<>();

@@ -90,9 +90,10 @@ public final class QueueLeaderTask implements LeaderTask {
     }
     CompletableFuture<Reply> reply = polls.receive(request, enough);
     CompletableFuture<ReceivedMessages> answer =
-        reply
-            .thenCompose(taken -> deadLetters.ofQueue(queue).thenApply(_ -> taken))
-            .thenCompose(taken -> withBodies(request, taken));
+        reply.thenCompose(taken ->
+            deadLetters.hasAny(queue)
+                ? deadLetters.ofQueue(queue).thenCompose(_ -> withBodies(request, taken))
+                : withBodies(request, taken));
     var _ =
         answer.whenComplete((_, _) -> {
           if (answer.isCancelled() && !reply.cancel(false) && !reply.isCompletedExceptionally()) {

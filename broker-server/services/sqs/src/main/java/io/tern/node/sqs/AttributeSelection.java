@@ -28,6 +28,9 @@ final class AttributeSelection {
    * @param region of the receiver, which ARNs in attributes have
    */
   static AttributeSelection of(ReceiveMessageRequest request, String region) {
+    if (request.getAttributeNamesCount() + request.getMessageSystemAttributeNamesCount() == 0) {
+      return of(Set.of(), request.getMessageAttributeNamesList(), region);
+    }
     Set<String> system = HashSet.newHashSet(4);
     system.addAll(request.getAttributeNamesList());
     system.addAll(request.getMessageSystemAttributeNamesList());

@@ -23,6 +23,7 @@ import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.queue.Deduplication;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,8 +46,12 @@ public final class NewMessages {
       return new Parts(
           request.getMessageBody(),
           request.hasDelaySeconds() ? (Integer) request.getDelaySeconds() : null,
-          request.getMessageAttributesMap(),
-          request.getMessageSystemAttributesMap(),
+          request.getMessageAttributesCount() == 0
+              ? Collections.emptyMap()
+              : request.getMessageAttributesMap(),
+          request.getMessageSystemAttributesCount() == 0
+              ? Collections.emptyMap()
+              : request.getMessageSystemAttributesMap(),
           request.hasMessageGroupId() ? request.getMessageGroupId() : null,
           request.hasMessageDeduplicationId() ? request.getMessageDeduplicationId() : null);
     }
