@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tern.proto.kinesis.CreateStreamRequest;
 import io.tern.proto.kinesis.GetRecordsRequest;
-import io.tern.proto.kinesis.GetRecordsResult;
 import io.tern.proto.kinesis.GetShardIteratorRequest;
 import io.tern.proto.kinesis.GetShardIteratorResult;
 import io.tern.proto.kinesis.KinesisGrpc;
@@ -29,27 +28,26 @@ final class StreamExercise implements Exercises.Exercise {
 
   private final OperationTable operations = OperationTable.of(KinesisGrpc.getServiceDescriptor());
   private boolean isCbor;
-  private String iterator;
 
   StreamExercise(SignedCalls node) throws IOException {
     call(
         node,
         "CreateStream",
         CreateStreamRequest.newBuilder().setStreamName(STREAM).setShardCount(2));
-    var start =
-        GetShardIteratorRequest.newBuilder()
-            .setStreamName(STREAM)
-            .setShardId("shardId-000000000000")
-            .setShardIteratorType("TRIM_HORIZON");
-    iterator =
-        read(node, "GetShardIterator", start, GetShardIteratorResult.getDefaultInstance())
-            .getShardIterator();
   }
 
   /** Callers take turns, which also keeps the stream from crowding out the queues. */
   @Override
   public synchronized void run(SignedCalls node) throws IOException {
     isCbor = !isCbor;
+    var latest =
+        GetShardIteratorRequest.newBuilder()
+            .setStreamName(STREAM)
+            .setShardId("shardId-000000000000")
+            .setShardIteratorType("LATEST");
+    String iterator =
+        read(node, "GetShardIterator", latest, GetShardIteratorResult.getDefaultInstance())
+            .getShardIterator();
     PutRecordsRequest.Builder batch = PutRecordsRequest.newBuilder().setStreamName(STREAM);
     for (int i = 0; i < RECORDS; i++) {
       batch
@@ -58,13 +56,7 @@ final class StreamExercise implements Exercises.Exercise {
           .setData(ByteString.copyFrom(new byte[RECORD_BYTES]));
     }
     call(node, "PutRecords", batch);
-    iterator =
-        read(
-                node,
-                "GetRecords",
-                GetRecordsRequest.newBuilder().setShardIterator(iterator),
-                GetRecordsResult.getDefaultInstance())
-            .getNextShardIterator();
+    call(node, "GetRecords", GetRecordsRequest.newBuilder().setShardIterator(iterator));
   }
 
   @SuppressWarnings("unchecked") // A reader builds the type of its prototype.
