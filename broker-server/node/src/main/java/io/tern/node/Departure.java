@@ -160,7 +160,13 @@ final class Departure implements DepartingNode {
     Set<String> leave = nodes(standings, Standing.LEAVES);
     boolean someStay = leave.size() + nodes(standings, Standing.AWAY).size() < standings.size();
     // One after another: each pause is as short as can be, and they do not add up for a caller.
-    for (PartitionId partition : led()) {
+    List<PartitionId> led = led();
+    int all = moved.size() + led.size();
+    boolean isPaced = standings.values().stream().allMatch(each -> each == Standing.READY);
+    for (PartitionId partition : led) {
+      if (isPaced && millis < times.nextHandoverMillis(moved.size(), all)) {
+        break;
+      }
       // Whether a follower answers is known best from replication.
       Optional<String> successor = ports.raft().handovers().successor(partition, leave);
       if (successor.isPresent() && handOver(partition, successor.get())) {
