@@ -162,7 +162,7 @@ final class CommandPages {
   /** An empty line parts examples that are not to be run one after the other. */
   private static String examples(CommandSpec command) {
     return Stream.of(String.join("\n", command.usageMessage().footer()).split("\n\n", -1))
-        .map(example -> "\n```\n" + example.stripIndent() + "\n```\n")
+        .map(example -> "\n```sh\n" + example.stripIndent() + "\n```\n")
         .collect(Collectors.joining());
   }
 }

@@ -47,12 +47,18 @@ class BlocksTest {
   @Test
   void theShellCanReadEveryBlock() throws Exception {
     for (Page.Block block : BLOCKS) {
-      if (block.isShell() && !block.name().startsWith("ARCHITECTURE.md")) {
+      if (block.isShell()) {
         assertThat(new ProcessBuilder("bash", "-n", "-c", block.code()).start().waitFor())
-            .as("%s; what is not for the shell names its language", block.name())
+            .as("%s; output has the language text", block.name())
             .isZero();
       }
     }
+  }
+
+  @Test
+  void everyBlockNamesItsLanguage() {
+    assertThat(BLOCKS.stream().filter(block -> block.language().isEmpty()).map(Page.Block::name))
+        .isEmpty();
   }
 
   @Test

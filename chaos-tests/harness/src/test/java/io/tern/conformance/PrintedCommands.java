@@ -32,19 +32,19 @@ public final class PrintedCommands {
     return new PrintedCommands(page, Files.readString(ROOT.resolve(page)));
   }
 
-  /** All blocks that name no language. */
+  /** All blocks for the shell. */
   List<String> commands() {
     return Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$")
         .matcher(text)
         .results()
-        .filter(block -> block.group(1).isEmpty())
+        .filter(block -> block.group(1).equals("sh"))
         .map(block -> block.group(2))
         .toList();
   }
 
-  /** The first block of code under this heading. */
+  /** The first block for the shell under this heading. */
   public String block(String heading) {
-    return block(heading, "", 1);
+    return block(heading, "sh", 1);
   }
 
   /** One of the blocks in that language under this heading; the first one is 1. */
