@@ -22,6 +22,7 @@ import io.tern.node.lambda.LambdaService;
 import io.tern.node.links.Links;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.metricstore.MetricMachine;
+import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.ServiceGate;
 import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
@@ -46,6 +47,7 @@ import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.TimerMachine;
 import io.tern.node.trace.MessageTraces;
 import io.tern.node.webhooks.WebhookService;
+import io.tern.proto.peer.SearchCursor;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.WireCodec;
@@ -108,7 +110,8 @@ final class Services implements AutoCloseable {
     KinesisService kinesis = new KinesisService(node);
     FirehoseService firehose = new FirehoseService(node, kinesis);
     Links links = new Links(node, () -> sqs().queues());
-    MessageTraces traces = new MessageTraces(node, () -> sns().notifications());
+    MessageTraces traces =
+        new MessageTraces(node, () -> sns().notifications(), this::searchPending);
     Recorder recorder = traces.recorder();
     sns =
         new SnsService(
@@ -135,7 +138,7 @@ final class Services implements AutoCloseable {
     services.add(firehose);
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
-    timers = new Timers(node, sqs.queues(), parts.peers());
+    timers = new Timers(node, sqs.queues(), recorder, parts.peers());
     services.addAll(onTimers(node, parts));
     services.add(new WebhookService(node, access.webhooks(node)));
 
@@ -195,6 +198,10 @@ final class Services implements AutoCloseable {
   /** Only streams reach their partitions without a crossing, which a rescue would notice itself. */
   static ServiceLosses losses() {
     return RescuedStreams::losses;
+  }
+
+  private void searchPending(LeaderTerm term, String id, SearchCursor.Builder cursor) {
+    timers.traces().search(term, id, cursor);
   }
 
   List<Service> all() {

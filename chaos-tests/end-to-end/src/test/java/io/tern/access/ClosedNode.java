@@ -3,6 +3,7 @@ package io.tern.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.Channel;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -176,6 +178,20 @@ keys { account: '%1$s' id: '%2$s' user: '%2$s' secret: '%5$s' }
   String awaitOutput(Visitor who, String words, String text) throws IOException {
     String[] line = signed(who, log().resolveSibling(who.key() + ".key"), words.split(" ", -1));
     return await().atMost(WITHIN).until(() -> command(line), printed -> printed.contains(text));
+  }
+
+  /** Waits until a trace shows just these copies, each a pattern for the start of a line. */
+  @CanIgnoreReturnValue
+  String awaitCopies(Visitor who, String id, String... copies) throws IOException {
+    String[] line = signed(who, log().resolveSibling(who.key() + ".key"), "trace", id);
+    return await()
+        .atMost(WITHIN)
+        .until(
+            () -> command(line),
+            printed ->
+                printed.contains("copies found: " + copies.length + ";")
+                    && Stream.of(copies)
+                        .allMatch(each -> Pattern.compile("(?m)^" + each).matcher(printed).find()));
   }
 
   /** A role that may do everything, for those who are named; its ARN. */

@@ -15,6 +15,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.container.Shell;
+import io.tern.events.AlarmClients;
 import io.tern.events.EventClients;
 import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.scheduler.SchedulerGrpc;
@@ -306,6 +307,31 @@ class EventsAccessTest {
     stack.apply("-var=changed=true");
     stack.destroy("-var=changed=true");
     assertThat(node.tern("bus", "list") + node.tern("schedule", "list")).doesNotContain("stack");
+  }
+
+  @Test
+  void oneTraceExplainsEveryCopyOfAnEvent() throws IOException {
+    String audit = owner.queue("audit");
+    String parked = owner.queue("parked");
+    try (AlarmClients clients =
+        AlarmClients.of(node.address().endpoint(), node.owner.credentials())) {
+      owner.rule("sold", t -> t.arn(clients.topicFor(audit)));
+    }
+    owner.rule("ship", t -> t.arn(arn("sqs", "shipping")).deadLetterConfig(d -> d.arn(parked)));
+    owner.events().putRule(r -> r.name("ship").eventPattern("{\"source\":[\"sold\"]}"));
+    String id = owner.put("sold", "{}").eventId();
+    String audited = "audit +waiting +rule sold, topic audit";
+
+    node.awaitCopies(
+        node.owner,
+        id,
+        audited,
+        "parked +dead-lettered +rule ship +not delivered to shipping; last error: .*not exist");
+    Visitor reader = node.user(A, "reader", parked, List.of("sqs:ReceiveMessage"));
+    assertThat(node.awaitCopies(reader, id, "parked +dead-lettered +not delivered to its target"))
+        .contains("may not read")
+        .doesNotContain("audit", "sold", "ship", "exist");
+    assertNotStored(id);
   }
 
   /** Afterwards every node has it. */

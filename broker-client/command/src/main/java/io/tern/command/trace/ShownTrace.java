@@ -26,6 +26,9 @@ final class ShownTrace {
     if (!result.getTopicArn().isEmpty()) {
       lines.addAll(List.of("published to " + Printable.cell(result.getTopicArn()), ""));
     }
+    if (!result.getEventId().isEmpty() && !result.getEventId().equalsIgnoreCase(id)) {
+      lines.addAll(List.of("a copy of the event " + Printable.cell(result.getEventId()), ""));
+    }
     for (Table table : List.of(copies(result.getCopiesList()), events(result.getCopiesList()))) {
       if (!table.isEmpty()) {
         lines.addAll(table.lines());
@@ -35,6 +38,10 @@ final class ShownTrace {
     lines.add(
         "copies found: %d; messages searched: %d"
             .formatted(result.getCopiesCount(), result.getLookedAt()));
+    if (result.getCopiesCount() == 0) {
+      lines.add("A trace takes the ID from " + TraceMessage.ID_SOURCES);
+      lines.add("An event that matches no rule has no copies: see tern bus send --dry-run.");
+    }
     if (!result.getRecorded()) {
       lines.add(
           "Copies that are gone appear only if they were recorded: see tern recording start.");
@@ -48,6 +55,7 @@ final class ShownTrace {
         Value.fields()
             .with("id", id)
             .withIf(!result.getTopicArn().isEmpty(), "topicArn", result.getTopicArn())
+            .withIf(!result.getEventId().isEmpty(), "eventId", result.getEventId())
             .with("copies", result.getCopiesList().stream().map(ShownTrace::value).toList())
             .with("lookedAt", result.getLookedAt())
             .with("recorded", result.getRecorded())
@@ -56,11 +64,31 @@ final class ShownTrace {
   }
 
   static Table copies(List<TracedCopy> copies) {
+    if (copies.stream().anyMatch(each -> !each.getSenderArn().isEmpty())) {
+      return new Table(
+          List.of("WHERE", "STATE", "SENT BY", "DETAILS"),
+          copies.stream()
+              .map(each ->
+                  List.of(
+                      name(each.getLocation()),
+                      word(each.getState()),
+                      sender(each),
+                      each.getReason()))
+              .toList());
+    }
     return new Table(
         List.of("WHERE", "STATE", "DETAILS"),
         copies.stream()
             .map(each -> List.of(name(each.getLocation()), word(each.getState()), each.getReason()))
             .toList());
+  }
+
+  /** Such as "rule large, topic orders". */
+  private static String sender(TracedCopy copy) {
+    String sender = name(copy.getSenderArn()).replaceFirst("[/:]", " ");
+    return copy.getTopicArn().isEmpty()
+        ? sender
+        : (sender.isEmpty() ? "" : sender + ", ") + "topic " + name(copy.getTopicArn());
   }
 
   /** All copies share the publish, which is listed once. */
@@ -89,6 +117,9 @@ final class ShownTrace {
             .with("state", word(copy.getState()))
             .withIf(!copy.getReason().isEmpty(), "reason", copy.getReason())
             .with("messageId", copy.getMessageId())
+            .withIf(!copy.getSenderArn().isEmpty(), "senderArn", copy.getSenderArn())
+            .withIf(!copy.getTargetId().isEmpty(), "targetId", copy.getTargetId())
+            .withIf(!copy.getTopicArn().isEmpty(), "topicArn", copy.getTopicArn())
             .withIf(
                 !copy.getSubscriptionArn().isEmpty(), "subscriptionArn", copy.getSubscriptionArn());
     if (copy.hasBroadcast()) {

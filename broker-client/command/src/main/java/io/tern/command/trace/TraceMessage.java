@@ -20,18 +20,18 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "trace",
     description = {
-      "Shows where each copy of a message is.",
+      "Shows where each copy of a message or an event is.",
       "It searches all queues that you may read, and changes nothing. To see copies that are already gone,"
           + " run tern recording start before the message is sent."
     },
     footer = "  tern trace 5fea7756-0ea4-451a-a703-a558b933e274")
 public final class TraceMessage implements Callable<Integer> {
+  static final String ID_SOURCES =
+      "SendMessage, Publish, ReceiveMessage, PutEvents or a webhook, or a schedule's execution ID.";
+
   private final Console console;
 
-  @CommandLine.Parameters(
-      index = "0",
-      paramLabel = "ID",
-      description = "The message ID from SendMessage, Publish or ReceiveMessage.")
+  @CommandLine.Parameters(index = "0", paramLabel = "ID", description = "The ID from " + ID_SOURCES)
   private String id = "";
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
@@ -57,7 +57,8 @@ public final class TraceMessage implements Callable<Integer> {
         }
         List<TracedCopy> fresh =
             result.getCopiesList().stream()
-                .filter(copy -> printed.add(copy.getMessageId()))
+                .filter(copy ->
+                    printed.add(copy.getMessageId() + copy.getSenderArn() + copy.getTargetId()))
                 .toList();
         if (!fresh.isEmpty() && client.output() == OutputFormat.TABLE) {
           progress.end();

@@ -1,6 +1,8 @@
 package io.tern.node.tracing;
 
+import io.tern.proto.content.EventOrigin;
 import io.tern.proto.content.MessageContent;
+import java.util.Optional;
 import java.util.UUID;
 
 /** One request as a trace shows it. By itself it does nothing: most requests are in no trace. */
@@ -15,6 +17,11 @@ public interface RequestTrace {
    */
   default String header(String given, UUID messageId) {
     return given;
+  }
+
+  /** What a message of this request stores, if the request delivers an event. */
+  default Optional<EventOrigin> event() {
+    return Optional.empty();
   }
 
   /** W3C's header that continues the trace at whoever is sent it; empty for none. */

@@ -2,6 +2,8 @@ package io.tern.node.alarms;
 
 import com.google.protobuf.Message;
 import io.tern.node.metricstore.MetricLimits;
+import io.tern.node.targets.DeliveryOrigins;
+import io.tern.node.targets.Event;
 import io.tern.node.targets.TargetKind;
 import io.tern.node.timers.TimerBatch;
 import io.tern.node.timerstore.MessageCodec;
@@ -13,6 +15,7 @@ import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.support.rpc.SameFields;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -90,23 +93,25 @@ final class AlarmEdit {
         "StateUpdate",
         "Alarm updated from " + before.getStateValue() + " to " + next.getStateValue(),
         change.forHistory());
+    Event event = change.forBus();
     if (alarm.settings().getActionsEnabled()) {
       alarm.actions(next.getStateValue()).stream()
           .distinct()
-          .forEach(action -> run(action, change));
+          .forEach(action -> run(action, change, event.id()));
     }
-    String event = change.forBus();
-    if (isMatched.test(alarm.defaultBus(), event)) {
+    String json = event.toJson();
+    if (isMatched.test(alarm.defaultBus(), json)) {
       deliver(
           alarm
               .newRoute(alarm.defaultBus())
               .setEventSource(StateChange.SOURCE)
               .setDetailType(StateChange.DETAIL_TYPE),
-          event);
+          json,
+          event.id());
     }
   }
 
-  private void run(String action, StateChange change) {
+  private void run(String action, StateChange change, String eventId) {
     boolean isTopic = TargetKind.TOPIC.matches(action);
     alarm
         .route(action)
@@ -114,7 +119,8 @@ final class AlarmEdit {
             route ->
                 deliver(
                     route.toBuilder().setSubject(change.subject()).setUniversal(isTopic),
-                    isTopic ? change.forTopic() : change.forFunction()),
+                    isTopic ? change.forTopic() : change.forFunction(),
+                    eventId),
             () -> addAction(action, UNSUPPORTED_ACTION));
   }
 
@@ -122,8 +128,14 @@ final class AlarmEdit {
    * This needs no room: evaluations are seconds apart, a message expires after a day, and changes
    * by hand are throttled.
    */
-  private void deliver(Route.Builder route, String body) {
-    batch.deliver(Delivery.newBuilder().setOwner(alarm.id()).setRoute(route).setBody(body).build());
+  private void deliver(Route.Builder route, String body, String eventId) {
+    batch.deliver(
+        Delivery.newBuilder()
+            .setOwner(alarm.id())
+            .setRoute(route)
+            .setBody(body)
+            .setOrigin(DeliveryOrigins.of(List.of(eventId), alarm.arn()))
+            .build());
   }
 
   void addAction(String action, @Nullable String error) {

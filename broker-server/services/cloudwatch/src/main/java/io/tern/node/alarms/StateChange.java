@@ -170,10 +170,9 @@ record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
         .toJson();
   }
 
-  String forBus() {
+  Event forBus() {
     return Event.about(
-            alarm.arn(), DETAIL_TYPE, SOURCE, after.getStateUpdatedTimestamp(), data().toJson())
-        .toJson();
+        alarm.arn(), DETAIL_TYPE, SOURCE, after.getStateUpdatedTimestamp(), data().toJson());
   }
 
   private JsonObject data() {

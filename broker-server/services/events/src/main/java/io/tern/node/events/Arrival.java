@@ -1,15 +1,18 @@
 package io.tern.node.events;
 
 import io.tern.node.targets.Event;
+import java.util.List;
 
 /**
  * An event as it reaches a bus.
  *
- * @param millis when that was
+ * @param ids by which a trace finds it, including those that it had before this bus
+ * @param millis when it arrived
  * @param isForwarded whether a rule of another bus has sent it
  */
 record Arrival(
     String id,
+    List<String> ids,
     String source,
     String detailType,
     String json,
@@ -18,6 +21,13 @@ record Arrival(
     boolean isForwarded) {
   Arrival(Event event, long millis, String traceHeader) {
     this(
-        event.id(), event.source(), event.detailType(), event.toJson(), millis, traceHeader, false);
+        event.id(),
+        List.of(event.id()),
+        event.source(),
+        event.detailType(),
+        event.toJson(),
+        millis,
+        traceHeader,
+        false);
   }
 }

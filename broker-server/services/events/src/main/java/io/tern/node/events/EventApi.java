@@ -12,6 +12,7 @@ import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.Metric;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.NodeContext;
+import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.Event;
 import io.tern.node.targets.RawJson;
 import io.tern.node.timers.Timers;
@@ -224,6 +225,7 @@ final class EventApi {
         bus,
         new Arrival(
             id,
+            DeliveryOrigins.idsWith(delivery.getOrigin(), id),
             route.getEventSource(),
             route.getDetailType(),
             delivery.getBody().replaceFirst(given, id),

@@ -3,6 +3,7 @@ package io.tern.node.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.node.api.Replies;
+import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.Members;
 import io.tern.node.targets.RawJson;
 import io.tern.node.targets.TargetFailure;
@@ -174,6 +175,7 @@ final class RuleTarget {
             .setBody(arrival.json())
             .setTraceHeader(arrival.traceHeader())
             .setSender(settings.getId())
+            .setOrigin(DeliveryOrigins.of(arrival.ids(), rule.arn()).setTargetId(settings.getId()))
             .putAttributes("RULE_ARN", rule.arn());
     if (kind == TargetKind.QUEUE && group != null) {
       group

@@ -1,6 +1,7 @@
 package io.tern.node.scheduler;
 
 import io.tern.node.config.RandomIds;
+import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.Event;
 import io.tern.node.targets.RawJson;
 import io.tern.node.timers.Recurrence;
@@ -191,16 +192,20 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
                   route.getEventSource(),
                   occurrenceMillis,
                   target.hasInput() ? RawJson.compact(body) : "{}")
+              .withId(id)
               .toJson();
     } else if (!target.hasInput()) {
       body =
-          Event.about(arn, Event.SCHEDULED, "aws.scheduler", occurrenceMillis, "\"{}\"").toJson();
+          Event.about(arn, Event.SCHEDULED, "aws.scheduler", occurrenceMillis, "\"{}\"")
+              .withId(id)
+              .toJson();
     }
     Delivery.Builder delivery =
         Delivery.newBuilder()
             .setOwner(owner)
             .setRoute(route)
             .setSender(settings.getName())
+            .setOrigin(DeliveryOrigins.of(List.of(id), arn))
             .setBody(body)
             .setAttemptPlaceholder(body.contains(ATTEMPT) ? ATTEMPT : "");
     // A dead-letter queue may be added while the delivery waits.

@@ -169,6 +169,7 @@ final class LaneAttempts {
         id,
         BroadcastReading.newBuilder()
             .setMessageId(id)
+            .addAllEventIds(message.getEvent().getIdsList())
             .setPublishedMillis(message.getPublishedMillis())
             .setProgress(progress)
             .setFinished(progress.getWaiting() == 0)

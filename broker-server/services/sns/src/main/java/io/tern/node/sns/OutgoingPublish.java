@@ -98,7 +98,9 @@ final class OutgoingPublish {
     Map<String, String> attributes = topic.attributes();
     String header = caller.traceHeader();
     String given = header != null && MessageChecks.isTraceHeader(header) ? header : "";
-    return TopicMessage.newBuilder()
+    TopicMessage.Builder message = TopicMessage.newBuilder();
+    caller.trace().event().ifPresent(message::setEvent);
+    return message
         .setIdHigh(id.getMostSignificantBits())
         .setIdLow(id.getLeastSignificantBits())
         .setTopicArn(Arn.of(topic.name()))

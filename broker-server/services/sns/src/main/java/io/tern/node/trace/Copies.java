@@ -44,6 +44,13 @@ record Copies(LeaderTerm term, CatalogueMirror mirror) {
     return event.getId().equals(id) || Origins.includes(event.getOrigin(), id);
   }
 
+  /**
+   * Whether it is about a delivery of a rule, a schedule or an alarm that is in no queue or topic.
+   */
+  static boolean isInTimerStore(MessageEvent event) {
+    return !event.getDestination().isEmpty();
+  }
+
   static MessageEvent.Builder about(MessageContent message) {
     return MessageEvent.newBuilder().setId(Origins.id(message)).setOrigin(message.getOrigin());
   }

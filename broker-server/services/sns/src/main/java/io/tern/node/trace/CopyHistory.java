@@ -1,9 +1,11 @@
 package io.tern.node.trace;
 
 import io.tern.node.topics.Notifications;
+import io.tern.proto.content.EventOrigin;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.trace.TraceState;
 import io.tern.proto.trace.TracedCopy;
+import io.tern.state.Arn;
 import io.tern.state.QueueId;
 import io.tern.topics.policy.Endpoints;
 import java.util.ArrayList;
@@ -29,7 +31,10 @@ final class CopyHistory {
     this.scope = scope;
   }
 
-  /** Groups what the caller may see by the first ID that each copy had. */
+  /**
+   * Groups what the caller may see by the delivery that each copy began as, or else by its first
+   * ID.
+   */
   static List<TracedCopy> copies(
       TraceScope scope,
       Notifications notifications,
@@ -41,7 +46,7 @@ final class CopyHistory {
         .forEach(each -> identities.putIfAbsent(Position.of(each), each));
     Map<String, CopyHistory> histories = new TreeMap<>();
     Function<MessageEvent, CopyHistory> history =
-        event -> histories.computeIfAbsent(firstId(event), _ -> new CopyHistory(scope));
+        event -> histories.computeIfAbsent(key(event), _ -> new CopyHistory(scope));
     present.forEach(each -> history.apply(each).present.add(each));
     for (MessageEvent event : events) {
       MessageEvent identity = identities.getOrDefault(Position.of(event), event);
@@ -61,7 +66,11 @@ final class CopyHistory {
         .toList();
   }
 
-  private static String firstId(MessageEvent event) {
+  private static String key(MessageEvent event) {
+    long delivery = event.getOrigin().getEvent().getDelivery();
+    if (delivery != 0 && event.getOrigin().getPublishedId().isEmpty()) {
+      return Long.toString(delivery);
+    }
     return event.getOrigin().getFormerIdsCount() == 0
         ? event.getId()
         : event.getOrigin().getFormerIds(0);
@@ -70,6 +79,7 @@ final class CopyHistory {
   /** Usually one copy, but a link can store a message twice under one ID. */
   private Stream<TracedCopy> describe(Notifications notifications) {
     sort();
+    present.removeAll(present.stream().filter(this::isOutdated).toList());
     if (present.isEmpty()) {
       MessageEvent end = last(TraceState.FILTERED_OUT).orElse(events.getLast());
       return Stream.of(gone(end, copy(end, notifications)));
@@ -77,13 +87,29 @@ final class CopyHistory {
     return present.stream().map(each -> found(each, copy(each, notifications)));
   }
 
-  /** The topic comes first, then each queue, whose events can be recorded slightly out of order. */
+  /** Whether a pending delivery has ended or entered a queue since the search saw it. */
+  private boolean isOutdated(MessageEvent row) {
+    return Copies.isInTimerStore(row)
+        && Stream.concat(present.stream(), events.stream())
+            .filter(each -> redrives(each) >= redrives(row))
+            .anyMatch(each -> !Copies.isInTimerStore(each) || Copies.leavesQueue(each.getState()));
+  }
+
+  private static int redrives(MessageEvent event) {
+    return event.getOrigin().getEvent().getRedrives();
+  }
+
+  /**
+   * The topic or the timer store comes first, then each queue, whose events can be recorded
+   * slightly out of order.
+   */
   private void sort() {
     Map<Position, Long> arrivals = new HashMap<>();
     events.forEach(each ->
         arrivals.merge(Position.of(each), each.getQueue() == 0 ? 0 : each.getMillis(), Math::min));
     events.sort(
-        Comparator.<MessageEvent>comparingLong(each -> arrivals.getOrDefault(Position.of(each), 0L))
+        Comparator.comparingInt(CopyHistory::redrives)
+            .thenComparingLong(each -> arrivals.getOrDefault(Position.of(each), 0L))
             .thenComparing(each -> Copies.leavesQueue(each.getState())));
   }
 
@@ -91,6 +117,11 @@ final class CopyHistory {
     TracedCopy.Builder copy =
         TracedCopy.newBuilder().setMessageId(last.getId()).setLocation(location(last));
     String topic = last.getOrigin().getTopicArn();
+    copy.setTopicArn(topic);
+    if (scope.readsSender(last)) {
+      EventOrigin origin = last.getOrigin().getEvent();
+      copy.setSenderArn(origin.getSenderArn()).setTargetId(origin.getTargetId());
+    }
     scope
         .readableSubscription(last)
         .ifPresent(each -> copy.setSubscriptionArn(notifications.arn(topic, each.subscription())));
@@ -108,12 +139,18 @@ final class CopyHistory {
   }
 
   private TracedCopy found(MessageEvent row, TracedCopy.Builder copy) {
+    if (Copies.isInTimerStore(row)) {
+      return copy.setState(row.getState())
+          .setReason(join(row.getSummary(), lastError(row)))
+          .build();
+    }
     if (scope.isDelivery(row)) {
       String failure = lastFailure();
       return copy.setState(row.getState())
           .setReason(failure.isEmpty() ? "" : "the delivery is being retried; " + failure)
           .build();
     }
+    String failedTarget = row.getOrigin().getEvent().getFailedTarget();
     String cause = "";
     if (!row.getSourceQueue().isEmpty()) {
       cause =
@@ -129,6 +166,12 @@ final class CopyHistory {
                   .readableSubscription(row)
                   .map(each -> Endpoints.shown(each.endpoint()))
                   .orElse("its subscriber");
+    } else if (!failedTarget.isEmpty() && row.getOrigin().getFormerIdsCount() == 0) {
+      cause =
+          "not delivered to "
+              + (scope.readsSender(row)
+                  ? Arn.split(failedTarget).orElseThrow().resource()
+                  : "its target");
     }
     return copy.setState(cause.isEmpty() ? row.getState() : TraceState.DEAD_LETTERED)
         .setPart(new QueueId(row.getQueue()).partIndex())
@@ -136,10 +179,12 @@ final class CopyHistory {
         .setReason(
             join(
                 cause,
-                row.getOrigin().getFormerIdsCount() > 0 ? "redriven with a new ID" : "",
+                row.getOrigin().getFormerIdsCount() + redrives(row) > 0
+                    ? "redriven with a new ID"
+                    : "",
                 lastReceiver(row),
                 row.getSummary(),
-                lastFailure()))
+                lastError(row)))
         .build();
   }
 
@@ -162,7 +207,7 @@ final class CopyHistory {
             join(
                 hasMoved ? "left this queue, and was not found in another" : scope.reason(end),
                 state == TraceState.DELETED ? lastReceiver(end) : "",
-                hasSucceeded ? "" : lastFailure()))
+                hasSucceeded || Copies.isInTimerStore(end) ? "" : lastFailure()))
         .build();
   }
 
@@ -171,6 +216,18 @@ final class CopyHistory {
         .filter(each -> Position.of(each).equals(Position.of(in)))
         .map(each -> "received " + scope.reason(each))
         .orElse("");
+  }
+
+  /**
+   * A pending delivery or its dead letter stores its error. One that has reached its target has
+   * overcome it.
+   */
+  private String lastError(MessageEvent row) {
+    if (last(TraceState.FAILED).filter(each -> !Copies.isInTimerStore(each)).isPresent()) {
+      return lastFailure();
+    }
+    String stored = row.getOrigin().getEvent().getLastError();
+    return stored.isEmpty() || !scope.readsSender(row) ? "" : "last error: " + stored;
   }
 
   private String lastFailure() {

@@ -40,6 +40,7 @@ public final class MessageTraces implements Service, Tenant {
   private final NodeContext node;
   private final NodeRecorder recorder;
   private final Supplier<Notifications> notifications;
+  private final PendingDeliveries pending;
   private final Semaphore calls = new Semaphore(TraceLimits.TRACES);
 
   /** One thread, so that searches take at most one processor and delay no receive. */
@@ -58,7 +59,9 @@ public final class MessageTraces implements Service, Tenant {
   /**
    * @param notifications of SNS, which is created later because it needs the recorder
    */
-  public MessageTraces(NodeContext node, Supplier<Notifications> notifications) {
+  public MessageTraces(
+      NodeContext node, Supplier<Notifications> notifications, PendingDeliveries pending) {
+    this.pending = pending;
     this.notifications = notifications;
     this.node = node;
     this.recorder = new NodeRecorder(node);
@@ -71,7 +74,7 @@ public final class MessageTraces implements Service, Tenant {
   @Override
   public void join(LeaderTerm term) {
     if (!term.partition().isCatalogue()) {
-      term.add(new TraceTask(term, node, recorder, reads));
+      term.add(new TraceTask(term, node, recorder, pending, reads));
     }
   }
 

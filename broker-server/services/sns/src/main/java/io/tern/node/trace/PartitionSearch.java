@@ -20,18 +20,21 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One step of the search for an ID in the queues of a led partition. A first pass reads the newest
- * messages of each queue, so that no backlog delays them; a second reads all, oldest first.
+ * messages of each queue, so that no backlog delays them; a second reads all, oldest first. Pending
+ * deliveries are read between them, so that one which enters its queue meanwhile is not missed.
  */
 final class PartitionSearch {
   private final Copies copies;
+  private final PendingDeliveries pending;
   private final LeaderTerm term;
   private final SearchQuestion question;
   private final SearchCursor.Builder cursor;
   private final WallClock clock;
   private final long endNanos;
 
-  PartitionSearch(Copies copies, SearchQuestion question, long millis) {
+  PartitionSearch(Copies copies, PendingDeliveries pending, SearchQuestion question, long millis) {
     this.copies = copies;
+    this.pending = pending;
     this.term = copies.term();
     this.question = question;
     this.cursor = question.getCursor().toBuilder();
@@ -47,7 +50,9 @@ final class PartitionSearch {
     }
     do {
       int index = Collections.binarySearch(queues, cursor.getQueue());
-      if (index >= 0) {
+      if (cursor.getPass() == Pass.ALL && !cursor.getPendingDone()) {
+        pending.search(term, question.getId(), cursor);
+      } else if (index >= 0) {
         step();
       } else if (-index - 1 < queues.size()) {
         moveTo(queues.get(-index - 1));
@@ -56,7 +61,9 @@ final class PartitionSearch {
         cursor.setPass(cursor.getPass() == Pass.NEWEST ? Pass.ALL : Pass.DONE);
         moveTo(0);
       }
-    } while (cursor.getPass() != Pass.DONE && hasTime());
+    } while (cursor.getPass() != Pass.DONE
+        && hasTime()
+        && cursor.getPendingCount() <= TraceLimits.COPIES);
     return cursor.build();
   }
 

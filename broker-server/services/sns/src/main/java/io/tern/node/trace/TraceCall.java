@@ -62,7 +62,7 @@ final class TraceCall {
             .id()
             .orElseThrow(() ->
                 Replies.invalid(
-                    "The message ID must be a UUID, as SendMessage and Publish return it."));
+                    "The message ID must be a UUID, as SendMessage, Publish and PutEvents return it."));
     SearchToken token =
         parse(request.getNextToken())
             .orElseThrow(
@@ -90,9 +90,18 @@ final class TraceCall {
 
   private static boolean isValid(SearchCursor cursor) {
     return cursor.getPass() != Pass.UNRECOGNIZED
+        && cursor.getPendingList().stream().allMatch(TraceCall::isPendingDelivery)
         && cursor.getAfter() >= 0
         && cursor.getAfter() < Long.MAX_VALUE
         && cursor.getHitsList().stream().allMatch(hit -> hit.getQueue() > 0 && hit.getNumber() > 0);
+  }
+
+  private static boolean isPendingDelivery(MessageEvent row) {
+    return Copies.isInTimerStore(row)
+        && row.getState() == TraceState.WAITING
+        && row.getQueue() == 0
+        && row.getOrigin().getSubscription() == 0
+        && row.getOrigin().getTopicArn().isEmpty();
   }
 
   TraceMessageResult run(Notifications notifications) {
@@ -106,6 +115,7 @@ final class TraceCall {
                     .addAllQueues(scope.parts().getOrDefault(partition, List.of()))
                     .setCursor(cursor)
                     .build()));
+    cursors.replaceAll((_, cursor) -> withVisiblePending(cursor));
     EventsQuestion question =
         EventsQuestion.newBuilder()
             .setId(id)
@@ -116,46 +126,69 @@ final class TraceCall {
     return result(answers, notifications);
   }
 
+  /** The caller can decode the token. A row that was found again after a retry counts once. */
+  private SearchCursor withVisiblePending(SearchCursor cursor) {
+    Map<Long, MessageEvent> latest = new TreeMap<>();
+    cursor.getPendingList().stream()
+        .filter(scope::readsSender)
+        .forEach(each -> latest.put(each.getOrigin().getEvent().getDelivery(), each));
+    return cursor.toBuilder()
+        .clearPending()
+        .addAllPending(latest.values())
+        .setPendingHidden(
+            cursor.getPendingHidden()
+                || cursor.getPendingList().stream().anyMatch(scope::isWithheld))
+        .build();
+  }
+
   private TraceMessageResult result(
       Map<PartitionId, EventsAnswer> answers, Notifications notifications) {
     List<MessageEvent> events = visible(answers, EventsAnswer::getEventsList);
-    List<MessageEvent> present = visible(answers, EventsAnswer::getPresentList);
+    List<MessageEvent> present = new ArrayList<>(visible(answers, EventsAnswer::getPresentList));
+    cursors.values().forEach(each -> present.addAll(each.getPendingList()));
     BroadcastCopies broadcasts = new BroadcastCopies(scope, cursors.values(), events);
     List<TracedCopy> copies = new ArrayList<>(broadcasts.copies(id));
     copies.addAll(CopyHistory.copies(scope, notifications, events, present));
-    String topic =
-        Stream.concat(present.stream(), events.stream())
-            .map(each -> each.getOrigin().getTopicArn())
+    List<MessageEvent> all = Stream.concat(present.stream(), events.stream()).toList();
+    List<String> topics =
+        Stream.concat(
+                all.stream().map(each -> each.getOrigin().getTopicArn()),
+                Stream.of(broadcasts.topicArn()))
             .filter(arn -> !arn.isEmpty())
-            .findFirst()
-            .orElseGet(broadcasts::topicArn);
-    boolean isRecorded =
-        events.stream()
-            .anyMatch(each ->
-                topic.isEmpty() ? each.getState() == TraceState.ENQUEUED : each.getQueue() == 0);
-    boolean isFull = copies.size() > TraceLimits.COPIES || hits().count() > TraceLimits.COPIES;
-
-    warnOfSearch(topic, !copies.isEmpty());
+            .toList();
+    List<String> eventIds =
+        all.stream().flatMap(each -> each.getOrigin().getEvent().getIdsList().stream()).toList();
+    boolean isEvent = eventIds.contains(id);
+    String topic = isEvent || topics.isEmpty() ? "" : topics.getFirst();
+    String token = token();
+    boolean isFull =
+        Math.max(copies.size(), hits().count()) > TraceLimits.COPIES
+            || token.length() > TraceLimits.TOKEN_CHARACTERS;
+    warnOfSearch(topics, !copies.isEmpty());
+    warnOfSenders(answers, isEvent || copies.isEmpty());
     warnOfRecording(answers, sentMillis(events, present));
     warnIf(
         isFull || answers.values().stream().anyMatch(EventsAnswer::getTruncated),
         "The message has more copies or events than a trace shows.");
-    warnIf(
-        isRecorded && hasUnrecordedSubscriptions(topic),
-        "Only the first "
-            + PublishEvents.SUBSCRIPTIONS
-            + " subscriptions of the topic are recorded.");
+    warnOfSubscriptions(events);
     long lookedAt = cursors.values().stream().mapToLong(SearchCursor::getLookedAt).sum();
     return TraceMessageResult.newBuilder()
         .setTopicArn(topic)
         .addAllCopies(copies.stream().limit(TraceLimits.COPIES).toList())
         .addAllWarnings(warnings)
-        .setRecorded(isRecorded)
+        .setEventId(eventIds.isEmpty() ? "" : eventIds.getFirst())
+        .setRecorded(isEvent ? node.config().testMode() : hasArrival(events, topic))
         .setLookedAt(lookedAt)
         .setTotal(
             Math.max(lookedAt, cursors.values().stream().mapToLong(SearchCursor::getTotal).sum()))
-        .setNextToken(isFull ? "" : token())
+        .setNextToken(isFull ? "" : token)
         .build();
+  }
+
+  private static boolean hasArrival(List<MessageEvent> events, String topic) {
+    return events.stream()
+        .anyMatch(each ->
+            topic.isEmpty() ? each.getState() == TraceState.ENQUEUED : each.getQueue() == 0);
   }
 
   private Stream<SearchCursor.Hit> hits() {
@@ -203,16 +236,42 @@ final class TraceCall {
             present.stream(),
             events.stream()
                 .filter(each -> each.getQueue() == 0 || each.getState() == TraceState.ENQUEUED))
-        .filter(each -> each.getOrigin().getFormerIdsCount() == 0)
+        .filter(each -> each.getOrigin().getFormerIdsCount() == 0 && each.getMillis() > 0)
         .mapToLong(MessageEvent::getMillis)
         .min()
         .orElse(0);
   }
 
-  private void warnOfSearch(String topic, boolean isFound) {
+  private void warnOfSenders(Map<PartitionId, EventsAnswer> answers, boolean mayBeEvent) {
+    warnIf(
+        cursors.values().stream().anyMatch(SearchCursor::getPendingHidden)
+            || answers.values().stream()
+                .flatMap(each -> each.getEventsList().stream())
+                .anyMatch(scope::isWithheld),
+        "Deliveries of rules, schedules and alarms that you may not read are not shown.");
+    warnIf(
+        mayBeEvent
+            && cursors.values().stream()
+                .anyMatch(each -> each.getPass() == Pass.DONE && !each.getPendingDone()),
+        "Some nodes run an older version, which cannot find an event by its ID.");
+  }
+
+  private void warnOfSubscriptions(List<MessageEvent> events) {
+    warnIf(
+        events.stream()
+            .filter(each -> each.getQueue() == 0)
+            .map(each -> each.getOrigin().getTopicArn())
+            .distinct()
+            .anyMatch(this::hasUnrecordedSubscriptions),
+        "Only the first "
+            + PublishEvents.SUBSCRIPTIONS
+            + " subscriptions of the topic are recorded.");
+  }
+
+  private void warnOfSearch(List<String> passed, boolean isFound) {
     Set<String> topics = scope.topicsWithHiddenQueues();
     warnIf(
-        isFound ? topics.contains(topic) : !topics.isEmpty(),
+        isFound ? passed.stream().anyMatch(topics::contains) : !topics.isEmpty(),
         "Subscribed queues of other accounts were not searched.");
     warnIf(scope.isPartial(), "Queues and subscriptions that you may not read were not searched.");
     String cause =

@@ -29,8 +29,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The queues and subscriptions that the caller of a trace may see, for one call. */
+/** The queues, subscriptions and senders that the caller of a trace may see, for one call. */
 final class TraceScope {
+  /** What it takes to read a sender, by the service in its ARN. */
+  private static final Map<String, String> SENDER_ACTIONS =
+      Map.of(
+          "events",
+          "events:DescribeRule",
+          "scheduler",
+          "scheduler:GetSchedule",
+          "cloudwatch",
+          "cloudwatch:DescribeAlarms");
+
   private final Caller caller;
   private final RequestAuthorizer authorizer;
   private final CatalogueMirror mirror;
@@ -126,8 +136,29 @@ final class TraceScope {
     return deliveryQueues.containsKey(new QueueId(event.getQueue()));
   }
 
+  /** Whether a rule, a schedule or an alarm that the caller may read has sent the copy. */
+  boolean readsSender(MessageEvent copy) {
+    String sender = copy.getOrigin().getEvent().getSenderArn();
+    return Arn.split(sender)
+        .map(arn -> SENDER_ACTIONS.get(arn.service()))
+        .filter(action -> authorizer.allows(caller, action, sender))
+        .isPresent();
+  }
+
+  /** Whether it is a delivery of the caller's own account that the caller may not see. */
+  boolean isWithheld(MessageEvent event) {
+    return Copies.isInTimerStore(event)
+        && !readsSender(event)
+        && Arn.split(event.getOrigin().getEvent().getSenderArn())
+            .filter(arn -> arn.account().equals(caller.account()))
+            .isPresent();
+  }
+
   /** Where the event happened; empty if the caller may not see it. */
   Optional<String> location(MessageEvent event) {
+    if (Copies.isInTimerStore(event)) {
+      return Optional.of(event.getDestination()).filter(_ -> readsSender(event));
+    }
     if (event.getQueue() != 0 && !isDelivery(event)) {
       return queue(event).map(name -> Arn.of(caller.region(), name));
     }

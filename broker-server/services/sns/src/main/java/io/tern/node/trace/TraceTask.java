@@ -95,14 +95,21 @@ final class TraceTask implements LeaderTask {
   private final PartitionId partition;
   private final NodeContext node;
   private final NodeRecorder recorder;
+  private final PendingDeliveries pending;
   private final Executor reads;
   private final Copies copies;
   private final long startMillis;
 
-  TraceTask(LeaderTerm term, NodeContext node, NodeRecorder recorder, Executor reads) {
+  TraceTask(
+      LeaderTerm term,
+      NodeContext node,
+      NodeRecorder recorder,
+      PendingDeliveries pending,
+      Executor reads) {
     this.partition = term.partition();
     this.node = node;
     this.recorder = recorder;
+    this.pending = pending;
     this.reads = reads;
     this.copies = new Copies(term, node.mirror());
     this.startMillis = node.clock().wallMillis();
@@ -214,7 +221,7 @@ final class TraceTask implements LeaderTask {
 
   private CompletableFuture<SearchCursor> search(SearchQuestion question) {
     long millis = TraceLimits.SEARCH_MILLIS / Math.max(1, node.router().leading().size());
-    return read(() -> new PartitionSearch(copies, question, millis).run())
+    return read(() -> new PartitionSearch(copies, pending, question, millis).run())
         .thenCompose(cursor -> withRecentBroadcasts(question, cursor));
   }
 
@@ -239,7 +246,9 @@ final class TraceTask implements LeaderTask {
           SearchCursor.Builder found = cursor.toBuilder();
           listsByQueue.forEach((queue, list) ->
               answer.getDeliveriesOrThrow(queue).getBroadcastsList().stream()
-                  .filter(each -> each.getMessageId().equals(question.getId()))
+                  .filter(each ->
+                      each.getMessageId().equals(question.getId())
+                          || each.getEventIdsList().contains(question.getId()))
                   .forEach(each -> found.putBroadcasts(list, each)));
           return found.build();
         });

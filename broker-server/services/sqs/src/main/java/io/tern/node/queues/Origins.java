@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Links a queue's message to the ID that Publish returned, and to its IDs before redrives. */
+/**
+ * Links a queue's message to the ID that Publish or PutEvents returned, and to its IDs before
+ * redrives.
+ */
 public final class Origins {
   private static final int FORMER_IDS = 4;
 
@@ -19,7 +22,11 @@ public final class Origins {
 
   /** The origin of one subscription's copy of a published message. */
   public static MessageOrigin of(TopicMessage message, long subscription) {
-    return MessageOrigin.newBuilder()
+    MessageOrigin.Builder origin = MessageOrigin.newBuilder();
+    if (message.hasEvent()) {
+      origin.setEvent(message.getEvent());
+    }
+    return origin
         .setPublishedId(new UUID(message.getIdHigh(), message.getIdLow()).toString())
         .setTopicArn(message.getTopicArn())
         .setSubscription(subscription)
@@ -28,7 +35,9 @@ public final class Origins {
 
   /** Whether the message was once known by this ID, which must be in lower case. */
   public static boolean includes(MessageOrigin origin, String id) {
-    return origin.getPublishedId().equals(id) || origin.getFormerIdsList().contains(id);
+    return origin.getPublishedId().equals(id)
+        || origin.getFormerIdsList().contains(id)
+        || origin.getEvent().getIdsList().contains(id);
   }
 
   /** The origin of a message that gives up this ID in a redrive. */

@@ -144,6 +144,7 @@ public final class NewMessages {
         MessageContent.newBuilder()
             .setSenderId(caller.senderId())
             .setTraceHeader(caller.trace().header(trace, id));
+    caller.trace().event().ifPresent(event -> content.getOriginBuilder().setEvent(event));
     return encoded(queue, turn, parts, id, content);
   }
 

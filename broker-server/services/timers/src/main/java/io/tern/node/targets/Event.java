@@ -43,6 +43,10 @@ public record Event(
     return Instant.ofEpochSecond(Math.floorDiv(millis, 1_000)).toString();
   }
 
+  public Event withId(String other) {
+    return new Event(other, detailType, source, account, timeMillis, region, resources, detail);
+  }
+
   public String toJson() {
     return "{\"version\":\"0\",\"id\":"
         + RawJson.quoted(id)

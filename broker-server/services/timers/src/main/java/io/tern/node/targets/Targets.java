@@ -12,7 +12,6 @@ import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.NewMessages;
 import io.tern.node.timerstore.TimerKeys;
-import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Destination;
@@ -277,7 +276,7 @@ public final class Targets implements AutoCloseable {
         ServiceIdentities.of(service + ".amazonaws.com", target.account(), target.region()),
         "",
         delivery.getTraceHeader().isEmpty() ? null : delivery.getTraceHeader(),
-        RequestTrace.NONE,
+        DeliveryOrigins.passedOn(delivery),
         /* userAgentAcceptsHtml= */ false,
         Thread::startVirtualThread,
         new CompletableFuture<>());

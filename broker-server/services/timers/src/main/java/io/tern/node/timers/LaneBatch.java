@@ -5,6 +5,7 @@ import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.memory.Reservation;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
+import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.Targets;
 import io.tern.node.timerstore.MessageCodec;
@@ -40,6 +41,10 @@ final class LaneBatch implements AutoCloseable {
   private record Pending(Bytes key, Delivery delivery, boolean wasRefused) {}
 
   private record Attempt(Bytes key, Delivery delivery, Targets.Result result) {
+    Attempt {
+      delivery = DeliveryOrigins.after(delivery, result);
+    }
+
     /** Whether its row is deleted without a successor. */
     boolean isLast() {
       return result instanceof Targets.Sent
@@ -290,6 +295,8 @@ final class LaneBatch implements AutoCloseable {
                         .map(TimerOwner::reserve)
                         .orElse(null))
                 .join();
+        attempts.forEach(
+            each -> timers.traces().record(term.partition(), each.delivery(), each.result()));
         return;
       } catch (CompletionException failure) {
         if (failure.getCause() instanceof TernException refusal) {

@@ -15,6 +15,7 @@ import io.tern.node.partition.Reserve;
 import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.queues.Recorder;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.SharedBarrier;
 import io.tern.node.service.AlertRule;
@@ -61,6 +62,7 @@ public final class Timers implements Service, Tenant {
 
   private final NodeContext node;
   private final Targets targets;
+  private final DeliveryTraces traces;
   private final ClusterClock clock;
   private final SharedBarrier barrier;
   private final TimerMeters meters;
@@ -72,9 +74,10 @@ public final class Timers implements Service, Tenant {
 
   private record Owners(long changes, Map<Long, TimerOwner> byId) {}
 
-  public Timers(NodeContext node, QueueRouter queues, PeerClient peers) {
+  public Timers(NodeContext node, QueueRouter queues, Recorder recorder, PeerClient peers) {
     this.node = node;
     this.targets = new Targets(node, queues);
+    this.traces = new DeliveryTraces(targets.cipher(), recorder, node.config().testMode());
     this.clock =
         new ClusterClock(node.clock(), () -> ClusterClock.ask(peers, node.mirror().cluster()));
     this.barrier = new SharedBarrier(node::upToDate);
@@ -178,6 +181,10 @@ public final class Timers implements Service, Tenant {
 
   public Targets targets() {
     return targets;
+  }
+
+  public DeliveryTraces traces() {
+    return traces;
   }
 
   CallSlots slots() {

@@ -55,6 +55,11 @@ public final class TimerKeys {
 
   private TimerKeys() {}
 
+  /** What the keys of an owner's pending rows begin with. */
+  public static Bytes pending(long owner) {
+    return Bytes.of(ByteBuffer.allocate(9).put(PENDING).putLong(owner).array());
+  }
+
   public static Bytes timer(long owner, String name) {
     byte[] text = name.getBytes(UTF_8);
     return Bytes.of(
