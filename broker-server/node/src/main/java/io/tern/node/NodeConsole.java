@@ -19,17 +19,14 @@ final class NodeConsole {
     OperationHandlers table = new OperationHandlers(OperationTable.TERN);
     QueueRouter queues = services.sqs().queues();
     // Statistics of the queues and of the cluster.
-    StatsApi figures = stats.figures(members.reach(), queues, apis);
+    StatsApi figures = stats.figures(members.reach(), queues, apis, services.resourceTypes());
     figures.addTo(table);
 
     // Messages as they lie in a queue.
     apis.sqs().addBrowsingTo(table, queues, apis.directory(), apis.authorizer());
 
     // Topics, the resources of all services, and what feeds what.
-    new ResourceApi(
-            figures,
-            services.resourceTypes(),
-            services.sns().consoleOperations(apis.authorizer(), figures::of))
+    new ResourceApi(figures, services.sns().consoleOperations(apis.authorizer(), figures::of))
         .addTo(table);
 
     // What the console's page shows of users, keys and policies.

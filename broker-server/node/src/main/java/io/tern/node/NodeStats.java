@@ -36,12 +36,12 @@ import io.tern.state.limits.Limits;
 import io.tern.state.limits.StatsLimits;
 import io.tern.support.Version;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,7 +133,11 @@ public final class NodeStats implements AutoCloseable {
   }
 
   /** Makes the operations that show the readings of all nodes; called once. */
-  StatsApi figures(NodeReachability reach, QueueRouter queues, GrpcEndpoint.Apis apis) {
+  StatsApi figures(
+      NodeReachability reach,
+      QueueRouter queues,
+      GrpcEndpoint.Apis apis,
+      List<ResourceType<?>> types) {
     StatsApi made =
         new StatsApi(
             new StatsPorts(
@@ -147,6 +151,7 @@ public final class NodeStats implements AutoCloseable {
                 router,
                 queues,
                 apis.authorizer(),
+                types,
                 clock));
     metrics.gauge(
         MeterName.FIGURE_BYTES, () -> led.heldBytes() + days.heldBytes() + made.heldBytes());
@@ -161,13 +166,7 @@ public final class NodeStats implements AutoCloseable {
     Set<MetricName> watched =
         signs.watch(
             services.all().stream().flatMap(each -> each.alerts().stream()).toList(),
-            services.resourceTypes().stream()
-                .map(ResourceType::names)
-                .collect(
-                    Collectors.toMap(
-                        ResourceType.Names::service,
-                        ResourceType.Names::noun,
-                        (first, _) -> first)));
+            services.resourceTypes());
 
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());

@@ -282,7 +282,7 @@ final class Services implements AutoCloseable {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
     lambda.sendWith(handlers);
-    timers.sendWith(handlers);
+    timers.sendWith(handlers, resourceTypes);
     return handlers
         .guarded(authorizer::admit)
         .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields));

@@ -14,7 +14,7 @@ import io.tern.node.service.MetricSet;
 import io.tern.node.service.ResourceType;
 import io.tern.node.streams.KinesisMetrics;
 import io.tern.proto.console.ConnectorStatus;
-import io.tern.proto.console.ResourceSummary;
+import io.tern.proto.console.ResourceRoute;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,14 @@ class MetricDeclarationsTest {
 
   private record Idle() implements BackgroundWork<Mapping> {
     @Override
-    public void describe(Mapping resource, ResourceSummary.Builder summary) {}
+    public List<Mapping> all() {
+      return List.of();
+    }
+
+    @Override
+    public List<ResourceRoute> routes(Mapping mapping) {
+      return List.of();
+    }
 
     @Override
     public CompletableFuture<Function<Mapping, ConnectorStatus>> status(List<Mapping> resources) {

@@ -107,7 +107,7 @@ class CommonMistakesTest {
     await()
         .untilAsserted(() ->
             assertThat(tern.run("overview").out())
-                .contains("The schedule group default has lost records."));
+                .contains("The schedule group default has lost occurrences."));
     assertThat(done("bus put-rule all {\"id\":[\"a\"]} topic:news stream:clicks topic:typo"))
         .contains("is stored, but: topic:typo was not found.");
     assertThat(done("alarm put typos queue:faild --notify topic:nws"))

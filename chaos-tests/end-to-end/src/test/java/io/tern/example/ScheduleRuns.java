@@ -11,9 +11,10 @@ import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.RepeatedTask;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ConnectorStatus;
 import io.tern.proto.console.ReaderStats;
-import io.tern.proto.console.ResourceSummary;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.example.ScheduleDescription;
 import java.util.HashMap;
 import java.util.List;
@@ -91,8 +92,13 @@ final class ScheduleRuns implements Tenant, BackgroundWork<Schedule> {
   }
 
   @Override
-  public void describe(Schedule schedule, ResourceSummary.Builder summary) {
-    summary.addTargets(schedule.description().getCounterArn());
+  public List<Schedule> all() {
+    return schedules.all();
+  }
+
+  @Override
+  public List<ResourceRoute> routes(Schedule schedule) {
+    return List.of(Routes.between("Every second", schedule.description().getCounterArn()).build());
   }
 
   @Override

@@ -92,8 +92,8 @@ enum Alert {
               0,
               AlertRule.ON_INCREASE,
               "{kind} {connector}",
-              "The {kind} {connector} has lost records.",
-              "Search the node's log for its name to see how many records were lost, and why."),
+              "The {kind} {connector} has lost {item}s.",
+              "Its page in the console shows why. The node's log has the numbers under its name."),
           new AlertRule(
               "TernConnectorBehind",
               MeterName.CONNECTOR_RETENTION_RATIO,
@@ -140,8 +140,8 @@ enum Alert {
               0,
               0,
               "{resource}",
-              "Resource {resource} is failing.",
-              "The Connectors page and \"tern overview\" show its last error."));
+              "The {kind} {connector} is failing.",
+              "Its page in the console and \"tern overview\" show its last error."));
 
   private static final List<String> NAMES = Stream.of(values()).map(Alert::text).toList();
 

@@ -77,8 +77,8 @@ record CallerView(
             .setDeleted(reading.getDeleted())
             .setSeverity(row.severity())
             .setExpired(reading.getExpired())
-            .setForSubscriptions(!whole.facts().topic().isEmpty())
-            .setOnlyForSubscriptions(row.facts().onlyForSubscriptions())
+            .setForSubscriptions(!whole.facts().sender().isEmpty())
+            .setOnlyForSubscriptions(row.facts().onlyForDeliveries())
             .setTakesDeadLetters(row.facts().takesDeadLetters());
     for (PartitionId partition : row.queue().partitions().subList(0, row.queue().parts())) {
       figures.addPartitions(partition.number());
@@ -110,14 +110,13 @@ record CallerView(
     boolean knowsSource =
         !authorizer.isClosed()
             || seen(new QueueName(name.account(), row.reading().getDeadLetterSource())).isPresent();
-    boolean knowsTopic =
+    boolean knowsSender =
         definitions
-            .deadLetterTopic(name)
-            .filter(topic ->
-                authorizer.allows(caller, AccessRequest.of("sns:GetSubscriptionAttributes", topic)))
+            .deadLetterSender(name)
+            .filter(sender -> sender.isVisibleTo(caller, authorizer))
             .isPresent();
     return QueueHealthRule.reasons(
-        knowsTopic ? row.facts() : row.facts().withoutTopic(),
+        knowsSender ? row.facts() : row.facts().withoutSender(),
         knowsSource ? row.reading() : row.reading().toBuilder().clearDeadLetterSource().build());
   }
 }

@@ -1,23 +1,29 @@
 package io.tern.node.stats;
 
+import io.tern.node.api.Caller;
+import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.catalogue.SubscriptionMirror;
+import io.tern.node.service.Resource;
+import io.tern.node.service.ResourceType;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ListQueueFiguresRequest.Kind;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.RedrivePolicy;
-import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.StatsLimits;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * What figures need of the catalogue and would take long to find for each answer. One thread uses
@@ -28,15 +34,33 @@ final class CatalogueSummary {
 
   private record Home(String region, String account) {}
 
+  /** A resource whose failed deliveries go to a dead-letter queue. */
+  record Sender<D extends Resource>(ResourceType<D> type, D resource) {
+    String text() {
+      return type.names().noun() + " " + resource.displayName();
+    }
+
+    boolean isVisibleTo(Caller caller, RequestAuthorizer authorizer) {
+      TypeView<D> view = new TypeView<>(type, caller, authorizer);
+      return view.maySee(resource, "*") && (type.work() == null || view.mayDescribe(resource));
+    }
+  }
+
   private final CatalogueMirror mirror;
-  private final Map<QueueName, TopicDefinition> deadLetterTopics = new HashMap<>();
+  private final List<ResourceType<?>> types;
+  private final Map<QueueName, Sender<?>> deadLetterSenders = new HashMap<>();
+
+  /** The dead-letter queues that have more than one sender. */
+  private final Set<QueueName> shared = new HashSet<>();
+
   private final Map<Home, Long> topics = new HashMap<>();
   private final LinkedHashMap<Search, List<QueueDefinition>> searches = new LinkedHashMap<>();
   private final Map<String, QueueNameIndex> rosters = new ConcurrentHashMap<>();
-  private long topicChanges = -1;
+  private long routeChanges = -1;
   private long changes = -1;
 
-  CatalogueSummary(CatalogueMirror mirror) {
+  CatalogueSummary(CatalogueMirror mirror, List<ResourceType<?>> types) {
+    this.types = types;
     this.mirror = mirror;
   }
 
@@ -46,12 +70,18 @@ final class CatalogueSummary {
 
   /** Catches up with the mirror; the number is another whenever that has changed. */
   long refresh() {
-    long ofTopics = mirror.topics().changes();
-    if (ofTopics != topicChanges) {
-      topicChanges = ofTopics;
-      readTopics();
+    long ofRoutes =
+        mirror.topics().changes()
+            + mirror.resources().serviceChanges()
+            + types.stream()
+                .flatMap(type -> Stream.ofNullable(type.routes()))
+                .mapToLong(Routes::changes)
+                .sum();
+    if (ofRoutes != routeChanges) {
+      readRoutes();
+      routeChanges = ofRoutes;
     }
-    long ofAll = ofTopics + mirror.queueChanges();
+    long ofAll = ofRoutes + mirror.queueChanges();
     if (ofAll != changes) {
       changes = ofAll;
       searches.clear();
@@ -60,16 +90,31 @@ final class CatalogueSummary {
     return changes;
   }
 
-  private void readTopics() {
+  private void readRoutes() {
     topics.clear();
-    deadLetterTopics.clear();
     for (TopicDefinition topic : mirror.topics().all()) {
       topics.merge(new Home(topic.name().region(), topic.name().account()), 1L, Long::sum);
-      for (SubscriptionDefinition subscription : mirror.subscriptions().confirmed(topic.topic())) {
-        SubscriptionMirror.deadLetterQueues(subscription)
-            .forEach(target -> deadLetterTopics.putIfAbsent(target, topic));
-      }
     }
+    deadLetterSenders.clear();
+    shared.clear();
+    types.forEach(this::readDeadLetters);
+  }
+
+  private <D extends Resource> void readDeadLetters(ResourceType<D> type) {
+    if (type.routes() == null) {
+      return;
+    }
+    type.routes()
+        .withDeadLetters()
+        .forEach(each ->
+            Arn.queue(each.route().getDeadLetterQueue())
+                .ifPresent(queue -> {
+                  Sender<?> first =
+                      deadLetterSenders.putIfAbsent(queue, new Sender<>(type, each.owner()));
+                  if (first != null && !first.resource().arn().equals(each.owner().arn())) {
+                    shared.add(queue);
+                  }
+                }));
   }
 
   /** On any thread. */
@@ -81,25 +126,27 @@ final class CatalogueSummary {
     return topics.getOrDefault(new Home(region, account), 0L);
   }
 
-  /** A topic that has a subscription whose dead letters go to this queue. */
-  Optional<TopicDefinition> deadLetterTopic(QueueName queue) {
-    return Optional.ofNullable(deadLetterTopics.get(queue));
+  /** One of the resources whose failed deliveries go to this queue. */
+  Optional<Sender<?>> deadLetterSender(QueueName queue) {
+    return Optional.ofNullable(deadLetterSenders.get(queue));
   }
 
   QueueFacts facts(QueueDefinition queue) {
     RedrivePolicy policy = RedrivePolicy.of(queue.attributes());
     QueueName target = policy == null ? null : policy.target();
-    TopicDefinition topic = deadLetterTopics.get(queue.name());
+    Sender<?> sender = deadLetterSenders.get(queue.name());
     return new QueueFacts(
         QueueAttributes.number(queue.attributes(), QueueAttributes.MESSAGE_RETENTION_PERIOD),
         takesDeadLetters(queue.name()),
-        topic != null && !mirror.isDeadLetterQueue(queue.name()),
-        topic == null ? "" : topic.name().name(),
+        sender != null && !mirror.isDeadLetterQueue(queue.name()),
+        sender == null
+            ? ""
+            : sender.text() + (shared.contains(queue.name()) ? " or other senders" : ""),
         target == null || mirror.find(target).isPresent() ? "" : target.name());
   }
 
   private boolean takesDeadLetters(QueueName queue) {
-    return mirror.isDeadLetterQueue(queue) || deadLetterTopics.containsKey(queue);
+    return mirror.isDeadLetterQueue(queue) || deadLetterSenders.containsKey(queue);
   }
 
   /** The queues of the account that match, by name. */

@@ -1,13 +1,12 @@
 package io.tern.node.stats;
 
 import io.tern.node.api.Replies;
-import io.tern.node.outbound.ConnectorHealth;
-import io.tern.node.service.BackgroundWork;
 import io.tern.proto.console.ConnectorStatus;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.Link;
 import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.Place;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.Severity;
 import io.tern.state.Arn;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Joins the topology of topics and queues with the connectors, for one answer. */
 final class ConnectorGraph {
@@ -32,6 +32,7 @@ final class ConnectorGraph {
   private final Map<String, Place> places = new LinkedHashMap<>();
 
   private final List<Edge> edges = new ArrayList<>();
+  private final Set<Edge> connected = new HashSet<>();
   private final Set<String> ofTopics = new LinkedHashSet<>();
   private final Set<String> connectors = new HashSet<>();
   private final boolean isCut;
@@ -41,7 +42,10 @@ final class ConnectorGraph {
    */
   ConnectorGraph(
       GetTopologyResult topics, ListResourcesResult listed, Function<String, Place> placeOf) {
-    isCut = topics.getCut() || listed.getMatching() > listed.getResourcesCount();
+    isCut =
+        topics.getCut()
+            || listed.getResourcesList().stream().anyMatch(ResourceSummary::getRoutesIncomplete)
+            || listed.getMatching() > listed.getResourcesCount();
     listed.getResourcesList().forEach(each -> connectors.add(each.getArn()));
     addTopics(topics);
     // If the answer is cut, those in trouble should be in it.
@@ -76,13 +80,33 @@ final class ConnectorGraph {
   private void add(ResourceSummary connector, Function<String, Place> placeOf) {
     String arn = connector.getArn();
     places.put(arn, place(connector));
-    if (Arn.begins(connector.getSource())) {
-      connect(key(placeOf.apply(connector.getSource())), arn, "");
+    Map<String, Long> schedules =
+        connector.getRoutesList().stream()
+            .collect(
+                Collectors.toMap(ResourceRoute::getTarget, ResourceRoute::getSchedules, Long::sum));
+    for (ResourceRoute route : connector.getRoutesList()) {
+      boolean hasSource = Arn.begins(route.getSource());
+      if (hasSource) {
+        connect(key(placeOf.apply(route.getSource())), arn, route.getCondition());
+      }
+      if (!route.getTarget().isEmpty()) {
+        connect(
+            arn,
+            key(placeOf.apply(route.getTarget())),
+            hasSource ? "" : trigger(route, schedules.getOrDefault(route.getTarget(), 0L)));
+      }
+      if (!route.getDeadLetterQueue().isEmpty()) {
+        connect(arn, key(placeOf.apply(route.getDeadLetterQueue())), "on failure");
+      }
     }
-    connector.getTargetsList().forEach(target -> connect(arn, key(placeOf.apply(target)), ""));
-    if (!connector.getFailureTarget().isEmpty()) {
-      connect(arn, key(placeOf.apply(connector.getFailureTarget())), "on failure");
+  }
+
+  /** What makes a connector send that reads from no place. */
+  private static String trigger(ResourceRoute route, long schedules) {
+    if (schedules > 0) {
+      return TextFormats.count(schedules, "schedule");
     }
+    return route.getSource().matches("(rate|cron)\\(.*") ? route.getSource() : route.getCondition();
   }
 
   private String key(Place place) {
@@ -92,8 +116,11 @@ final class ConnectorGraph {
   }
 
   private void connect(String from, String to, String label) {
-    edges.add(
-        new Edge(from, to, Link.newBuilder().setKind(Link.Kind.CONNECTOR).setLabel(label).build()));
+    Edge edge =
+        new Edge(from, to, Link.newBuilder().setKind(Link.Kind.CONNECTOR).setLabel(label).build());
+    if (connected.add(edge)) {
+      edges.add(edge);
+    }
   }
 
   static Place place(ResourceSummary connector) {
@@ -106,22 +133,7 @@ final class ConnectorGraph {
             .setName(connector.getName())
             .setSeverity(status.getSeverity());
     if (status.getSeverity() != Severity.WELL) {
-      String to =
-          connector.getTargetsList().stream()
-              .limit(1)
-              .map(BackgroundWork::shortName)
-              .filter(target -> !connector.getName().endsWith(target))
-              .map(" to "::concat)
-              .findFirst()
-              .orElse("");
-      place.setNote(
-          connector.getNoun()
-              + to
-              + (status.getState().equals(ConnectorHealth.FAILING)
-                  ? " is failing. " + status.getLastError()
-                  : " needs attention. "
-                      + status.getState()
-                      + (status.getReason().isEmpty() ? "" : ": " + status.getReason())));
+      place.setNote(new ConnectorProblem(connector).note());
     }
     return (status.hasBacklog() ? place.setCount(status.getBacklog()) : place).build();
   }

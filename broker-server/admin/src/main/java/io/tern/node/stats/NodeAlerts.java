@@ -5,6 +5,8 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.Sample;
 import io.tern.node.service.AlertRule;
+import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.ResourceType;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.Severity;
 import io.tern.state.limits.ErrorCode;
@@ -64,7 +66,7 @@ public final class NodeAlerts {
   private final String node;
   private final boolean onLoopback;
   private final List<AlertRule> rules = new ArrayList<>(Alert.RULES);
-  private final Map<String, String> nouns = new HashMap<>();
+  private final List<ResourceType<?>> types = new ArrayList<>();
   private final Map<String, Rises> counters = new HashMap<>();
   private Map<String, Long> sinceMillis = new HashMap<>();
   private volatile List<Condition> conditions = List.of();
@@ -95,11 +97,11 @@ public final class NodeAlerts {
   /**
    * Adds the rules of the services, before the first reading. Returns all metrics that it needs.
    *
-   * @param nounsByKind what people call a connector, if not its label "kind"
+   * @param declared gives connectors their nouns and ARNs
    */
-  public Set<MetricName> watch(List<AlertRule> more, Map<String, String> nounsByKind) {
+  public Set<MetricName> watch(List<AlertRule> more, List<ResourceType<?>> declared) {
     rules.addAll(more);
-    nouns.putAll(nounsByKind);
+    types.addAll(declared);
     Set<MetricName> metrics = new HashSet<>(METERS);
     rules.forEach(rule -> metrics.add(rule.metric()));
     return metrics;
@@ -173,12 +175,14 @@ public final class NodeAlerts {
               ? rises(series, sample.value(), now, 10 * MINUTE)
               : sample.value();
       if (value > rule.above()) {
+        Map<String, String> words = words(sample);
         Condition.Builder condition =
             Condition.newBuilder()
                 .setName(rule.name())
                 .setSeverity(Severity.LOOK)
-                .setAbout(filled(rule.about(), sample))
-                .setSentence(filled(rule.sentence(), sample))
+                .setAbout(filled(rule.about(), words))
+                .setSentence(filled(rule.sentence(), words))
+                .setResourceArn(words.getOrDefault("arn", ""))
                 .setAdvice(rule.advice());
         signs.add(new Sign(condition, rule.minutes() * MINUTE));
       }
@@ -188,11 +192,33 @@ public final class NodeAlerts {
         .removeIf(series -> series.startsWith(rule.name() + "{") && !seen.contains(series));
   }
 
-  private String filled(String text, Sample sample) {
-    String kind = nouns.getOrDefault(sample.label("kind"), sample.label("kind").replace('_', ' '));
+  /** The labels, and what the declaration of a connector says about it. */
+  private Map<String, String> words(Sample sample) {
+    String kind = sample.label("kind").replace('_', ' ');
+    Map<String, String> words = new HashMap<>(sample.labels());
+    words.putAll(
+        Map.of("node", node, "kind", kind.isEmpty() ? "resource" : kind, "item", "record"));
+    for (ResourceType<?> type : types) {
+      ResourceType.Names names = type.names();
+      boolean isKind =
+          !kind.isEmpty() && (names.service().equals(kind) || names.noun().endsWith(kind));
+      if (type.work() != null && (isKind || names.type().equals(sample.label("type")))) {
+        String arn =
+            isKind
+                ? names.arn(
+                    sample.label("region"), sample.label("account"), sample.label("connector"))
+                : sample.label("resource");
+        words.putAll(Map.of("kind", names.noun(), "item", type.work().item(), "arn", arn));
+      }
+    }
+    words.putIfAbsent("connector", BackgroundWork.shortName(sample.label("resource")));
+    return words;
+  }
+
+  private static String filled(String text, Map<String, String> words) {
     return LABEL
-        .matcher(text.replace("{node}", node).replace("{kind}", kind))
-        .replaceAll(label -> Matcher.quoteReplacement(sample.label(label.group(1))));
+        .matcher(text)
+        .replaceAll(label -> Matcher.quoteReplacement(words.getOrDefault(label.group(1), "")));
   }
 
   private void addSafety(List<Sample> samples, List<Sign> signs) {

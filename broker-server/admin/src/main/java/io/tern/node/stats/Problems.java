@@ -1,6 +1,5 @@
 package io.tern.node.stats;
 
-import io.tern.node.outbound.WebAddress;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewResult;
@@ -58,10 +57,20 @@ final class Problems {
         overview.toBuilder()
             .addAllProblems(all.stream().map(Problem::place).toList())
             .setProblemsTotal(overview.getCareTotal() + others.size());
+    nameSchedules(result, connectors);
     if (!all.isEmpty()) {
       headline(result, all.getFirst());
     }
     return result;
+  }
+
+  private static void nameSchedules(
+      GetOverviewResult.Builder result, List<ResourceSummary> connectors) {
+    for (Condition.Builder alert : result.getConditionsBuilderList()) {
+      connectors.stream()
+          .filter(each -> each.getArn().equals(alert.getResourceArn()))
+          .forEach(each -> alert.setSentence(new ConnectorProblem(each).sentence(alert.build())));
+    }
   }
 
   private static void headline(GetOverviewResult.Builder result, Problem first) {
@@ -107,15 +116,8 @@ final class Problems {
   }
 
   private static Problem of(ResourceSummary connector) {
-    boolean isFailing = connector.getStatus().getSeverity() == Severity.BAD;
     return new Problem(
-        ConnectorGraph.place(connector),
-        Harm.DELAY,
-        "The %s %s %s."
-            .formatted(
-                connector.getNoun(),
-                WebAddress.withoutPath(connector.getName()),
-                isFailing ? "is failing" : "needs attention"));
+        ConnectorGraph.place(connector), Harm.DELAY, new ConnectorProblem(connector).headline());
   }
 
   /** The overview has the queues that exist. */

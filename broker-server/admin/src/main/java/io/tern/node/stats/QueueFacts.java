@@ -3,20 +3,20 @@ package io.tern.node.stats;
 /**
  * What the catalogue says about a queue, as far as it bears on care.
  *
- * @param takesDeadLetters whether queues or subscriptions send theirs here
- * @param onlyForSubscriptions whether subscriptions do, and no queue does
- * @param topic one whose subscription does; empty for none
+ * @param takesDeadLetters whether any route sends its dead letters here
+ * @param onlyForDeliveries whether topics or connectors do, and no queue does
+ * @param sender one of those, such as "rule orders"; empty for none
  * @param goneDeadLetterQueue the name of its own, if that is not there; else empty
  */
 record QueueFacts(
     long retentionSeconds,
     boolean takesDeadLetters,
-    boolean onlyForSubscriptions,
-    String topic,
+    boolean onlyForDeliveries,
+    String sender,
     String goneDeadLetterQueue) {
 
-  QueueFacts withoutTopic() {
+  QueueFacts withoutSender() {
     return new QueueFacts(
-        retentionSeconds, takesDeadLetters, onlyForSubscriptions, "", goneDeadLetterQueue);
+        retentionSeconds, takesDeadLetters, onlyForDeliveries, "", goneDeadLetterQueue);
   }
 }

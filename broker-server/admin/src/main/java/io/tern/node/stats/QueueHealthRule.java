@@ -155,8 +155,8 @@ enum QueueHealthRule {
     long messages = PartStats.messages(now);
     StringBuilder text = new StringBuilder("has " + TextFormats.count(messages, "dead letter"));
     String source = now.getDeadLetterSource();
-    if (source.isEmpty() && !queue.topic().isEmpty() && queue.onlyForSubscriptions()) {
-      text.append(" from failed deliveries of the topic ").append(queue.topic());
+    if (source.isEmpty() && !queue.sender().isEmpty() && queue.onlyForDeliveries()) {
+      text.append(" from failed deliveries of the ").append(queue.sender());
     }
     if (now.hasGrownSeconds()) {
       text.append(messages == 1 ? "; it" : "; the newest")

@@ -1,8 +1,11 @@
 package io.tern.node.stats;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Replies;
 import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.MissingTargets;
 import io.tern.node.service.ResourceType;
 import io.tern.proto.console.GetClusterMapRequest;
 import io.tern.proto.console.GetOverviewRequest;
@@ -11,6 +14,8 @@ import io.tern.proto.console.GetTopologyRequest;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.console.ListResourcesResult;
+import io.tern.proto.console.ListRoutesRequest;
+import io.tern.proto.console.ListRoutesResult;
 import io.tern.proto.console.Place;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.Severity;
@@ -20,8 +25,8 @@ import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.StatsLimits;
 import io.tern.state.limits.TopologyLimits;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,12 +44,12 @@ public final class ResourceApi {
   /**
    * @param ofTopics answers GetTopology for topics and queues
    */
-  public ResourceApi(StatsApi stats, List<ResourceType<?>> types, OperationHandlers ofTopics) {
+  public ResourceApi(StatsApi stats, OperationHandlers ofTopics) {
     this.stats = stats;
     this.ports = stats.ports();
-    this.resources = new ResourceList(types, ports, stats.thread());
+    this.resources = new ResourceList(ports.types(), ports, stats.thread());
     this.ofTopics = ofTopics;
-    this.names = new TrafficNames(types, ports);
+    this.names = new TrafficNames(ports.types(), ports);
   }
 
   public void addTo(OperationHandlers table) {
@@ -56,15 +61,46 @@ public final class ResourceApi {
     table.add("GetTopology", GetTopologyRequest.class, this::topology);
     table.add("GetOverview", GetOverviewRequest.class, this::overview);
     table.add("ListResources", ListResourcesRequest.class, this::list);
+    table.add("ListRoutes", ListRoutesRequest.class, this::routes);
   }
 
   private CompletableFuture<ListResourcesResult> list(Caller caller, ListResourcesRequest request) {
+    admit(caller, request);
+    return stats.look(caller, () -> resources.page(caller, request));
+  }
+
+  /** A warning before a deletion is worth a longer wait than a view is. */
+  private CompletableFuture<ListRoutesResult> routes(Caller caller, ListRoutesRequest request) {
+    admit(caller, request);
+    if (Arn.split(request.getTo()).isEmpty()) {
+      throw Replies.invalid("To must be an ARN.");
+    }
+    return stats.look(
+        caller,
+        () -> {
+          CompletableFuture<Void> refresh = stats.refreshRoutes();
+          return StatsCollector.within(StatsLimits.COUNTS_MILLIS, refresh)
+              .thenApplyAsync(
+                  _ -> {
+                    ListRoutesResult.Builder result =
+                        ListRoutesResult.newBuilder().setIncomplete(!refresh.isDone());
+                    ports
+                        .types()
+                        .forEach(type ->
+                            new TypeView<>(type, caller, ports.authorizer())
+                                .addSenders(request.getTo(), result));
+                    return result.build();
+                  },
+                  stats.thread());
+        });
+  }
+
+  private void admit(Caller caller, Message request) {
     if (!caller.signed() && ports.authorizer().isClosed()) {
       throw new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
     }
     // It has no action of its own, so rate limits count it like the other views.
     ports.authorizer().count(getTopology.needs(), caller, request);
-    return stats.look(caller, () -> resources.page(caller, request));
   }
 
   private CompletableFuture<GetTopologyResult> topics(Caller caller, GetTopologyRequest request) {
@@ -111,8 +147,11 @@ public final class ResourceApi {
             topics.thenCombineAsync(
                 resources.connectors(caller),
                 (base, connectors) -> {
+                  MissingTargets targets =
+                      new MissingTargets(ports.types(), ports.directory().mirror());
                   ConnectorGraph graph =
-                      new ConnectorGraph(base, connectors, address -> place(viewer, address));
+                      new ConnectorGraph(
+                          base, connectors, address -> place(viewer, address, targets));
                   return around.isEmpty()
                       ? graph.everything()
                       : graph.around(
@@ -122,7 +161,7 @@ public final class ResourceApi {
   }
 
   /** The source or target of a connector. */
-  private Place place(CallerView viewer, String address) {
+  private Place place(CallerView viewer, String address, MissingTargets targets) {
     Caller caller = viewer.caller();
     Place.Builder place =
         Place.newBuilder()
@@ -130,27 +169,29 @@ public final class ResourceApi {
             .setArn(Arn.begins(address) ? TypeView.canonical(caller, address) : "");
     boolean isOwn =
         Arn.split(address).filter(arn -> arn.account().equals(caller.account())).isPresent();
-    Optional<String> noun = resources.noun(address);
+    ResourceType.Names type =
+        Arn.split(address).flatMap(arn -> ResourceType.find(ports.types(), arn)).orElse(null);
     Optional<QueueName> queue = Arn.queue(address);
-    if (!isOwn || noun.isEmpty()) {
-      place.setKind(Place.Kind.EXTERNAL);
-    } else if (queue.isPresent()) {
+    if (!isOwn || type == null) {
+      return place.setKind(Place.Kind.EXTERNAL).build();
+    }
+    if (targets.isMissing(address) && ports.authorizer().allows(caller, type.listAction())) {
+      place
+          .setGone(true)
+          .setSeverity(Severity.BAD)
+          .setNote("the " + type.noun() + " does not exist");
+    }
+    if (queue.isPresent()) {
       ports
           .directory()
           .mirror()
           .find(queue.get())
           .map(viewer::figures)
-          .ifPresentOrElse(
-              figures -> show(figures, place),
-              () ->
-                  place
-                      .setGone(true)
-                      .setSeverity(Severity.BAD)
-                      .setNote("the queue does not exist"));
+          .ifPresent(figures -> show(figures, place));
     } else if (Arn.topic(address).isPresent()) {
       place.setKind(Place.Kind.TOPIC);
     } else {
-      place.setKind(Place.Kind.RESOURCE).setNoun(noun.get());
+      place.setKind(Place.Kind.RESOURCE).setNoun(type.noun());
     }
     return place.build();
   }

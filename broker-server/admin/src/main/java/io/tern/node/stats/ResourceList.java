@@ -11,7 +11,6 @@ import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.protocols.OperationTable;
-import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -24,7 +23,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -206,12 +204,5 @@ final class ResourceList {
     }
     counts.values().removeIf(count -> count == 0);
     return counts;
-  }
-
-  /** What people call the declared type of an ARN. Any thread may ask. */
-  Optional<String> noun(String address) {
-    return Arn.split(address)
-        .flatMap(arn -> ResourceType.find(types, arn))
-        .map(ResourceType.Names::noun);
   }
 }

@@ -65,7 +65,8 @@ public final class StatsApi {
   /** What all who look have in common. */
   private final class Shared {
     private final StatsCollector surveys = new StatsCollector(ports, thread);
-    private final CatalogueSummary definitions = new CatalogueSummary(ports.directory().mirror());
+    private final CatalogueSummary definitions =
+        new CatalogueSummary(ports.directory().mirror(), ports.types());
     private volatile @Nullable QueueTable table;
 
     CallerView viewer(Caller caller, StatsSnapshot survey) {
@@ -244,9 +245,21 @@ public final class StatsApi {
 
   /** A queue that was made on another node a moment ago is to be there; but not at any price. */
   private CompletableFuture<Void> caughtUp(Caller caller) {
-    return ports.router().term(PartitionId.CATALOGUE).isPresent()
-        ? CompletableFuture.completedFuture(null)
-        : StatsCollector.briefly(ports.directory().upToDate(caller));
+    CompletableFuture<?> definitions =
+        ports.router().term(PartitionId.CATALOGUE).isPresent()
+            ? CompletableFuture.completedFuture(null)
+            : ports.directory().upToDate(caller);
+    return StatsCollector.briefly(definitions.thenComposeAsync(_ -> refreshRoutes(), thread));
+  }
+
+  CompletableFuture<Void> refreshRoutes() {
+    return CompletableFuture.allOf(
+        ports.types().stream()
+            .map(type ->
+                type.routes() == null
+                    ? CompletableFuture.completedFuture(null)
+                    : type.routes().refresh())
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   private <T> CompletableFuture<T> aside(Caller caller, Supplier<CompletableFuture<T>> work) {

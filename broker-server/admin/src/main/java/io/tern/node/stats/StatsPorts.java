@@ -8,7 +8,9 @@ import io.tern.node.config.WallClock;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.ResourceType;
 import io.tern.state.catalogue.PeerId;
+import java.util.List;
 
 /**
  * What {@link StatsApi} needs of its node.
@@ -26,4 +28,5 @@ public record StatsPorts(
     PartitionRouter router,
     QueueRouter queues,
     RequestAuthorizer authorizer,
+    List<ResourceType<?>> types,
     WallClock clock) {}

@@ -8,17 +8,26 @@ import io.tern.node.outbound.WebAddress;
 import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.ListResourcesRequest;
+import io.tern.proto.console.ListRoutesResult;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.state.Arn;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.StatsLimits;
+import io.tern.state.limits.TopologyLimits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The resources of one declared type, as one caller may see them. */
 record TypeView<D extends Resource>(
@@ -54,6 +63,57 @@ record TypeView<D extends Resource>(
     return allows(type.names().describeAction(), resource.arn());
   }
 
+  /** See {@link Routes#maySee}. */
+  boolean maySee(D resource, String sender) {
+    return type.routes() == null || type.routes().maySee(resource, sender, this::allows);
+  }
+
+  /** Adds the resources of the caller's account, in any region, that send to the ARN. */
+  void addSenders(String arn, ListRoutesResult.Builder result) {
+    if (type.routes() == null || !authorizer.allows(caller, type.names().listAction())) {
+      return;
+    }
+    Map<String, ResourceSummary.Builder> senders = new HashMap<>();
+    List<Routes.Entry<D>> found =
+        type.routes()
+            .to(arn)
+            .filter(each -> isOwn(each.owner()))
+            .limit(TopologyLimits.LOOKED_AT)
+            .toList();
+    boolean isCut = found.size() == TopologyLimits.LOOKED_AT;
+    for (Routes.Entry<D> each : found) {
+      if (!mayDescribe(each.owner()) || !maySee(each.owner(), "*")) {
+        continue;
+      }
+      if (result.getSendersCount() == StatsLimits.PAGE_ROWS
+          && !senders.containsKey(each.owner().arn())) {
+        isCut = true;
+        break;
+      }
+      ResourceSummary.Builder sender =
+          senders.computeIfAbsent(
+              each.owner().arn(),
+              _ -> result.addSendersBuilder().mergeFrom(described(each.owner()).build()));
+      if (sender.getRoutesCount() < StatsLimits.PAGE_ROWS) {
+        sender.addRoutes(each.route());
+      } else {
+        sender.setRoutesIncomplete(true);
+      }
+    }
+    BackgroundWork<D> work = type.work();
+    if (isCut
+        || (work != null
+            && work.all().stream().anyMatch(each -> !work.knowsAllRoutes(each) && isOwn(each)))) {
+      result.setIncomplete(true);
+    }
+  }
+
+  private boolean isOwn(D resource) {
+    return Arn.split(resource.arn())
+        .filter(arn -> arn.account().equals(caller.account()))
+        .isPresent();
+  }
+
   /** A queue has an ARN in every region. */
   static String canonical(Caller caller, String address) {
     return Arn.queue(address).map(queue -> Arn.of(caller.region(), queue)).orElse(address);
@@ -67,7 +127,7 @@ record TypeView<D extends Resource>(
   }
 
   String name(D resource) {
-    return type.work() == null ? resource.displayName() : summary(resource).getName();
+    return type.work() == null ? resource.displayName() : described(resource).getName();
   }
 
   private boolean allows(String action, String arn) {
@@ -86,7 +146,7 @@ record TypeView<D extends Resource>(
             .exceptionally(_ -> Map.of());
   }
 
-  ResourceSummary summary(D resource) {
+  private ResourceSummary.Builder described(D resource) {
     ResourceSummary.Builder summary =
         ResourceSummary.newBuilder()
             .setType(type.names().type())
@@ -94,9 +154,26 @@ record TypeView<D extends Resource>(
             .setArn(resource.arn())
             .setName(resource.displayName());
     if (type.work() != null) {
-      type.work().describe(resource, summary);
+      type.work().describe(resource, summary.setItem(type.work().item()));
     }
-    return summary.build();
+    return summary;
+  }
+
+  ResourceSummary summary(D resource) {
+    ResourceSummary.Builder summary = described(resource);
+    BackgroundWork<D> work = type.work();
+    if (work == null || !maySee(resource, "*")) {
+      return summary.setRoutesIncomplete(work != null).build();
+    }
+    List<ResourceRoute> all = work.routes(resource);
+    List<ResourceRoute> shown = all.stream().limit(StatsLimits.PAGE_ROWS).toList();
+    ends(shown, ResourceRoute::getSource).findFirst().ifPresent(summary::setSource);
+    ends(shown, ResourceRoute::getDeadLetterQueue).findFirst().ifPresent(summary::setFailureTarget);
+    return summary
+        .addAllTargets(ends(shown, ResourceRoute::getTarget).toList())
+        .addAllRoutes(shown)
+        .setRoutesIncomplete(shown.size() < all.size() || !work.knowsAllRoutes(resource))
+        .build();
   }
 
   ResourceSummary summary(D resource, Map<String, ConnectorStatus> statuses) {
@@ -105,9 +182,21 @@ record TypeView<D extends Resource>(
     }
     ConnectorStatus.Builder status =
         statuses.getOrDefault(resource.arn(), ConnectorHealth.UNKNOWN).toBuilder();
-    if (!type.work().mayRead(resource, this::allows)) {
+    boolean mayRead = type.work().mayRead(resource, this::allows);
+    List<DeliveryFailure> failures =
+        status.getFailuresList().stream()
+            .filter(each -> maySee(resource, each.getSender()))
+            .map(each -> mayRead ? each : Quotes.removed(each))
+            .toList();
+    status.clearFailures().addAllFailures(failures);
+    if (!mayRead) {
       status.setLastError(Quotes.removed(status.getLastError()));
     }
     return summary(resource).toBuilder().setStatus(status).build();
+  }
+
+  private static Stream<String> ends(
+      List<ResourceRoute> routes, Function<ResourceRoute, String> end) {
+    return routes.stream().map(end).filter(each -> !each.isEmpty()).distinct();
   }
 }

@@ -27,8 +27,8 @@ class ConnectorViewsTest {
   private final ListResourcesResult pumps =
       TextFormat.parse(
           """
-          resources { noun: 'pump' arn: 'arn:lake' name: 'lake' source: 'Direct put' targets: 'bucket' }
-          resources { noun: 'pump' arn: 'arn:stuck' name: 'stuck' source: 'arn:jobs' targets: 'function'
+          resources { noun: 'pump' arn: 'arn:lake' name: 'lake' routes { source: 'Direct put' target: 'bucket' } }
+          resources { noun: 'pump' arn: 'arn:stuck' name: 'stuck' routes { source: 'arn:jobs' target: 'function' }
                       status { severity: BAD state: 'Failing' } }
           """,
           ListResourcesResult.class);

@@ -182,7 +182,7 @@ class LeaderStatsTest {
     return new QueueTable(
         QueueTable.Origin.of(0, List.of(report)),
         new StatsSnapshot(Map.of(), Map.of(new PeerId("n1"), report), Map.of(), 0),
-        new CatalogueSummary(new CatalogueMirror(_ -> number -> new UUID(0, number))),
+        new CatalogueSummary(new CatalogueMirror(_ -> number -> new UUID(0, number)), List.of()),
         null);
   }
 

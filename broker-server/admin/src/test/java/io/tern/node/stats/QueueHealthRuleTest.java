@@ -19,7 +19,7 @@ class QueueHealthRuleTest {
       Map.of(
           "plain", new QueueFacts(345_600, false, false, "", ""),
           "dead", new QueueFacts(345_600, true, false, "", ""),
-          "of topic", new QueueFacts(345_600, true, true, "news", ""),
+          "of topic", new QueueFacts(345_600, true, true, "topic news", ""),
           "orphan", new QueueFacts(345_600, false, false, "", "old"));
 
   /** Parts of a spread queue have a plus between them. */

@@ -1,5 +1,6 @@
 package io.tern.node.outbound;
 
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.ReaderStats;
 
 /**
@@ -25,5 +26,9 @@ public final class Quotes {
   /** The statistics for somebody who may not read the source. */
   public static ReaderStats removed(ReaderStats stats) {
     return stats.toBuilder().setLastError(removed(stats.getLastError())).build();
+  }
+
+  public static DeliveryFailure removed(DeliveryFailure failure) {
+    return failure.toBuilder().setReason(removed(failure.getReason())).build();
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.node.edge;
 
 import com.google.protobuf.Message;
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.DeliveryStreamStats;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetSeriesResult;
@@ -8,11 +9,15 @@ import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.proto.console.ListMappingStatsResult;
 import io.tern.proto.console.ListResourcesResult;
+import io.tern.proto.console.ListRoutesResult;
 import io.tern.proto.console.ListSubscriptionFiguresResult;
 import io.tern.proto.console.MappingStats;
 import io.tern.proto.console.Place;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.SubscriptionFigures;
+import io.tern.proto.scheduler.ListOccurrencesResult;
+import io.tern.proto.scheduler.Occurrences;
 import io.tern.proto.sqs.GetQueueAttributesResult;
 import io.tern.state.Arn;
 import io.tern.state.limits.QueueAttributes;
@@ -39,6 +44,8 @@ final class MetricsModeFilter {
       case ListDeliveryStreamStatsResult list -> deliveryStreams(list.toBuilder());
       case ListMappingStatsResult list -> mappings(list.toBuilder());
       case ListResourcesResult list -> resources(list.toBuilder());
+      case ListRoutesResult list -> routes(list.toBuilder());
+      case ListOccurrencesResult list -> schedules(list.toBuilder());
       case GetOverviewResult overview -> problems(overview.toBuilder());
       default -> answer;
     };
@@ -74,18 +81,48 @@ final class MetricsModeFilter {
     }
   }
 
+  private static void hide(ResourceSummary.Builder each) {
+    ResourceSummary whole = each.build();
+    each.setName(withoutPath(whole.getName()))
+        .setSource(withoutPath(whole.getSource()))
+        .setFailureTarget(withoutPath(whole.getFailureTarget()))
+        .clearTargets();
+    whole.getTargetsList().forEach(target -> each.addTargets(withoutPath(target)));
+    whole.getDetailsMap().forEach((label, text) -> each.putDetails(label, withoutPath(text)));
+    for (ResourceRoute.Builder route : each.getRoutesBuilderList()) {
+      String target = route.getTarget();
+      route
+          .setSource(withoutPath(route.getSource()))
+          .setTarget(
+              Arn.topic(whole.getArn()).isPresent() ? endpoint(target) : withoutPath(target));
+    }
+    if (whole.hasStatus()) {
+      each.getStatusBuilder()
+          .setLastError(withoutQuote(whole.getStatus().getLastError()))
+          .getFailuresBuilderList()
+          .forEach(MetricsModeFilter::hide);
+    }
+  }
+
+  private static void hide(DeliveryFailure.Builder failure) {
+    failure.setTarget(withoutPath(failure.getTarget())).setReason(HIDDEN);
+  }
+
   private static Message resources(ListResourcesResult.Builder list) {
-    for (ResourceSummary.Builder each : list.getResourcesBuilderList()) {
-      ResourceSummary whole = each.build();
-      each.setName(withoutPath(whole.getName()))
-          .setSource(withoutPath(whole.getSource()))
-          .setFailureTarget(withoutPath(whole.getFailureTarget()))
-          .clearTargets();
-      whole.getTargetsList().forEach(target -> each.addTargets(withoutPath(target)));
-      whole.getDetailsMap().forEach((label, text) -> each.putDetails(label, withoutPath(text)));
-      if (whole.hasStatus()) {
-        each.getStatusBuilder().setLastError(withoutQuote(whole.getStatus().getLastError()));
-      }
+    list.getResourcesBuilderList().forEach(MetricsModeFilter::hide);
+    return list.build();
+  }
+
+  private static Message routes(ListRoutesResult.Builder list) {
+    list.getSendersBuilderList().forEach(MetricsModeFilter::hide);
+    return list.build();
+  }
+
+  private static Message schedules(ListOccurrencesResult.Builder list) {
+    for (Occurrences.Builder each : list.getSchedulesBuilderList()) {
+      each.setTargetArn(withoutPath(each.getTargetArn()))
+          .getFailuresBuilderList()
+          .forEach(MetricsModeFilter::hide);
     }
     return list.build();
   }
@@ -121,8 +158,9 @@ final class MetricsModeFilter {
     return isShown ? withoutPath(whole) : HIDDEN;
   }
 
-  /** Ends the text after the host of its first URL. */
-  private static String withoutPath(String text) {
+  /** Ends the text after the host of its first URL, or before the number in the ARN of a phone. */
+  private static String withoutPath(String whole) {
+    String text = whole.replaceFirst("(?s)(?<=:" + Arn.PHONE + ").*", HIDDEN);
     Matcher web = WEB.matcher(text);
     return web.find()
         ? text.substring(0, web.start()) + web.group(1) + web.group(2) + "/" + HIDDEN

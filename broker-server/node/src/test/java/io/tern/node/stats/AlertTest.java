@@ -138,7 +138,7 @@ class AlertTest {
   void aMeterBringsItsCondition(String metric, double first, int rise, int seconds, String name) {
     NodeAlerts signs = new NodeAlerts("n1", false);
     MetricName meter =
-        signs.watch(ofServices, Map.of()).stream()
+        signs.watch(ofServices, List.of()).stream()
             .filter(each -> each.text().equals(metric) || each.toString().equals(metric))
             .findAny()
             .orElseThrow();
@@ -169,11 +169,11 @@ class AlertTest {
       for (long millis = 0; millis <= 30_000; millis += 5_000) {
         assertThat(names(signs)).isEmpty();
         metrics.requests().done("SendMessage", ErrorCode.SERVICE_UNAVAILABLE, 0);
-        signs.read(metrics.samples(signs.watch(List.of(), Map.of())), millis);
+        signs.read(metrics.samples(signs.watch(List.of(), List.of())), millis);
       }
       assertThat(names(signs)).isEqualTo("TernRequestsRefused");
       metrics.requests().done("SendMessage", ErrorCode.INTERNAL_FAILURE, 0);
-      signs.read(metrics.samples(signs.watch(List.of(), Map.of())), 45_000);
+      signs.read(metrics.samples(signs.watch(List.of(), List.of())), 45_000);
       assertThat(names(signs)).isEqualTo("TernFault");
     }
   }
@@ -181,12 +181,12 @@ class AlertTest {
   @Test
   void labelsAreFilledInAsText() {
     NodeAlerts signs = new NodeAlerts("n1", true);
-    var _ = signs.watch(List.of(), Map.of("firehose", "delivery stream"));
+    var _ = signs.watch(List.of(), List.of());
     signs.read(
         List.of(
             new Sample(
                 MeterName.CONNECTOR_DISCARDED,
-                Map.of("kind", "firehose", "connector", "$1{kind}"),
+                Map.of("kind", "delivery_stream", "connector", "$1{kind}"),
                 1)),
         0);
     assertThat(signs.conditions())

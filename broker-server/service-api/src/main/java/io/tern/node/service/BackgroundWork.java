@@ -1,19 +1,52 @@
 package io.tern.node.service;
 
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What the resources of one type do without a request, such as delivering records. It makes them
  * connectors, which the topology, the overview and the alerts show. No method may block.
  */
-public interface BackgroundWork<D> {
-  /** Sets the source, the targets and any details, without secrets. It may change the name. */
-  void describe(D resource, ResourceSummary.Builder summary);
+public interface BackgroundWork<D> extends Routes<D> {
+  /** The resources of all accounts and regions. */
+  List<D> all();
+
+  /** Where it sends, without secrets. A source that leads nowhere has a route without a target. */
+  List<ResourceRoute> routes(D resource);
+
+  /** Whether {@link #routes} has all of them. */
+  default boolean knowsAllRoutes(D resource) {
+    return true;
+  }
+
+  /** Adds details, without secrets. It may change the name. */
+  default void describe(D resource, ResourceSummary.Builder summary) {}
+
+  /** What people call one of the things that it sends. */
+  default String item() {
+    return "record";
+  }
+
+  @Override
+  default Stream<Entry<D>> to(String arn) {
+    return entries().filter(each -> Routes.leadsTo(each.route(), arn));
+  }
+
+  @Override
+  default Stream<Entry<D>> withDeadLetters() {
+    return entries().filter(each -> !each.route().getDeadLetterQueue().isEmpty());
+  }
+
+  private Stream<Entry<D>> entries() {
+    return all().stream()
+        .flatMap(each -> routes(each).stream().map(route -> new Entry<>(each, route)));
+  }
 
   /** Asks the nodes that do the work; see {@code ConnectorHealth}. Any node may call it. */
   CompletableFuture<Function<D, ConnectorStatus>> status(List<D> resources);

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param list the resources of a caller's account and region, as far as this node knows them; it
  *     checks no permission and does not block
- * @param work null if its resources do nothing by themselves
+ * @param routes null if its resources send nothing
  */
 public record ResourceType<D extends Resource>(
-    Names names, Function<Caller, List<D>> list, @Nullable BackgroundWork<D> work) {
+    Names names, Function<Caller, List<D>> list, @Nullable Routes<D> routes) {
 
   /**
    * How the type is named.
@@ -58,6 +58,11 @@ public record ResourceType<D extends Resource>(
 
   public ResourceType(Names names, Function<Caller, List<D>> list) {
     this(names, list, null);
+  }
+
+  /** Null unless its resources are connectors. */
+  public @Nullable BackgroundWork<D> work() {
+    return routes instanceof BackgroundWork<D> work ? work : null;
   }
 
   /** The type of an ARN. One that lives within another is declared later, and wins. */

@@ -30,6 +30,11 @@ public final class FilterDescription {
     return cut(where + String.join(" and ", parts), FilterLimits.WORDS_CHARACTERS);
   }
 
+  /** The same for an event pattern, which has no other scope than the body. */
+  public static String ofPattern(FilterPolicy pattern) {
+    return of(pattern).replaceFirst("^body: ", "");
+  }
+
   /** The tests that stand outside of every "$or". */
   private static List<FieldTest> common(List<Rule> rules) {
     return rules.getFirst().tests().stream()

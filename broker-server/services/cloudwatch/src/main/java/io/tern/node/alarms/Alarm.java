@@ -175,6 +175,11 @@ public record Alarm(AlarmName name, StoredAlarm stored) implements TimerOwner {
   }
 
   @Override
+  public boolean isEnabled() {
+    return settings().getActionsEnabled();
+  }
+
+  @Override
   public Reserve reserve() {
     return Reserve.NOTIFICATIONS;
   }
@@ -188,6 +193,11 @@ public record Alarm(AlarmName name, StoredAlarm stored) implements TimerOwner {
   @Override
   public boolean hasTarget(String target) {
     return target.equals(defaultBus()) || route(target).isPresent();
+  }
+
+  @Override
+  public Optional<Route> routeTo(String sender, String target) {
+    return route(target);
   }
 
   /** The history has the first failure of an action, and its end. */

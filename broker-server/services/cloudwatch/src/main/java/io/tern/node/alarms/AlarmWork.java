@@ -4,15 +4,17 @@ import io.tern.node.metricmath.Queries;
 import io.tern.node.metricmath.SeriesName;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.series.OwnSeries;
-import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Routes;
 import io.tern.node.targets.TargetAccess;
 import io.tern.node.timers.TimerWork;
+import io.tern.node.timers.Timers;
 import io.tern.proto.cloudwatch.DescribeAlarmsRequest;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.MetricDataQuery;
 import io.tern.proto.cloudwatch.MetricStat;
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.Severity;
 import io.tern.state.Arn;
@@ -25,34 +27,68 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Alarms in lists, the topology and the overview: their state, and why one cannot work. */
-public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
-  private TimerWork<Alarm> deliveries() {
-    return new TimerWork<>(store.readers().timers(), store.alarms(), this::describe);
+public record AlarmWork(AlarmStore store) implements TimerWork<Alarm> {
+  @Override
+  public Timers timers() {
+    return store.readers().timers();
+  }
+
+  @Override
+  public List<Alarm> all() {
+    return store.alarms().all();
+  }
+
+  @Override
+  public String item() {
+    return "notification";
+  }
+
+  @Override
+  public List<ResourceRoute> routes(Alarm alarm) {
+    SeriesName first = SeriesName.of(Queries.stats(alarm.queries()).getFirst().getMetric());
+    String source =
+        store
+            .readers()
+            .own()
+            .arn(alarm.name().region(), alarm.name().account(), first)
+            .orElse("Metrics of " + first.namespace());
+    String condition =
+        String.join(
+            " ",
+            watched(alarm),
+            Comparison.of(alarm.settings()).symbol(),
+            Double.toString(alarm.settings().getThreshold()).replaceFirst("\\.0$", ""));
+    return (alarm.actions().isEmpty() ? List.of("") : alarm.actions())
+        .stream()
+            .map(action -> Routes.between(source, action).setCondition(condition).build())
+            .toList();
+  }
+
+  /** Alarms have no dead-letter queues, and may be many. */
+  @Override
+  public Stream<Entry<Alarm>> withDeadLetters() {
+    return Stream.empty();
+  }
+
+  private static String watched(Alarm alarm) {
+    MetricDataQuery watched =
+        alarm.queries().stream().filter(Queries::returnsData).findFirst().orElseThrow();
+    MetricStat stat = watched.getMetricStat();
+    return watched.hasExpression()
+        ? watched.getExpression()
+        : stat.getStat() + " of " + stat.getMetric().getMetricName();
   }
 
   @Override
   public void describe(Alarm alarm, ResourceSummary.Builder summary) {
     MetricAlarm settings = alarm.settings();
-    SeriesName first = SeriesName.of(Queries.stats(alarm.queries()).getFirst().getMetric());
-    MetricDataQuery watched =
-        alarm.queries().stream().filter(Queries::returnsData).findFirst().orElseThrow();
-    MetricStat stat = watched.getMetricStat();
     int periods = settings.getEvaluationPeriods();
     summary
-        .setSource(
-            store
-                .readers()
-                .own()
-                .arn(alarm.name().region(), alarm.name().account(), first)
-                .orElse("Metrics of " + first.namespace()))
-        .addAllTargets(alarm.actions())
         .putDetails(
             "Condition",
             "%s is %s %s in %d of %d period(s) of %d s"
                 .formatted(
-                    watched.hasExpression()
-                        ? watched.getExpression()
-                        : stat.getStat() + " of " + stat.getMetric().getMetricName(),
+                    watched(alarm),
                     Comparison.of(settings).phrase(),
                     settings.getThreshold(),
                     settings.hasDatapointsToAlarm() ? settings.getDatapointsToAlarm() : periods,
@@ -63,7 +99,7 @@ public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
 
   @Override
   public CompletableFuture<Function<Alarm, ConnectorStatus>> status(List<Alarm> some) {
-    return deliveries()
+    return TimerWork.super
         .status(some)
         .thenCombine(
             store.describe(
@@ -161,7 +197,7 @@ public record AlarmWork(AlarmStore store) implements BackgroundWork<Alarm> {
 
   @Override
   public List<Alarm> failing() {
-    return Stream.concat(deliveries().failing().stream(), store.failing().stream())
+    return Stream.concat(TimerWork.super.failing().stream(), store.failing().stream())
         .distinct()
         .toList();
   }

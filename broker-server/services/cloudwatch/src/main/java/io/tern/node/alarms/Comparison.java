@@ -31,6 +31,15 @@ public enum Comparison {
     return phrase;
   }
 
+  String symbol() {
+    return switch (this) {
+      case AT_LEAST -> ">=";
+      case ABOVE -> ">";
+      case BELOW -> "<";
+      case AT_MOST -> "<=";
+    };
+  }
+
   boolean holds(double value, double threshold) {
     return switch (this) {
       case AT_LEAST -> value >= threshold;

@@ -15,12 +15,12 @@ import io.tern.node.timers.TimerOwner;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.buses.StoredRule;
 import io.tern.proto.buses.StoredTargets;
-import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.events.DescribeRuleResult;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.state.catalogue.ResourceDefinition;
+import io.tern.topics.filter.FilterDescription;
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.ParsedPolicy;
 import io.tern.topics.filter.PolicyRefusal;
@@ -45,6 +45,8 @@ final class EventRule implements TimerOwner {
   private final StoredRule stored;
   private final Supplier<List<RuleTarget>> targets;
   private final Supplier<FilterPolicy> pattern;
+  private final Supplier<String> condition =
+      Suppliers.memoize(() -> FilterDescription.ofPattern(pattern()))::get;
 
   EventRule(StoredRule stored, Supplier<List<RuleTarget>> targets) {
     this.name = RuleName.ofArn(stored.getSettings().getArn()).orElseThrow();
@@ -102,7 +104,8 @@ final class EventRule implements TimerOwner {
     return targets.get();
   }
 
-  boolean isEnabled() {
+  @Override
+  public boolean isEnabled() {
     return !settings().getState().equals("DISABLED");
   }
 
@@ -142,19 +145,9 @@ final class EventRule implements TimerOwner {
             .setSinceMillis(continues ? stored.getSinceMillis() : nowMillis));
   }
 
-  void describe(ResourceSummary.Builder summary) {
-    String schedule = settings().getScheduleExpression();
-    summary
-        .setName(name.path())
-        .setSource(schedule.isEmpty() ? name.bus().arn() : schedule)
-        .putDetails("State", isEnabled() ? "Enabled" : "Disabled")
-        .addAllTargets(
-            targets().stream().map(each -> each.settings().getArn()).distinct().toList());
-    targets().stream()
-        .map(each -> each.settings().getDeadLetterConfig().getArn())
-        .filter(arn -> !arn.isEmpty())
-        .findFirst()
-        .ifPresent(summary::setFailureTarget);
+  /** Its pattern in short words. */
+  String condition() {
+    return condition.get();
   }
 
   @Override
@@ -204,11 +197,16 @@ final class EventRule implements TimerOwner {
 
   /** Several targets may have one ARN, and a target may have got another ID. */
   @Override
-  public Optional<Route> currentRoute(Delivery delivery, Function<String, Optional<Timer>> timers) {
+  public Optional<Route> routeTo(String sender, String target) {
     return targets().stream()
-        .filter(each -> each.settings().getArn().equals(delivery.getRoute().getTarget().getArn()))
-        .max(Comparator.comparing(each -> each.settings().getId().equals(delivery.getSender())))
+        .filter(each -> each.settings().getArn().equals(target))
+        .max(Comparator.comparing(each -> each.settings().getId().equals(sender)))
         .map(each -> each.stored().getRoute());
+  }
+
+  @Override
+  public Optional<Route> currentRoute(Delivery delivery, Function<String, Optional<Timer>> timers) {
+    return routeTo(delivery.getSender(), delivery.getRoute().getTarget().getArn());
   }
 
   @Override
@@ -255,8 +253,9 @@ final class EventRule implements TimerOwner {
         recurrence.resumeMillis(
             overdueMillis, batch.nowMillis() - 1_000L * TimerLimits.AGE_SECONDS, batch.nowMillis());
     if (dueMillis > overdueMillis) {
-      batch.discard(
-          id(),
+      batch.skip(
+          timer,
+          overdueMillis,
           (long) targets().size() * recurrence.count(overdueMillis, dueMillis - 1),
           "The rule has missed occurrences that are older than a day.");
     }

@@ -8,7 +8,6 @@ import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
-import io.tern.node.timers.TimerWork;
 import io.tern.node.timers.Timers;
 import io.tern.proto.events.EventsGrpc;
 import io.tern.protocols.OperationTable;
@@ -69,8 +68,7 @@ public final class EventsService implements Service {
   public List<ResourceType<?>> resourceTypes() {
     return List.of(
         new ResourceType<>(BusName.TYPE, buses::list),
-        new ResourceType<>(
-            RuleName.TYPE, rules::list, new TimerWork<>(timers, rules, EventRule::describe)));
+        new ResourceType<>(RuleName.TYPE, rules::list, new RuleWork(timers, rules)));
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.tern.node.firehose;
 import io.tern.node.deliverystreams.DeliveryStream;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import java.util.List;
 import java.util.Objects;
@@ -14,11 +16,19 @@ import java.util.function.Function;
 /** Delivery streams as connectors. */
 record DeliveryStreamWork(DeliveryStreams parts) implements BackgroundWork<DeliveryStream> {
   @Override
+  public List<DeliveryStream> all() {
+    return parts.directory().all();
+  }
+
+  @Override
+  public List<ResourceRoute> routes(DeliveryStream stream) {
+    return List.of(
+        Routes.between(stream.sourceArn().orElse("Direct put"), stream.destinationName()).build());
+  }
+
+  @Override
   public void describe(DeliveryStream stream, ResourceSummary.Builder summary) {
-    summary
-        .setSource(stream.sourceArn().orElse("Direct put"))
-        .addTargets(stream.destinationName())
-        .putDetails("Destination type", stream.destinationType());
+    summary.putDetails("Destination type", stream.destinationType());
     stream.functionArn().ifPresent(arn -> summary.putDetails("Transformation", arn));
   }
 

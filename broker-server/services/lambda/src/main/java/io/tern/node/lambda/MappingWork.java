@@ -1,12 +1,15 @@
 package io.tern.node.lambda;
 
+import io.tern.node.mappings.EventFilter;
 import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.BackgroundWork;
+import io.tern.node.service.Routes;
 import io.tern.node.streams.StreamName;
 import io.tern.proto.console.ConnectorStatus;
 import io.tern.proto.console.ReaderStats;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import java.util.List;
 import java.util.Objects;
@@ -17,14 +20,31 @@ import java.util.function.Function;
 /** Event source mappings as connectors. */
 record MappingWork(Mappings mappings) implements BackgroundWork<Mapping> {
   @Override
+  public List<Mapping> all() {
+    return mappings.directory().all();
+  }
+
+  @Override
+  public List<ResourceRoute> routes(Mapping mapping) {
+    return List.of(
+        Routes.between(source(mapping), mapping.function())
+            .setCondition(
+                new EventFilter(mapping.configuration().getFilterCriteria()).description())
+            .setDeadLetterQueue(mapping.failureDestination())
+            .build());
+  }
+
+  private static String source(Mapping mapping) {
+    return mapping.stream().map(StreamName::arn).orElse(mapping.sourceArn());
+  }
+
+  @Override
   public void describe(Mapping mapping, ResourceSummary.Builder summary) {
-    String source = mapping.stream().map(StreamName::arn).orElse(mapping.sourceArn());
     summary
         .setName(
-            BackgroundWork.shortName(source) + " → " + BackgroundWork.shortName(mapping.function()))
-        .setSource(source)
-        .addTargets(mapping.function())
-        .setFailureTarget(mapping.failureDestination())
+            BackgroundWork.shortName(source(mapping))
+                + " → "
+                + BackgroundWork.shortName(mapping.function()))
         .putDetails("UUID", mapping.uuid())
         .putDetails("Batch size", Integer.toString(mapping.configuration().getBatchSize()));
   }

@@ -6,10 +6,12 @@ import io.tern.proto.lambda.Filter;
 import io.tern.proto.lambda.FilterCriteria;
 import io.tern.state.Bytes;
 import io.tern.topics.filter.EventPatterns;
+import io.tern.topics.filter.FilterDescription;
 import io.tern.topics.filter.FilterPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The filter criteria of a mapping: EventBridge patterns, of which an event must match one. */
 public final class EventFilter {
@@ -61,5 +63,10 @@ public final class EventFilter {
       case OTHER_JSON -> patterns.mayMatch(json, _ -> false);
       case UNREADABLE -> true;
     };
+  }
+
+  /** In short words; empty if everything passes. */
+  public String description() {
+    return policies.stream().map(FilterDescription::ofPattern).collect(Collectors.joining(", or "));
   }
 }

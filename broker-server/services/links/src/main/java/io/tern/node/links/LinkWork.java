@@ -3,8 +3,9 @@ package io.tern.node.links;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ConnectorStatus;
-import io.tern.proto.console.ResourceSummary;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.Severity;
 import io.tern.proto.links.LinkStatus;
 import io.tern.state.Arn;
@@ -13,12 +14,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Links as connectors. */
-record LinkWork(NodeContext node, LinkRunner runner) implements BackgroundWork<LinkDefinition> {
+record LinkWork(NodeContext node, LinkDirectory directory, LinkRunner runner)
+    implements BackgroundWork<LinkDefinition> {
   @Override
-  public void describe(LinkDefinition link, ResourceSummary.Builder summary) {
+  public List<LinkDefinition> all() {
+    return directory.links();
+  }
+
+  @Override
+  public String item() {
+    return "message";
+  }
+
+  @Override
+  public List<ResourceRoute> routes(LinkDefinition link) {
     String local = Arn.of(node.directory().region(), link.queue());
     String remote = link.link().getRemote() + "/" + link.link().getRemoteQueue();
-    summary.setSource(link.isPull() ? remote : local).addTargets(link.isPull() ? local : remote);
+    return List.of(
+        (link.isPull() ? Routes.between(remote, local) : Routes.between(local, remote)).build());
   }
 
   @Override

@@ -75,7 +75,7 @@ public final class Links implements Service {
         new ResourceType<>(
             LinkDefinition.TYPE,
             caller -> visible(caller, directory.links()),
-            new LinkWork(node, runner)));
+            new LinkWork(node, directory, runner)));
   }
 
   private List<Resource.Plain> remotes(Caller caller) {

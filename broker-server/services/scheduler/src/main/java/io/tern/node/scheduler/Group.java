@@ -80,6 +80,13 @@ record Group(GroupName name, StoredGroup stored) implements TimerOwner {
   }
 
   @Override
+  public Optional<Route> routeOf(Timer timer) {
+    return timer.getName().startsWith(Schedule.COMPLETED)
+        ? Optional.empty()
+        : Optional.of(Schedule.stored(timer).getRoute());
+  }
+
+  @Override
   public List<String> targetsOf(Timer timer) {
     return List.of(Schedule.stored(timer).getRoute().getTarget().getArn());
   }

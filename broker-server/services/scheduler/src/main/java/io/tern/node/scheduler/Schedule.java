@@ -139,8 +139,9 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
             nowMillis - 1_000L * route.getMaxAgeSeconds(),
             Math.min(nowMillis, endMillis()));
     if (occurrenceMillis > overdueMillis) {
-      batch.discard(
-          timer.getOwner(),
+      batch.skip(
+          timer,
+          overdueMillis,
           recurrence.count(overdueMillis, occurrenceMillis - 1),
           "Schedule "
               + timer.getName()

@@ -4,9 +4,11 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.outbound.Quotes;
 import io.tern.node.service.NodeContext;
 import io.tern.node.targets.Members;
 import io.tern.node.timers.TimerBatch;
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.scheduler.GetScheduleResult;
 import io.tern.proto.scheduler.ListOccurrencesRequest;
 import io.tern.proto.scheduler.ListOccurrencesResult;
@@ -31,7 +33,9 @@ import java.util.stream.Stream;
 record ScheduleLists(
     NodeContext node, Groups groups, ScheduleStore store, RequestAuthorizer authorizer) {
   /** A position is a group, a slash and a name. It is empty at the end of the list. */
-  private record Found(List<Timer> timers, String position) {}
+  private record Found(List<Row> rows, String position) {}
+
+  private record Row(Timer timer, List<DeliveryFailure> failures) {}
 
   void addTo(OperationHandlers table) {
     table.add(
@@ -57,8 +61,8 @@ record ScheduleLists(
             request.hasMaxResults() ? request.getMaxResults() : SchedulerLimits.PAGE,
             each -> !request.hasState() || request.getState().equals(each.getState()));
     ListSchedulesResult.Builder result = ListSchedulesResult.newBuilder();
-    for (Timer timer : found.timers()) {
-      GetScheduleResult settings = Schedule.stored(timer).getSettings();
+    for (Row row : found.rows()) {
+      GetScheduleResult settings = Schedule.stored(row.timer()).getSettings();
       SameFields.copy(settings, result.addSchedulesBuilder())
           .getTargetBuilder()
           .setArn(settings.getTarget().getArn());
@@ -77,7 +81,8 @@ record ScheduleLists(
             SchedulerLimits.PAGE,
             each -> authorizer.allows(caller, "scheduler:GetSchedule", each.getArn()));
     ListOccurrencesResult.Builder result = ListOccurrencesResult.newBuilder();
-    for (Timer timer : found.timers()) {
+    for (Row each : found.rows()) {
+      Timer timer = each.timer();
       Schedule schedule = Schedule.of(timer);
       GetScheduleResult settings = schedule.settings();
       Occurrences.Builder row =
@@ -92,6 +97,7 @@ record ScheduleLists(
                   timer.hasDueMillis()
                       ? "Enabled"
                       : schedule.isEnabled() ? "Finished" : "Disabled");
+      each.failures().forEach(failure -> row.addFailures(Quotes.removed(failure)));
       Stream.iterate(
               TimerBatch.dueMillis(timer),
               OptionalLong::isPresent,
@@ -111,23 +117,31 @@ record ScheduleLists(
         Members.text(request, "group_name").isEmpty()
             ? groups.list(caller)
             : List.of(groups.require(GroupName.of(caller, request)));
-    List<Timer> found = new ArrayList<>();
+    List<Row> found = new ArrayList<>();
     int reads = 0;
     for (Group group : searched) {
       String name = group.name().name();
       ScheduleRead.Builder question =
           ScheduleRead.newBuilder()
               .setGroup(group.id())
+              .setFailingOnly(
+                  request instanceof ListOccurrencesRequest list && list.getFailingOnly())
               .setPrefix(Members.text(request, "name_prefix"))
               .setAfter(name.equals(start[0]) ? start[1] : "");
       for (boolean hasMore = name.compareTo(start[0]) >= 0; hasMore; ) {
         SchedulePage page = merged(group, question.build());
         for (Timer timer : page.getTimersList()) {
-          if (filter.test(Schedule.stored(timer).getSettings())) {
+          List<DeliveryFailure> failures =
+              page.getFailuresList().stream()
+                  .filter(each -> each.getSender().equals(timer.getName()))
+                  .toList();
+          // A leader of an earlier release returns all schedules.
+          if (!(question.getFailingOnly() && failures.isEmpty())
+              && filter.test(Schedule.stored(timer).getSettings())) {
             if (found.size() == most) {
               return new Found(found, name + "/" + question.getAfter());
             }
-            found.add(timer);
+            found.add(new Row(timer, failures));
           }
           question.setAfter(timer.getName());
         }
@@ -152,6 +166,7 @@ record ScheduleLists(
             .min(Comparator.naturalOrder());
     return SchedulePage.newBuilder()
         .setHasMore(last.isPresent())
+        .addAllFailures(pages.stream().flatMap(page -> page.getFailuresList().stream()).toList())
         .addAllTimers(
             pages.stream()
                 .flatMap(page -> page.getTimersList().stream())

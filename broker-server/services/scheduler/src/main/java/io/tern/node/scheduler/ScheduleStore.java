@@ -7,11 +7,13 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.targets.RowCipher;
+import io.tern.node.timers.RecentFailures;
 import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.TimerBatch;
 import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.scheduler.GetScheduleResult;
 import io.tern.proto.schedules.SchedulePage;
 import io.tern.proto.schedules.ScheduleRead;
@@ -22,10 +24,13 @@ import io.tern.proto.timers.Timer;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes schedules at the leader of their partition. */
@@ -46,7 +51,11 @@ final class ScheduleStore implements Tenant {
             Codec.of(ScheduleRead.parser()),
             Codec.of(SchedulePage.parser()),
             (term, question, _) ->
-                timers.readRows(term, rows -> page(question, rows, timers.targets().cipher())));
+                timers.readRows(
+                    term,
+                    rows ->
+                        withFailures(
+                            question, rows, timers.targets().cipher(), Timers.failures(term))));
   }
 
   @Override
@@ -78,6 +87,7 @@ final class ScheduleStore implements Tenant {
 
   private static void delete(ScheduleWrite write, Timer old, TimerBatch batch) {
     batch.remove(old);
+    batch.report(failures -> failures.changed(write.getGroup(), write.getName(), null));
     if (!write.getDeleteToken().isEmpty()) {
       // Older versions parse the expression before they remove the record.
       StoredSchedule rest =
@@ -164,6 +174,9 @@ final class ScheduleStore implements Tenant {
             .setName(write.getName())
             .setDefinition(stored.build().toByteString())
             .build();
+    batch.report(failures ->
+        failures.changed(
+            write.getGroup(), write.getName(), next.isEnabled() ? next.route() : null));
     next.store(
         timer,
         old == null
@@ -185,14 +198,50 @@ final class ScheduleStore implements Tenant {
     return ScheduleWritten.newBuilder().setError(error.name()).setMessage(message).build();
   }
 
+  private static SchedulePage withFailures(
+      ScheduleRead question, ServiceRows rows, RowCipher cipher, RecentFailures recent) {
+    Function<String, Stream<Timer>> byName =
+        name -> {
+          Bytes key = TimerKeys.timer(question.getGroup(), name);
+          return rows.get(key).stream().map(row -> cipher.timer(key, row));
+        };
+    if (!question.getName().isEmpty()) {
+      return SchedulePage.newBuilder()
+          .addAllTimers(byName.apply(question.getName()).toList())
+          .build();
+    }
+    NavigableMap<String, List<DeliveryFailure>> failures = recent.bySender(question.getGroup());
+    SchedulePage.Builder page = SchedulePage.newBuilder();
+    if (question.getFailingOnly()) {
+      failures.tailMap(question.getAfter(), false).entrySet().stream()
+          .filter(each ->
+              each.getKey().startsWith(question.getPrefix())
+                  && !each.getValue().getFirst().getResolved())
+          .flatMap(each -> byName.apply(each.getKey()))
+          .limit(SchedulerLimits.PAGE)
+          .map(ScheduleStore::withoutInput)
+          .forEach(page::addTimers);
+      page.setHasMore(page.getTimersCount() == SchedulerLimits.PAGE);
+    } else {
+      page.mergeFrom(page(question, rows, cipher));
+    }
+    page.getTimersList().stream()
+        .flatMap(timer ->
+            failures.getOrDefault(timer.getName(), List.of()).stream()
+                .limit(TimerLimits.FAILED_OCCURRENCES))
+        .forEach(page::addFailures);
+    return page.build();
+  }
+
+  private static Timer withoutInput(Timer timer) {
+    StoredSchedule.Builder shown = Schedule.stored(timer).toBuilder();
+    shown.getSettingsBuilder().getTargetBuilder().clearInput();
+    return timer.toBuilder().setDefinition(shown.build().toByteString()).build();
+  }
+
   private static SchedulePage page(ScheduleRead question, ServiceRows rows, RowCipher cipher) {
     SchedulePage.Builder page = SchedulePage.newBuilder();
     long group = question.getGroup();
-    if (!question.getName().isEmpty()) {
-      Bytes key = TimerKeys.timer(group, question.getName());
-      rows.get(key).ifPresent(row -> page.addTimers(cipher.timer(key, row)));
-      return page.build();
-    }
     String prefix = question.getPrefix();
     Bytes end =
         TimerKeys.min(
@@ -203,9 +252,7 @@ final class ScheduleStore implements Tenant {
         rows.scan(
             TimerKeys.timer(group, from), end, SchedulerLimits.PAGE, TimerLimits.COMMIT_BYTES)) {
       Timer timer = cipher.timer(row.key(), row.value());
-      StoredSchedule.Builder stored = Schedule.stored(timer).toBuilder();
-      stored.getSettingsBuilder().getTargetBuilder().clearInput();
-      page.addTimers(timer.toBuilder().setDefinition(stored.build().toByteString()));
+      page.addTimers(withoutInput(timer));
       from = timer.getName() + '\0';
     }
     return page.setHasMore(

@@ -8,7 +8,6 @@ import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
-import io.tern.node.timers.TimerWork;
 import io.tern.node.timers.Timers;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
@@ -50,11 +49,7 @@ public final class SchedulerService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(
-        new ResourceType<>(
-            GroupName.TYPE,
-            groups::list,
-            new TimerWork<>(timers, groups, (_, summary) -> summary.setSource("Schedules"))));
+    return List.of(new ResourceType<>(GroupName.TYPE, groups::list, new GroupWork(timers, groups)));
   }
 
   @Override

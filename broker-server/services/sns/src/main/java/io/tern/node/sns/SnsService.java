@@ -26,8 +26,6 @@ import io.tern.node.topics.TopicMatcher;
 import io.tern.node.topics.TopicTenant;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
-import io.tern.state.Arn;
-import io.tern.state.Attributed;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.SubscriptionId;
@@ -147,14 +145,13 @@ public final class SnsService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(new ResourceType<>(TYPE, this::list));
+    return List.of(
+        new ResourceType<>(TYPE, this::list, new SubscriptionRoutes(mirror, new StoredFilters())));
   }
 
   private List<Resource.WithTraffic> list(Caller caller) {
     return mirror.topics().list(caller.region(), caller.account(), "", Integer.MAX_VALUE).stream()
-        .map(topic ->
-            new Resource.WithTraffic(
-                Arn.of(topic.name()), topic.tags(), Attributed.Source.of(topic.topic())))
+        .map(SubscriptionRoutes::resource)
         .toList();
   }
 

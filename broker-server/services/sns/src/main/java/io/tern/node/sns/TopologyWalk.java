@@ -4,12 +4,13 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.node.api.Caller;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.SubscribedQueues;
+import io.tern.node.sqs.RedriveRoutes;
 import io.tern.proto.console.Link;
+import io.tern.proto.console.ResourceRoute;
+import io.tern.state.Arn;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
-import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
@@ -191,16 +192,16 @@ final class TopologyWalk {
 
   /** Adds the link to the queue's dead-letter queue, and names that one. */
   private Optional<QueueName> redrive(QueueName source) {
-    QueueDefinition queue = mirror.find(source).filter(sight::reads).orElse(null);
-    RedrivePolicy policy = queue == null ? null : RedrivePolicy.of(queue.attributes());
-    QueueName target = policy == null ? null : policy.target();
-    if (policy == null || target == null || !sight.isOwn(target)) {
-      return Optional.empty();
-    }
-    int count = policy.maxReceiveCount();
-    String label = "after " + count + (count == 1 ? " receive" : " receives");
-    link(new QueueStop(source), new QueueStop(target), deadLetters(label));
-    return Optional.of(target);
+    ResourceRoute route =
+        mirror
+            .find(source)
+            .filter(sight::reads)
+            .flatMap(queue -> RedriveRoutes.of(caller.region(), queue))
+            .orElse(ResourceRoute.getDefaultInstance());
+    Optional<QueueName> target = Arn.queue(route.getDeadLetterQueue()).filter(sight::isOwn);
+    target.ifPresent(queue ->
+        link(new QueueStop(source), new QueueStop(queue), deadLetters(route.getCondition())));
+    return target;
   }
 
   private static Link.Builder deadLetters(String label) {

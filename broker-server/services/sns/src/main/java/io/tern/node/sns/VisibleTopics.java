@@ -4,6 +4,7 @@ import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.SubscriptionMirror;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.SubscriptionFigures;
 import io.tern.proto.console.TopicFigures;
 import io.tern.proto.peer.TopicReading;
@@ -17,7 +18,6 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.SubscriptionAttributes;
-import io.tern.topics.policy.SubscriptionAttributeChecks;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -86,11 +86,22 @@ final class VisibleTopics {
         : directory.arn(topic, subscription.subscription());
   }
 
-  /** Its dead-letter queue, if it has one and he may know that. */
-  Optional<QueueName> deadLetters(TopicDefinition topic, SubscriptionDefinition subscription) {
+  /** Empty unless the caller may read the subscription. */
+  Optional<ResourceRoute> route(TopicDefinition topic, SubscriptionDefinition subscription) {
     return readsSubscriptions(topic)
-        ? Optional.ofNullable(SubscriptionAttributeChecks.deadLetterOf(subscription.attributes()))
+        ? Optional.of(
+            SubscriptionRoutes.of(topic, subscription, filters.words(subscription)).getFirst())
         : Optional.empty();
+  }
+
+  /**
+   * Its dead-letter queue, if it has one and the caller may know that. A subscriber list has none
+   * of its own.
+   */
+  Optional<QueueName> deadLetters(TopicDefinition topic, SubscriptionDefinition subscription) {
+    return route(topic, subscription)
+        .filter(_ -> !SubscriberLists.isList(subscription))
+        .flatMap(route -> Arn.queue(route.getDeadLetterQueue()));
   }
 
   boolean readsSubscriptions(TopicDefinition topic) {
@@ -98,7 +109,7 @@ final class VisibleTopics {
   }
 
   String filter(TopicDefinition topic, SubscriptionDefinition subscription) {
-    return readsSubscriptions(topic) ? filters.words(subscription) : "";
+    return route(topic, subscription).map(ResourceRoute::getCondition).orElse("");
   }
 
   TopicFigures figures(TopicDefinition topic, HomeStats readings) {

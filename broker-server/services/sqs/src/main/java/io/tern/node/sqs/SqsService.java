@@ -20,8 +20,6 @@ import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.protocols.ServiceWire;
-import io.tern.state.Arn;
-import io.tern.state.Attributed;
 import io.tern.state.Bytes;
 import java.util.List;
 import java.util.Objects;
@@ -69,16 +67,12 @@ public final class SqsService implements Service {
 
   @Override
   public List<ResourceType<?>> resourceTypes() {
-    return List.of(new ResourceType<>(TYPE, this::list));
+    return List.of(new ResourceType<>(TYPE, this::list, new RedriveRoutes(node.mirror())));
   }
 
   private List<Resource.WithTraffic> list(Caller caller) {
     return node.mirror().ofAccount(caller.account()).values().stream()
-        .map(queue ->
-            new Resource.WithTraffic(
-                Arn.of(caller.region(), queue.name()),
-                queue.tags(),
-                Attributed.Source.of(queue.queue())))
+        .map(queue -> RedriveRoutes.resource(caller.region(), queue))
         .toList();
   }
 

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  * @param code the attribute ERROR_CODE of a dead letter
  */
 public record TargetFailure(String code, String message, boolean isTemporary) {
-  static final String NO_PERMISSIONS = "NO_PERMISSIONS";
-  static final String NO_RESOURCE = "NO_RESOURCE";
+  public static final String NO_PERMISSIONS = "NO_PERMISSIONS";
+  public static final String NO_RESOURCE = "NO_RESOURCE";
   static final String FROM_TARGET = "ERROR_FROM_TARGET";
 
   public static final TargetFailure REMOVED =

@@ -13,6 +13,7 @@ import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.PendingRow;
+import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.proto.timers.Usage;
 import io.tern.protocols.TernException;
@@ -220,11 +221,13 @@ final class LaneBatch implements AutoCloseable {
     PendingRow stored = MessageCodec.parse(PendingRow.parser(), row.value().array());
     Delivery delivery = timers.targets().cipher().delivery(lane.owner(), stored);
     Delivery current =
-        Optional.ofNullable(timers.owners().get(lane.owner()))
-            .flatMap(owner -> owner.currentRoute(delivery, this::timer))
-            .map(route -> Targets.rerouted(delivery, route))
-            .orElse(delivery);
+        currentRoute(delivery).map(route -> Targets.rerouted(delivery, route)).orElse(delivery);
     return new Pending(row.key(), current, !stored.getContent().isEmpty());
+  }
+
+  private Optional<Route> currentRoute(Delivery delivery) {
+    return Optional.ofNullable(timers.owners().get(lane.owner()))
+        .flatMap(owner -> owner.currentRoute(delivery, this::timer));
   }
 
   private Optional<Timer> timer(String name) {
@@ -251,11 +254,7 @@ final class LaneBatch implements AutoCloseable {
         isRemoved
             ? new Targets.Failed(TargetFailure.REMOVED)
             : timers.targets().attempt(delivery, row.wasRefused());
-    if (result instanceof Targets.Failed failed) {
-      timers.meters().failed(lane.owner(), problem(delivery, failed));
-    } else if (result instanceof Targets.Waiting waiting) {
-      timers.meters().failed(lane.owner(), "Deliveries are waiting: " + waiting.reason());
-    }
+
     timers.counts().attempted(delivery, result);
     long waitedMillis = term.batcher().queueMillis() - TimerKeys.dueMillis(row.key());
     return new Attempt(
@@ -316,6 +315,7 @@ final class LaneBatch implements AutoCloseable {
     Optional.ofNullable(timers.owners().get(lane.owner()))
         .filter(_ -> tellsOwner && !(attempt.result() instanceof Targets.Waiting))
         .ifPresent(owner -> owner.attempted(delivery, attempt.result(), batch));
+    task.recentFailures.attempted(delivery, attempt.result(), () -> currentRoute(delivery));
     switch (attempt.result()) {
       case Targets.Sent _ -> batch.count(lane.owner(), Usage.newBuilder().setDelivered(1));
       case Targets.Waiting _ -> batch.add(timers.targets().postponed(delivery));
@@ -332,15 +332,7 @@ final class LaneBatch implements AutoCloseable {
                               .pending(
                                   next,
                                   Math.max(0, next.getAgeMillis() - delivery.getAgeMillis()))),
-                  () -> batch.discard(lane.owner(), 1, problem(delivery, failed)));
+                  () -> batch.count(lane.owner(), Usage.newBuilder().setDiscarded(1)));
     }
-  }
-
-  private static String problem(Delivery delivery, Targets.Failed failed) {
-    String arn = Targets.destination(delivery).getArn();
-    return "Delivery to "
-        + (arn.isEmpty() ? delivery.getRoute().getTarget().getArn() : arn)
-        + " failed: "
-        + failed.failure().message();
   }
 }

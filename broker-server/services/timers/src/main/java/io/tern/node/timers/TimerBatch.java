@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The edits of one commit. Its reads see its own writes, and block. One thread uses it. */
@@ -35,7 +37,11 @@ public final class TimerBatch {
   private final Map<Long, Usage> usage = new TreeMap<>();
   private final Map<Bytes, Optional<StoredTimer>> timers = new HashMap<>();
   private final Set<Bytes> settled = new HashSet<>();
-  private final Map<Long, String> discardReasons = new HashMap<>();
+  private final List<Consumer<RecentFailures>> reports = new ArrayList<>();
+
+  /** What the rows that it has read held before. */
+  private final Map<Bytes, Timer> originals = new HashMap<>();
+
   private final List<Long> triggered = new ArrayList<>();
 
   private Usage total;
@@ -80,7 +86,9 @@ public final class TimerBatch {
                 .map(row -> {
                   // What is only read counts a little, because the batch holds it.
                   bytes += row.size() / 16;
-                  return new StoredTimer(targets.cipher().timer(key, row), row.size());
+                  Timer timer = targets.cipher().timer(key, row);
+                  originals.put(key, timer);
+                  return new StoredTimer(timer, row.size());
                 }));
   }
 
@@ -125,13 +133,22 @@ public final class TimerBatch {
   }
 
   public void deliver(Delivery delivery) {
-    add(targets.prepare(delivery));
+    NewDelivery prepared = targets.prepare(delivery);
+    add(prepared);
+    if (prepared.hasMessage()) {
+      report(failures -> failures.succeeded(delivery));
+    }
   }
 
-  /** Counts deliveries that are lost. The reason is logged after the commit. */
-  public void discard(long owner, long count, String reason) {
-    count(owner, Usage.newBuilder().setDiscarded(count));
-    discardReasons.put(owner, reason);
+  /** Counts the occurrences from that due time on as lost. */
+  public void skip(Timer timer, long dueMillis, long count, String reason) {
+    count(timer.getOwner(), Usage.newBuilder().setDiscarded(count));
+    report(failures -> failures.skipped(timer, dueMillis, reason));
+  }
+
+  /** Updates the recent failures after the commit. */
+  public void report(Consumer<RecentFailures> update) {
+    reports.add(update);
   }
 
   void add(NewDelivery delivery) {
@@ -203,8 +220,28 @@ public final class TimerBatch {
     return triggered;
   }
 
-  Map<Long, String> discardReasons() {
-    return discardReasons;
+  List<Consumer<RecentFailures>> reports() {
+    return reports;
+  }
+
+  long revision() {
+    return change.getRevision();
+  }
+
+  List<Long> forgotten() {
+    return change.getForgottenList();
+  }
+
+  /** Gives each definition that it removes with -1, and each that it adds with 1. */
+  void forEachRedefined(ObjIntConsumer<Timer> counter) {
+    timers.forEach((key, stored) -> {
+      Optional<Timer> before = Optional.ofNullable(originals.get(key));
+      Optional<Timer> after = stored.map(StoredTimer::timer);
+      if (!before.map(Timer::getDefinition).equals(after.map(Timer::getDefinition))) {
+        before.ifPresent(timer -> counter.accept(timer, -1));
+        after.ifPresent(timer -> counter.accept(timer, 1));
+      }
+    });
   }
 
   TimerCommand toCommand() {

@@ -1,6 +1,5 @@
 package io.tern.node.timers;
 
-import io.tern.node.api.AuditLog;
 import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ConnectorMeters;
 import io.tern.node.metrics.ConnectorMeters.State;
@@ -10,9 +9,12 @@ import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.service.AlertRule;
+import io.tern.node.service.MissingTargets;
 import io.tern.node.service.NodeContext;
+import io.tern.node.timerstore.TimerLimits;
 import io.tern.node.timerstore.TimerMachine;
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.console.Severity;
 import io.tern.proto.timers.OwnerAnswer;
@@ -22,14 +24,16 @@ import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The metrics, the log lines and the status of schedule groups and rules. */
@@ -53,13 +57,10 @@ public final class TimerMeters {
               "Schedules are more than a minute late.",
               "After a restore, run \"tern schedule resume\". Otherwise look for full disks, full memory and failing targets."));
 
-  /** Longer than the longest pause before a retry. */
-  private static final long FAILING_MILLIS = 660_000;
-
   private final Timers timers;
   private final NodeContext node;
   private final Map<Long, Usage> unread = new ConcurrentHashMap<>();
-  private final Map<Long, ConnectorHealth> health = new ConcurrentHashMap<>();
+  private final Map<Long, Long> deliveredMillis = new ConcurrentHashMap<>();
 
   final TargetCounts counts;
 
@@ -69,8 +70,9 @@ public final class TimerMeters {
           Codec.of(OwnerQuestion.parser()),
           Codec.of(OwnerAnswer.parser()),
           (term, question, _) ->
-              CompletableFuture.completedFuture(
-                  answer(term.leaderTask(TimerTask.class), question)));
+              CompletableFuture.supplyAsync(
+                  () -> answer(term.leaderTask(TimerTask.class), question),
+                  Thread::startVirtualThread));
 
   TimerMeters(Timers timers, NodeContext node) {
     this.timers = timers;
@@ -96,29 +98,8 @@ public final class TimerMeters {
     counts.add(added);
     unread.merge(added.getOwner(), added, TimerMachine::sum);
     if (added.getDelivered() > 0) {
-      health(added.getOwner()).processed(0);
+      deliveredMillis.put(added.getOwner(), node.clock().wallMillis());
     }
-  }
-
-  void failed(long owner, String problem) {
-    health(owner).failed(problem);
-  }
-
-  private ConnectorHealth health(long owner) {
-    return health.computeIfAbsent(
-        owner,
-        _ ->
-            new ConnectorHealth(
-                node.clock(),
-                problem ->
-                    Optional.ofNullable(timers.owners().get(owner))
-                        .ifPresent(known ->
-                            known
-                                .connector()
-                                .warn(
-                                    "a delivery failed",
-                                    "arn=" + known.arn(),
-                                    AuditLog.inLine(problem)))));
   }
 
   /** For the thread that reads the metrics. */
@@ -126,7 +107,8 @@ public final class TimerMeters {
     counts.sample();
     Map<Long, TimerOwner> owners = timers.owners();
     ConnectorMeters meters = node.metrics().connectors();
-    health.keySet().retainAll(owners.keySet());
+    timers.tasks().forEach(task -> check(task.recentFailures));
+    deliveredMillis.keySet().retainAll(owners.keySet());
     unread.keySet().retainAll(owners.keySet());
     Map<Long, Usage> led = led();
     owners.forEach((id, owner) -> {
@@ -150,27 +132,53 @@ public final class TimerMeters {
         .collect(Collectors.toMap(Usage::getOwner, each -> each, TimerMachine::sum));
   }
 
-  /** Those of the owners whose deliveries wait for a retry on this node. */
-  <D extends TimerOwner> List<D> failing(List<D> owners) {
-    Map<Long, Usage> led = led();
-    return owners.stream()
-        .filter(each ->
-            isRetrying(
-                led.getOrDefault(each.id(), Usage.getDefaultInstance()), health(each.id()).stats()))
-        .toList();
+  /** The next delivery of a rule may have succeeded in any partition. */
+  private void check(RecentFailures failures) {
+    failures.check();
+    List<Long> ids = failures.ownersWith(FailureHistory::awaitsSuccess);
+    if (!ids.isEmpty()) {
+      var _ =
+          ask(timers.partitions(), ids)
+              .thenAcceptAsync(
+                  answers ->
+                      answers
+                          .values()
+                          .forEach(answer ->
+                              IntStream.range(0, ids.size())
+                                  .forEach(
+                                      i -> failures.succeeded(ids.get(i), answer.getOwners(i)))),
+                  Thread::startVirtualThread);
+    }
   }
 
-  private boolean isRetrying(Usage usage, ReaderStats stats) {
-    return usage.getPending() > 0
-        && node.clock().wallMillis() - stats.getLastErrorMillis() < FAILING_MILLIS;
+  private CompletableFuture<Map<PartitionId, OwnerAnswer>> ask(
+      List<PartitionId> partitions, List<Long> owners) {
+    return node.askLeaders(
+        partitions.stream(),
+        call,
+        OwnerQuestion.newBuilder().addAllOwners(owners).build(),
+        Limits.ROUTE_MILLIS / 2);
+  }
+
+  /** Those of the owners that have an unresolved failure on this node. */
+  <D extends TimerOwner> List<D> failing(List<D> owners) {
+    Set<Long> ids =
+        timers
+            .tasks()
+            .flatMap(task -> task.recentFailures.ownersWith(FailureHistory::isFailing).stream())
+            .collect(Collectors.toSet());
+    return owners.stream().filter(each -> ids.contains(each.id())).toList();
   }
 
   private OwnerAnswer answer(TimerTask task, OwnerQuestion question) {
     OwnerAnswer.Builder answer =
         OwnerAnswer.newBuilder().setPaused(task.read(TimerMachine::isPaused));
+    MissingTargets targets = timers.missingTargets();
     for (long owner : question.getOwnersList()) {
       Usage usage = task.read(machine -> machine.usage(owner));
-      answer.addOwnersBuilder().setUsage(usage).setHealth(health(owner).stats());
+      OwnerAnswer.Owner.Builder part = answer.addOwnersBuilder().setUsage(usage);
+      part.getHealthBuilder().setLastDeliveryMillis(deliveredMillis.getOrDefault(owner, 0L));
+      task.recentFailures.addTo(part, owner, targets);
     }
     return answer.build();
   }
@@ -179,11 +187,7 @@ public final class TimerMeters {
   <D extends TimerOwner> CompletableFuture<Function<D, ConnectorStatus>> status(List<D> owners) {
     List<Long> ids = owners.stream().map(TimerOwner::id).toList();
     List<PartitionId> partitions = timers.partitions();
-    return node.askLeaders(
-            partitions.stream(),
-            call,
-            OwnerQuestion.newBuilder().addAllOwners(ids).build(),
-            Limits.ROUTE_MILLIS / 2)
+    return ask(partitions, ids)
         .thenApply(answers ->
             owner ->
                 answers.size() < partitions.size()
@@ -205,6 +209,7 @@ public final class TimerMeters {
     ConnectorStatus.Builder status =
         ConnectorStatus.newBuilder()
             .setState("Active")
+            .addAllFailures(failures(parts))
             .setBacklog(usage.getPending())
             .setLastError(error.getLastError())
             .setLastErrorMillis(error.getLastErrorMillis())
@@ -224,10 +229,20 @@ public final class TimerMeters {
           .setSeverity(Severity.LOOK)
           .setState("Paused")
           .setLastError("The cluster was restored. Run \"tern schedule resume\".");
-    } else if (isRetrying(usage, error)
-        || error.getLastErrorMillis() > status.getLastDeliveryMillis()) {
+    } else if (parts.stream().anyMatch(each -> each.getHealth().getFailing())) {
       status.setSeverity(Severity.BAD).setState(ConnectorHealth.FAILING);
     }
     return status.build();
+  }
+
+  /** Several partitions may report the same target of a rule. */
+  private static List<DeliveryFailure> failures(List<OwnerAnswer.Owner> parts) {
+    Set<List<String>> seen = new HashSet<>();
+    return parts.stream()
+        .flatMap(each -> each.getFailuresList().stream())
+        .sorted(RecentFailures.ORDER)
+        .filter(each -> seen.add(List.of(each.getSender(), each.getTarget())))
+        .limit(TimerLimits.SHOWN_FAILURES)
+        .toList();
   }
 }

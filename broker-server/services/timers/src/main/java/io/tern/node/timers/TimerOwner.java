@@ -59,6 +59,21 @@ public interface TimerOwner extends Definition {
     return Optional.empty();
   }
 
+  /** The route of a timer that has its own, as a schedule does. */
+  default Optional<Route> routeOf(Timer timer) {
+    return Optional.empty();
+  }
+
+  /** The route to a target, if the definition itself has it. */
+  default Optional<Route> routeTo(String sender, String target) {
+    return Optional.empty();
+  }
+
+  /** Whether it makes new deliveries. */
+  default boolean isEnabled() {
+    return true;
+  }
+
   /** The ARNs to which a timer delivers. */
   default List<String> targetsOf(Timer timer) {
     return List.of();

@@ -61,6 +61,8 @@ final class TimerTask implements LeaderTask {
   private final ClockRepair clock;
   private final TimerUpkeep upkeep;
   private final TimerMachine counters;
+  final RouteCounts routes;
+  final RecentFailures recentFailures;
   private final BlockingQueue<Call<?>> calls = new LinkedBlockingQueue<>(TimerLimits.WAITING_CALLS);
   private final Semaphore signal = new Semaphore(0);
   private final AtomicBoolean isStarted = new AtomicBoolean();
@@ -76,6 +78,8 @@ final class TimerTask implements LeaderTask {
     this.due = new DueTimers(timers, this, lanes);
     this.clock = new ClockRepair(timers, term, this);
     this.upkeep = new TimerUpkeep(timers, term.partition(), this);
+    this.routes = new RouteCounts(timers, this);
+    this.recentFailures = new RecentFailures(timers);
   }
 
   @Override
@@ -182,7 +186,12 @@ final class TimerTask implements LeaderTask {
     boolean succeeded = true;
     for (Runnable step :
         List.<Runnable>of(
-            this::serveCalls, clock::step, lanes::startDue, due::fire, upkeep::step)) {
+            this::serveCalls,
+            clock::step,
+            lanes::startDue,
+            due::fire,
+            upkeep::step,
+            routes::step)) {
       try {
         step.run();
       } catch (RuntimeException failure) {
@@ -269,7 +278,8 @@ final class TimerTask implements LeaderTask {
       // Nothing has happened, so the router repeats the calls.
       throw RaftFailure.notLeader(null);
     }
-    batch.discardReasons().forEach(timers.meters()::failed);
+    batch.reports().forEach(report -> report.accept(recentFailures));
+    routes.committed(batch);
     batch.triggered().forEach(owner -> timers.counts().add(owner, TargetCounts.Count.TRIGGERED, 1));
   }
 
@@ -279,7 +289,7 @@ final class TimerTask implements LeaderTask {
   }
 
   private long waitMillis() {
-    return !calls.isEmpty() || upkeep.isDue() || clock.isDue()
+    return !calls.isEmpty() || upkeep.isDue() || clock.isDue() || routes.isDue()
         ? 0
         : Math.min(due.waitMillis(), lanes.waitMillis());
   }

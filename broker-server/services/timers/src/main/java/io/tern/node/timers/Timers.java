@@ -21,7 +21,9 @@ import io.tern.node.raft.SharedBarrier;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.DefinitionReader;
 import io.tern.node.service.LevelSender;
+import io.tern.node.service.MissingTargets;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.targets.Targets;
 import io.tern.node.timerstore.TimerLimits;
@@ -66,6 +68,8 @@ public final class Timers implements Service, Tenant {
   private final ClusterClock clock;
   private final SharedBarrier barrier;
   private final TimerMeters meters;
+  private final TimerRoutes routes;
+  private volatile List<ResourceType<?>> targetTypes = List.of();
   private final CallSlots slots =
       new CallSlots(DeliveryLimits.EGRESS_EXCHANGES, DeliveryLimits.EGRESS_EXCHANGES);
   private final List<DefinitionReader<? extends TimerOwner>> directories =
@@ -82,6 +86,7 @@ public final class Timers implements Service, Tenant {
         new ClusterClock(node.clock(), () -> ClusterClock.ask(peers, node.mirror().cluster()));
     this.barrier = new SharedBarrier(node::upToDate);
     this.meters = new TimerMeters(this, node);
+    this.routes = new TimerRoutes(node.router());
   }
 
   /** Registers a type of owner, before the node starts. Rows of unknown owners are deleted. */
@@ -89,8 +94,9 @@ public final class Timers implements Service, Tenant {
     directories.add(directory);
   }
 
-  /** Gives it the handlers with which it sends to topics and streams. */
-  public void sendWith(OperationHandlers handlers) {
+  /** Gives it the handlers with which it sends to topics and streams, and their types. */
+  public void sendWith(OperationHandlers handlers, List<ResourceType<?>> types) {
+    targetTypes = types;
     targets.sendWith(handlers);
   }
 
@@ -187,6 +193,18 @@ public final class Timers implements Service, Tenant {
     return traces;
   }
 
+  public TimerRoutes routes() {
+    return routes;
+  }
+
+  public static RecentFailures failures(LeaderTerm term) {
+    return term.leaderTask(TimerTask.class).recentFailures;
+  }
+
+  MissingTargets missingTargets() {
+    return new MissingTargets(targetTypes, node.mirror());
+  }
+
   CallSlots slots() {
     return slots;
   }
@@ -270,7 +288,7 @@ public final class Timers implements Service, Tenant {
 
   @Override
   public List<LeaderCall<?, ?>> calls() {
-    return List.of(meters.call, RESUME);
+    return List.of(meters.call, RESUME, TimerRoutes.CALL);
   }
 
   @Override

@@ -42,6 +42,32 @@ public final class TimerLimits {
   /** Missed occurrences of one timer that are counted. Any further ones are only skipped. */
   public static final int COUNTED_MISSES = 10_000;
 
+  /** The different routes of schedules that a leader counts: for one group, and in all. */
+  public static final int GROUP_ROUTES = 1_000;
+
+  public static final int ROUTES = 4_000;
+
+  /**
+   * The schedules and targets whose failures a leader remembers: for one owner, and in all. Each
+   * owner can have one.
+   */
+  public static final int OWNER_FAILURES = 500;
+
+  public static final int FAILURES = 2_000;
+
+  /**
+   * The failed occurrences of one schedule that are remembered, and for how long after the last.
+   */
+  public static final int FAILED_OCCURRENCES = 5;
+
+  public static final long FAILURE_MILLIS = 2 * 86_400_000;
+
+  /** The failures in the status of one owner. */
+  public static final int SHOWN_FAILURES = 20;
+
+  /** The failures that a leader logs in a minute. */
+  public static final int LOGGED_FAILURES = 100;
+
   /** Clocks agree within this, and a greater jump counts once it has lasted the second time. */
   public static final long CLOCK_TOLERANCE_MILLIS = 1_000;
 

@@ -3,7 +3,9 @@ package io.tern.node.webhooks;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.NodeContext;
+import io.tern.node.service.Routes;
 import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.Severity;
 import io.tern.proto.webhooks.WebhookSettings;
@@ -17,11 +19,25 @@ import org.jspecify.annotations.Nullable;
 record WebhookWork(NodeContext node, WebhookDirectory directory, WebhookTraffic traffic)
     implements BackgroundWork<WebhookDefinition> {
   @Override
+  public List<WebhookDefinition> all() {
+    return directory.all();
+  }
+
+  @Override
+  public String item() {
+    return "message";
+  }
+
+  @Override
+  public List<ResourceRoute> routes(WebhookDefinition webhook) {
+    String path = webhook.name().path(node.directory().ownAccount());
+    return List.of(Routes.between("POST " + path, webhook.settings().getTargetArn()).build());
+  }
+
+  @Override
   public void describe(WebhookDefinition webhook, ResourceSummary.Builder summary) {
     WebhookSettings settings = webhook.settings();
     summary
-        .setSource("POST " + webhook.name().path(node.directory().ownAccount()))
-        .addTargets(settings.getTargetArn())
         .putDetails(
             "Format", settings.getFormat() == WebhookSettings.Format.S3 ? "S3 events" : "Raw")
         .putDetails("Headers", String.join(", ", settings.getHeadersList()));
