@@ -23,7 +23,8 @@ final class NodeConsole {
     figures.addTo(table);
 
     // Messages as they lie in a queue.
-    apis.sqs().addBrowsingTo(table, queues, apis.directory(), apis.authorizer());
+    apis.sqs()
+        .addBrowsingTo(table, queues, apis.directory(), apis.authorizer(), services.redrives());
 
     // Topics, the resources of all services, and what feeds what.
     new ResourceApi(figures, services.sns().consoleOperations(apis.authorizer(), figures::of))

@@ -43,6 +43,7 @@ import io.tern.node.sns.SnsService;
 import io.tern.node.sqs.SqsService;
 import io.tern.node.streams.RescuedStreams;
 import io.tern.node.sts.StsService;
+import io.tern.node.timers.Redrives;
 import io.tern.node.timers.Timers;
 import io.tern.node.timerstore.TimerMachine;
 import io.tern.node.trace.MessageTraces;
@@ -86,6 +87,7 @@ final class Services implements AutoCloseable {
   private final SnsService sns;
   private final LambdaService lambda;
   private final Timers timers;
+  private final Redrives redrives;
   private final List<Service> all;
   private final List<ResourceType<?>> resourceTypes;
 
@@ -139,6 +141,7 @@ final class Services implements AutoCloseable {
     lambda = new LambdaService(node, sqs, kinesis.streams());
     services.add(lambda);
     timers = new Timers(node, sqs.queues(), recorder, parts.peers());
+    redrives = new Redrives(timers);
     services.addAll(onTimers(node, parts));
     services.add(new WebhookService(node, access.webhooks(node)));
 
@@ -158,13 +161,16 @@ final class Services implements AutoCloseable {
   /** The timer store, and the services that are built on it. */
   private List<Service> onTimers(NodeContext node, Parts parts) {
     EventsService events = new EventsService(node, timers, parts.peers());
+    SchedulerService scheduler = new SchedulerService(node, timers);
+    redrives.addSender("events", events::redelivery);
+    redrives.addSender("scheduler", scheduler::redelivery);
     OwnSeries own =
         new OwnSeries(
             node.mirror(),
             () -> all().stream().flatMap(each -> each.metricSets().stream()).toList());
     return List.of(
         timers,
-        new SchedulerService(node, timers),
+        scheduler,
         events,
         new CloudWatchService(
             node, timers, own, new QueueSampler(parts.oldest()), events::isMatched));
@@ -210,6 +216,10 @@ final class Services implements AutoCloseable {
 
   SqsService sqs() {
     return sqs;
+  }
+
+  Redrives redrives() {
+    return redrives;
   }
 
   SnsService sns() {

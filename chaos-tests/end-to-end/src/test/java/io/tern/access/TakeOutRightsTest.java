@@ -90,6 +90,33 @@ class TakeOutRightsTest {
     assertThat(node.web.next("/redelivered").body()).isEqualTo(first);
   }
 
+  @Test
+  void aRedriveDoesNotLendThePermissionsOfTheRule() throws IOException {
+    node.tern("queue", "create", "lent-dead");
+    node.tern(
+        "bus",
+        "put-rule",
+        "lent",
+        "{\"source\":[\"lent\"]}",
+        "queue:lent",
+        "--input-path=$.detail",
+        "--dead-letter-queue=lent-dead");
+    node.tern("bus", "send", "default", "{\"cups\":2}", "--source=lent", "--type=Sold");
+    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("lent-dead"));
+    node.tern("queue", "create", "lent");
+
+    String move = "queue move-messages lent-dead 1 --to-source";
+    Visitor keeper =
+        node.user(ClosedNode.A, "letter_keeper", "arn:aws:sqs:*:*:lent-dead", List.of("sqs:*"));
+    assertThat(node.awaitOutput(keeper, move, "moved"))
+        .contains("moved 0", "you need sqs:SendMessage");
+    assertThat(hasCups("lent")).isFalse();
+    Visitor sender = node.user(ClosedNode.A, "letter_sender", "*", List.of("sqs:*"));
+    assertThat(node.awaitOutput(sender, move, "moved")).contains("moved 1");
+    assertThat(hasCups("lent")).isTrue();
+    node.tern("bus", "delete-rule", "lent");
+  }
+
   private boolean hasCups(String queue) throws IOException {
     return node.tern("queue", "search", queue, "cups = 2").contains("looked at 1 of 1, found 1");
   }

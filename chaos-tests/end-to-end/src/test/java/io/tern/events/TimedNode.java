@@ -95,9 +95,14 @@ final class TimedNode implements AutoCloseable {
 
   @CanIgnoreReturnValue
   String tern(String... words) {
-    Outcome outcome = Tern.inProcess(cluster.grpcTargets().getFirst()).run(words);
+    Outcome outcome = attempt(words);
     assertThat(outcome.exit()).as(outcome.err()).isZero();
     return outcome.out();
+  }
+
+  /** Runs a command that may fail. */
+  Outcome attempt(String... words) {
+    return Tern.inProcess(cluster.grpcTargets().getFirst()).run(words);
   }
 
   String get(String path) {

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Redrives a queue that holds dead letters of subscriptions, which a move task cannot do. Each
- * batch is one atomic TakeOut, so an interruption loses nothing. Used by {@link RedriveQueue}.
+ * Redrives the dead letters of subscriptions, rules and schedules, which a move task cannot do.
+ * Each batch is one TakeOut, so an interruption loses nothing. Used by {@link RedriveQueue}.
  */
 final class BatchRedrive {
   private final Session session;

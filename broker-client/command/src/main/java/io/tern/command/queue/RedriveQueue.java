@@ -8,6 +8,8 @@ import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.CommandLimits;
+import io.tern.proto.console.BrowseMessagesRequest;
+import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.console.GetSeriesRequest;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.sqs.ListMessageMoveTasksRequest;
@@ -28,10 +30,10 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "redrive",
     description = {
-      "Moves messages from a dead-letter queue back to their source queue or subscription, or to another queue.",
+      "Moves messages from a dead-letter queue back to the queue, subscription or target at which they failed, or to another queue.",
       "The command shows its progress until the move is complete. Interrupting it does not"
           + " cancel the move.",
-      "If subscriptions use the queue, the command moves the messages itself, in batches."
+      "If subscriptions, rules or schedules use the queue, the command moves the messages itself, in batches."
           + " Interrupting it then leaves the remaining messages in the queue."
     },
     footer = {
@@ -48,7 +50,7 @@ public final class RedriveQueue implements Callable<Integer> {
       names = "--to",
       paramLabel = "NAME",
       description =
-          "The destination queue. If you omit it, each message returns to its source queue or subscription.")
+          "The destination queue. If you omit it, each message returns to where it failed.")
   private @Nullable String destination;
 
   @CommandLine.Option(
@@ -88,14 +90,16 @@ public final class RedriveQueue implements Callable<Integer> {
         });
   }
 
-  /** A move task refuses a queue that only subscriptions use, and knows no subscriptions. */
+  /** A move task knows only the dead letters of queues. */
   private boolean needsBatches(Session session) {
     GetSeriesRequest request =
         GetSeriesRequest.newBuilder().setQueueUrl(QueueNames.url(session, name)).build();
     try {
       QueueFigures queue = session.console().getSeries(request).getQueue();
       return queue.getOnlyForSubscriptions()
-          || (queue.getForSubscriptions() && destination == null && !noWait);
+          || (queue.getForSubscriptions() && destination == null && !noWait)
+          || (!queue.getTakesDeadLetters()
+              && beginsWithLetterOfTarget(session, request.getQueueUrl()));
     } catch (StatusRuntimeException failure) {
       if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
         return false;
@@ -104,10 +108,27 @@ public final class RedriveQueue implements Callable<Integer> {
     }
   }
 
+  /** No route names the queue any more once its only schedule has deleted itself. */
+  private static boolean beginsWithLetterOfTarget(Session session, String url) {
+    BrowseMessagesRequest.Builder look =
+        BrowseMessagesRequest.newBuilder().setQueueUrl(url).setMaxMessages(CommandLimits.PEEK_PAGE);
+    BrowseMessagesResult page;
+    do {
+      page = session.console().browseMessages(look.build());
+      if (page.getMessagesList().stream()
+          .anyMatch(
+              each -> each.getPeeked().getMessage().containsMessageAttributes("TARGET_ARN"))) {
+        return true;
+      }
+      look.setPart(look.getPart() + 1);
+    } while (look.getPart() < page.getParts());
+    return false;
+  }
+
   private Answer inBatches(Session session) {
     if (noWait) {
       throw CommandFailure.refused(
-          "--no-wait does not work for the dead letters of subscriptions; run the command without it");
+          "--no-wait does not work for the dead letters of subscriptions, rules and schedules; run the command without it");
     }
     if (rate != null && (rate < 1 || rate > CommandLimits.MOVE_RATE)) {
       throw CommandFailure.refused("--rate must be between 1 and " + CommandLimits.MOVE_RATE);

@@ -29,6 +29,9 @@ final class EventsLimits {
    */
   static final long FAN_OUT_BYTES = 512 << 20;
 
+  /** The earlier ARNs that a target remembers, for redrives. */
+  static final int FORMER_ARNS = 4;
+
   private EventsLimits() {}
 
   /**

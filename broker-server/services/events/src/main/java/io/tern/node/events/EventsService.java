@@ -8,8 +8,10 @@ import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
+import io.tern.node.targets.DeadLetter;
 import io.tern.node.timers.Timers;
 import io.tern.proto.events.EventsGrpc;
+import io.tern.proto.timers.Delivery;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
@@ -52,6 +54,11 @@ public final class EventsService implements Service {
       // The delivery then fails in the same way, and is counted.
       return true;
     }
+  }
+
+  /** The delivery that redrives a rule's dead letter. */
+  public Delivery redelivery(DeadLetter letter) {
+    return RuleRedrive.redelivery(rules, letter);
   }
 
   @Override

@@ -130,7 +130,11 @@ record RuleApi(NodeContext node, Buses buses, Rules rules, RequestAuthorizer aut
               return rules
                   .stored(name.key())
                   .map(old ->
-                      rules.update(old, changed(caller, request, old.definition(), settings)))
+                      rules.update(
+                          old,
+                          RuleRedrive.withFormerArns(
+                              old.definition(),
+                              changed(caller, request, old.definition(), settings))))
                   .orElseGet(() ->
                       rules.creation(
                           name.key(),
@@ -243,7 +247,10 @@ record RuleApi(NodeContext node, Buses buses, Rules rules, RequestAuthorizer aut
 
   private CompletableFuture<PutTargetsResult> putTargets(Caller caller, PutTargetsRequest request) {
     return rules
-        .change(caller, RuleName.of(caller, request), rule -> withAdded(caller, request, rule))
+        .change(
+            caller,
+            RuleName.of(caller, request),
+            rule -> RuleRedrive.withFormerArns(rule, withAdded(caller, request, rule)))
         .thenApply(_ -> PutTargetsResult.newBuilder().setFailedEntryCount(0).build());
   }
 

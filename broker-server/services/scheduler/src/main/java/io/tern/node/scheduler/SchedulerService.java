@@ -8,7 +8,9 @@ import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
+import io.tern.node.targets.DeadLetter;
 import io.tern.node.timers.Timers;
+import io.tern.proto.timers.Delivery;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
@@ -35,6 +37,11 @@ public final class SchedulerService implements Service {
     this.store = new ScheduleStore(timers);
     timers.addOwners(groups);
     timers.counts().report(Group.class, SchedulerMetrics.SUMS);
+  }
+
+  /** The delivery that redrives a schedule's dead letter. It blocks. */
+  public Delivery redelivery(DeadLetter letter) {
+    return new ScheduleRedrive(node, groups, store).redelivery(letter);
   }
 
   @Override

@@ -6,8 +6,10 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.queues.PeekCodec;
+import io.tern.node.queues.PeekedMessages;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.service.TargetRedrive;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.messaging.PeekedMessage;
@@ -112,6 +114,15 @@ final class BrowseApi {
 
   PeekedMessage shown(QueueDefinition queue, BrowseAnswer.Found found) {
     return peeking.shown(queue, PeekCodec.message(found.getPeeked()));
+  }
+
+  TargetRedrive.Letter letter(QueueDefinition queue, BrowseAnswer.Found found) {
+    PeekedMessages.Message stored = PeekCodec.message(found.getPeeked());
+    PeekedMessage shown = peeking.shown(queue, stored);
+    return new TargetRedrive.Letter(
+        shown.getNumber(),
+        shown.getMessage(),
+        directory.keyring().messages().ofQueue(stored.received().stored().plainContent()));
   }
 
   private BrowseMessagesResult result(QueueDefinition queue, BrowseAnswer answer) {

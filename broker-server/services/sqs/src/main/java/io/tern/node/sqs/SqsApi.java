@@ -7,6 +7,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.TargetRedrive;
 import io.tern.protocols.MessageDigests;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
@@ -65,9 +66,10 @@ public record SqsApi(
       OperationHandlers console,
       QueueRouter queues,
       QueueDirectory directory,
-      RequestAuthorizer authorizer) {
+      RequestAuthorizer authorizer,
+      TargetRedrive targets) {
     BrowseApi browsing = new BrowseApi(queues, directory, peeking);
     browsing.addTo(console);
-    new TakeOutApi(queues, directory, authorizer, browsing).addTo(console);
+    new TakeOutApi(queues, directory, authorizer, browsing, targets).addTo(console);
   }
 }

@@ -11,6 +11,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.SubscribedQueues;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.service.TargetRedrive;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
 import io.tern.proto.messaging.PeekedMessage;
@@ -38,10 +39,13 @@ import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,11 @@ final class TakeOutApi {
   private static final String OUTBOX_FULL =
       "too many messages are already being moved there; try again";
   private static final String GONE = "it is not in the queue any more";
+  private static final String IN_FLIGHT = "it is in flight";
+
+  /** How the report begins that an event source mapping sends about a failed batch. */
+  private static final String MAPPING_REPORT = "{\"requestContext\":";
+
   private static final Needs SEND =
       Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
 
@@ -63,16 +72,19 @@ final class TakeOutApi {
   private final QueueDirectory directory;
   private final RequestAuthorizer authorizer;
   private final BrowseApi browsing;
+  private final TargetRedrive targets;
 
   TakeOutApi(
       QueueRouter queues,
       QueueDirectory directory,
       RequestAuthorizer authorizer,
-      BrowseApi browsing) {
+      BrowseApi browsing,
+      TargetRedrive targets) {
     this.queues = queues;
     this.directory = directory;
     this.authorizer = authorizer;
     this.browsing = browsing;
+    this.targets = targets;
   }
 
   void addTo(OperationHandlers table) {
@@ -126,7 +138,7 @@ final class TakeOutApi {
     return switch (fate) {
       case TAKEN -> Optional.empty();
       case GONE -> Optional.of(GONE);
-      case IN_FLIGHT -> Optional.of("it is in flight");
+      case IN_FLIGHT -> Optional.of(IN_FLIGHT);
       case DELAYED -> Optional.of("it is still delayed in a FIFO queue");
       case GROUP_LOCKED -> Optional.of("an earlier message of its group is in flight");
       case OUTBOX_FULL -> Optional.of(OUTBOX_FULL);
@@ -142,6 +154,11 @@ final class TakeOutApi {
     private final Map<Long, SubscriptionDefinition> subscriptions = new HashMap<>();
     private final List<ChosenMessage> chosen = new ArrayList<>();
     private final TreeMap<Long, String> skipped = new TreeMap<>();
+
+    /** The dead letters of rules and schedules that have not been read in full yet. */
+    private final TreeSet<Long> unread = new TreeSet<>();
+
+    private final Set<Long> delivered = new HashSet<>();
 
     Choice(
         Caller caller,
@@ -161,7 +178,7 @@ final class TakeOutApi {
           BrowseCall.newBuilder()
               .addAllNumbers(request.getNumbersList())
               .setMaxMessages(request.getNumbersCount())
-              .setPreviewBytes(1);
+              .setPreviewBytes(MAPPING_REPORT.length());
       return browsing
           .ask(caller, queue, request.getPart(), look)
           .thenCompose(found ->
@@ -169,13 +186,51 @@ final class TakeOutApi {
                   directory.mirror().recipients().read(() -> findSubscriptions(found))))
           .thenCompose(found -> {
             found.getMessagesList().forEach(this::choose);
-            return caller.bringHome(
-                queues.send(
-                    queue,
-                    new Command.TakeOut(
-                        queue.part(request.getPart()).queue(), List.copyOf(chosen))));
+            return sendToTargets();
           })
+          .thenCompose(_ ->
+              caller.bringHome(
+                  queues.send(
+                      queue,
+                      new Command.TakeOut(
+                          queue.part(request.getPart()).queue(), List.copyOf(chosen)))))
           .thenApply(this::result);
+    }
+
+    /**
+     * A letter is deleted only after its target has it, so a crash can repeat it but not lose it.
+     */
+    private CompletableFuture<Void> sendToTargets() {
+      if (unread.isEmpty()) {
+        return CompletableFuture.completedFuture(null);
+      }
+      return caller
+          .bringHome(targets.send(caller, request, this::nextLetters))
+          .thenAccept(outcomes -> {
+            for (TargetRedrive.Outcome outcome : outcomes) {
+              if (outcome.refusal().isEmpty()) {
+                delivered.add(outcome.number());
+                chosen.add(new ChosenMessage(outcome.number(), "", null));
+              } else {
+                skipped.put(outcome.number(), outcome.refusal());
+              }
+            }
+          });
+    }
+
+    /** Reads as many as fit into one answer. It blocks. */
+    private List<TargetRedrive.Letter> nextLetters() {
+      if (unread.isEmpty()) {
+        return List.of();
+      }
+      BrowseCall.Builder look =
+          BrowseCall.newBuilder()
+              .addAllNumbers(unread)
+              .setMaxMessages(unread.size())
+              .setState(BrowseCall.State.VISIBLE);
+      BrowseAnswer page = browsing.ask(caller, queue, request.getPart(), look).join();
+      unread.removeIf(number -> page.getNext() == 0 || number <= page.getNext());
+      return page.getMessagesList().stream().map(found -> browsing.letter(queue, found)).toList();
     }
 
     private BrowseAnswer findSubscriptions(BrowseAnswer found) {
@@ -203,11 +258,33 @@ final class TakeOutApi {
         Arn.queue(message.getAttributesOrDefault("DeadLetterQueueSourceArn", ""))
             .ifPresentOrElse(
                 source -> chooseFor(source, SOURCE, number, group),
-                () -> chooseForSubscription(found.getSubscription(), number, group));
+                () -> chooseWithoutSourceQueue(found.getSubscription(), peeked, group));
       } else {
         chosen.add(
             new ChosenMessage(
                 number, group, destination == null ? null : target(destination, group)));
+      }
+    }
+
+    private void chooseWithoutSourceQueue(long subscription, PeekedMessage peeked, String group) {
+      long number = peeked.getNumber();
+      Message message = peeked.getMessage();
+      if (subscription == 0
+          && group.isEmpty()
+          && targets.isSender(message.getAttributesOrDefault("SenderId", ""))) {
+        if (peeked.getState() == PeekedMessage.State.VISIBLE) {
+          unread.add(number);
+          skipped.put(number, "it could not be sent in time; redrive it again");
+        } else {
+          skipped.put(
+              number,
+              peeked.getState() == PeekedMessage.State.DELAYED ? "it is still delayed" : IN_FLIGHT);
+        }
+      } else if (subscription == 0 && message.getBody().equals(MAPPING_REPORT)) {
+        skipped.put(
+            number, "it is a mapping's report of a failed batch, whose records are in the stream");
+      } else {
+        chooseForSubscription(subscription, number, group);
       }
     }
 
@@ -267,6 +344,7 @@ final class TakeOutApi {
         long number = chosen.get(i).number();
         skipped.remove(number);
         whySkipped(fates.get(i))
+            .map(why -> delivered.contains(number) ? "its target has a copy now, but " + why : why)
             .ifPresentOrElse(why -> skipped.put(number, why), () -> result.addTaken(number));
       }
       skipped.forEach((number, why) ->

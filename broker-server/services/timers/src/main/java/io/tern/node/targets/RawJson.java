@@ -2,8 +2,11 @@ package io.tern.node.targets;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.tern.protocols.JsonValue;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Checks and edits JSON as text, so that numbers and escapes stay as they were written. */
 public final class RawJson {
@@ -35,6 +38,28 @@ public final class RawJson {
 
   public static boolean isObject(String text) {
     return text.stripLeading().startsWith("{") && count(text) == 1;
+  }
+
+  /**
+   * The members of an object that are strings; none for other text. Of equal keys the last wins.
+   */
+  public static Map<String, String> strings(String text) {
+    Map<String, String> members = new HashMap<>();
+    try (JsonParser parser = FACTORY.createParser(text)) {
+      parser.nextToken();
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        String name = parser.currentName();
+        if (parser.nextToken() == JsonToken.VALUE_STRING) {
+          members.put(name, parser.getText());
+        } else {
+          members.remove(name);
+          parser.skipChildren();
+        }
+      }
+      return members;
+    } catch (IOException malformed) {
+      return Map.of();
+    }
   }
 
   /** Valid JSON without its white space. */

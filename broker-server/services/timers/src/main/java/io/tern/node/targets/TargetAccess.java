@@ -10,10 +10,12 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.timers.Destination;
 import io.tern.proto.timers.Route;
+import io.tern.protocols.TernException;
 import io.tern.protocols.policy.UnknownFact;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
 import io.tern.state.limits.ApiError;
+import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.TopicAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,35 @@ public record TargetAccess(NodeContext node) {
       route.getTargetBuilder().clearRoleArn();
     }
     return route.build();
+  }
+
+  /**
+   * Throws unless the caller may send to the route's target without any permission of the route.
+   */
+  public void requireOfCaller(Caller caller, Message request, Route route) {
+    String arn = route.getTarget().getArn();
+    TargetKind kind = TargetKind.of(arn);
+    Permission permission =
+        new Permission(
+            kind.action(),
+            arn,
+            "",
+            /* isImplied= */ false,
+            kind == TargetKind.BUS
+                ? conditionKeys(route.getEventSource(), route.getDetailType())
+                : Map.of());
+    // It names no ARN, because the caller may not be allowed to read the rule or the schedule.
+    String denial = "access is denied: you need " + kind.action() + " on its target";
+    if (!caller.signed() && node.connectors().isEnforced()) {
+      throw new TernException(ErrorCode.ACCESS_DENIED, denial);
+    }
+    try {
+      var _ =
+          node.connectors()
+              .grant(caller, request, needs(route, List.of(permission)), ErrorCode.ACCESS_DENIED);
+    } catch (TernException _) {
+      throw new TernException(ErrorCode.ACCESS_DENIED, denial);
+    }
   }
 
   /** Why the route must not be used now. */

@@ -134,25 +134,32 @@ public final class Targets implements AutoCloseable {
       if (refusal.isPresent()) {
         return failed(TargetFailure.NO_PERMISSIONS, refusal.get(), false);
       }
-      return switch (TargetKind.of(arn)) {
-        case QUEUE -> enqueue(delivery, Arn.split(arn).orElseThrow());
-        case TOPIC -> call(delivery, TargetRequests.toTopic(route, body(delivery)));
-        case STREAM -> call(delivery, TargetRequests.toStream(route, body(delivery)));
-        case DELIVERY_STREAM ->
-            call(delivery, TargetRequests.toDeliveryStream(route, body(delivery)));
-        case FUNCTION ->
-            result(functions().send(arn, body(delivery), delivery.getTraceHeader()).join());
-        case BUS -> {
-          buses.join().accept(delivery.toBuilder().setBody(body(delivery)).build());
-          yield new Sent();
-        }
-      };
+      return send(delivery);
     } catch (IOException | RuntimeException failure) {
       TargetFailure known = TargetFailure.of(failure);
       return known.isTemporary() && TargetFailure.leftMillis(delivery) > 0
           ? new Waiting(known.message())
           : new Failed(known);
     }
+  }
+
+  /** An attempt whose permissions have been checked. Most failures are thrown. */
+  public Result send(Delivery delivery) throws IOException {
+    Route route = delivery.getRoute();
+    String arn = destination(delivery).getArn();
+    return switch (TargetKind.of(arn)) {
+      case QUEUE -> enqueue(delivery, Arn.split(arn).orElseThrow());
+      case TOPIC -> call(delivery, TargetRequests.toTopic(route, body(delivery)));
+      case STREAM -> call(delivery, TargetRequests.toStream(route, body(delivery)));
+      case DELIVERY_STREAM ->
+          call(delivery, TargetRequests.toDeliveryStream(route, body(delivery)));
+      case FUNCTION ->
+          result(functions().send(arn, body(delivery), delivery.getTraceHeader()).join());
+      case BUS -> {
+        buses.join().accept(delivery.toBuilder().setBody(body(delivery)).build());
+        yield new Sent();
+      }
+    };
   }
 
   /** Waiting for a queue uses up no retries, so that a failover cannot exhaust them. */

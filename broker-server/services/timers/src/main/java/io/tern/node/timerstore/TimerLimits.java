@@ -34,6 +34,9 @@ public final class TimerLimits {
 
   public static final int LANE_BYTES = 32 << 10;
 
+  /** After this time, one request of a redrive begins no further delivery. */
+  public static final long REDRIVE_MILLIS = 5_000;
+
   /** AWS's default retry policy. Dead letters wait as long for their queue. */
   public static final int RETRIES = 185;
 
