@@ -31,3 +31,5 @@ page docs/operation/message-trace.md
 run an-example
 says '"amount" is 3, not > 100'
 says 'received by'
+run events-schedules-and-alarms
+says 'rule book'

@@ -97,6 +97,21 @@ class EventTraceTest {
   }
 
   @Test
+  void aRedriveToAFunctionEndsTheTrace() throws IOException {
+    node.web.answer("/2015-03-31/functions/et-again/invocations", 404, 202);
+    aws.rule(
+        "et-again",
+        t ->
+            t.arn(arn("lambda", "function:et-again"))
+                .deadLetterConfig(d -> d.arn(aws.queue("et-again"))));
+    node.awaitOutput(node.owner, "recording start --queue et-again", "until");
+    String id = aws.put("et-again", "{}").eventId();
+    awaitCopies(id, "et-again +dead-lettered .*404");
+    assertThat(node.tern("queue", "redrive", "et-again")).contains("moved 1");
+    awaitCopies(id, "function:et-again +delivered +rule et-again +redriven");
+  }
+
+  @Test
   void aDiscardedDeliveryNeedsNoRecording() throws IOException {
     aws.rule("et-lost", t -> t.arn(arn("sqs", "et-missing")));
     awaitCopies(

@@ -332,6 +332,14 @@ class EventsAccessTest {
         .contains("may not read")
         .doesNotContain("audit", "sold", "ship", "exist");
     assertNotStored(id);
+
+    var _ = owner.queue("shipping");
+    assertThat(node.tern("queue", "redrive", "parked")).contains("moved 1");
+    node.awaitCopies(
+        node.owner, id, audited, "shipping +waiting +rule ship +redriven with a new ID$");
+    assertThat(owner.next("shipping").body()).contains(id);
+    assertThat(owner.next("audit").body()).contains(id);
+    assertThat(owner.take("parked")).isEmpty();
   }
 
   /** Afterwards every node has it. */

@@ -110,8 +110,9 @@ class SubscriberListViewsTest {
     assertThat(list.getBroadcasts(0).getMessageId()).isEqualTo(id);
     assertThat(run("queue redrive undelivered")).contains("moved 1");
 
+    run("bus put-rule news {\"source\":[\"outage\"]} topic:news");
     awaitTrace(
-        sns.publish(r -> r.topicArn(topic).message("outage")).messageId(),
+        run("bus send default {} --source outage --type News").strip(),
         "0 delivered",
         "paused because the gateway is failing",
         "copies found: 11;");

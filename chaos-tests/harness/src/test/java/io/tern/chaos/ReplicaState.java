@@ -50,7 +50,7 @@ public record ReplicaState(int partition, String role, long applied, String hash
   }
 
   /** Waits until all nodes have the same state of that partition. */
-  static void awaitSame(TernCluster cluster, int partition, Duration patience) {
+  public static void awaitSame(TernCluster cluster, int partition, Duration patience) {
     Awaitility.await("all replicas have the same state")
         .atMost(patience)
         .until(() ->

@@ -197,6 +197,13 @@ final class NodeRecorder implements Recorder, AutoCloseable {
     }
   }
 
+  @Override
+  public void report(PartitionId partition, MessageEvent event) {
+    if (isAvailable()) {
+      send(partition, List.of(event));
+    }
+  }
+
   private void send(PartitionId partition, List<MessageEvent> events) {
     if (!reports.tryAcquire(events.size())) {
       skippedMillis = node.clock().wallMillis();

@@ -2,13 +2,17 @@ package io.tern.node.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.proto.content.EventOrigin;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.MessageOrigin;
+import io.tern.proto.content.TopicMessage;
+import io.tern.proto.timers.Delivery;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What traces store. Later versions must read it. */
@@ -22,6 +26,28 @@ class GoldenTraceTest {
     assertThat(RecordingSwitch.KEY.name()).isEqualTo("7/recordings");
     assertThat(RecordingSwitch.parse(stored)).isEqualTo(switches);
     assertThat(RecordingSwitch.attributes(switches)).isEqualTo(stored);
+  }
+
+  @Test
+  void theOriginOfAnEvent() {
+    EventOrigin origin =
+        EventOrigin.newBuilder()
+            .addIds("a")
+            .setSenderArn("b")
+            .setTargetId("c")
+            .setDelivery(4)
+            .setRedrives(5)
+            .setFailedTarget("d")
+            .setLastError("e")
+            .build();
+    String stored = "1a0a01611201621a016321040000000000000028053201643a0165";
+    assertThat(
+            Stream.of(
+                MessageOrigin.newBuilder().setEvent(origin).build().toByteArray(),
+                TopicMessage.newBuilder().setEvent(origin).build().toByteArray(),
+                Delivery.newBuilder().setOrigin(origin).build().toByteArray()))
+        .map(HexFormat.of()::formatHex)
+        .containsExactly("2a" + stored, "9201" + stored, "5a" + stored);
   }
 
   @Test

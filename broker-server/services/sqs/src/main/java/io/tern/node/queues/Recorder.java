@@ -39,6 +39,9 @@ public interface Recorder {
   /** Sends events about messages of a queue to its leaders. */
   default void report(QueueDefinition queue, List<MessageEvent> events) {}
 
+  /** Sends an event that belongs to no queue to the leader of a partition. */
+  default void report(PartitionId partition, MessageEvent event) {}
+
   /** Reports a client's receive if the queue is recorded. */
   default void received(QueueDefinition queue, ReceivedMessages messages, Identity client) {}
 

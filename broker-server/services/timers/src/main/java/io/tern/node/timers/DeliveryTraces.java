@@ -102,10 +102,16 @@ public final class DeliveryTraces {
           || next.getGivenUp() != delivery.getGivenUp()) {
         add(partition, event(delivery, TraceState.FAILED, origin.getLastError()));
       }
-    } else if (result instanceof Targets.Sent
-        && (recordsEverything || delivery.getRetries() > 0 || origin.getRedrives() > 0)) {
+    } else if (result instanceof Targets.Sent && (recordsEverything || delivery.getRetries() > 0)) {
       add(partition, event(delivery, TraceState.DELIVERED, ""));
     }
+  }
+
+  /**
+   * Records that a redrive has reached the target. Any partition will do, because a trace asks all.
+   */
+  void redriven(PartitionId partition, Delivery delivery) {
+    recorder.report(partition, event(delivery, TraceState.DELIVERED, "redriven"));
   }
 
   private void add(PartitionId partition, MessageEvent event) {

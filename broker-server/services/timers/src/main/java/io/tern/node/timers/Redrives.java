@@ -128,9 +128,12 @@ public final class Redrives implements TargetRedrive {
       try {
         Delivery delivery = delivery(letter);
         new TargetAccess(node).requireOfCaller(caller, request, delivery.getRoute());
+        Optional<String> failure = attempt(delivery);
+        if (failure.isEmpty()) {
+          timers.traces().redriven(timers.partitions().getFirst(), delivery);
+        }
         return new Outcome(
-            letter.number(),
-            attempt(delivery).map(why -> "its target still fails: " + why).orElse(""));
+            letter.number(), failure.map(why -> "its target still fails: " + why).orElse(""));
       } catch (RuntimeException refusal) {
         return new Outcome(letter.number(), String.valueOf(Failures.told(refusal).getMessage()));
       }
