@@ -115,6 +115,10 @@ final class TimedNode implements AutoCloseable {
     }
   }
 
+  String grpcTarget() {
+    return cluster.grpcTargets().getFirst();
+  }
+
   Path log() {
     return cluster.node(0).log();
   }

@@ -5,13 +5,19 @@ import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
+import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
+import io.tern.proto.console.ConnectorStatus;
+import io.tern.proto.console.ResourceRoute;
 import io.tern.protocols.Needs.Right;
 import io.tern.state.Arn;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +41,35 @@ final class PlantedOmissions extends CounterService {
             sound.list().apply(caller).stream()
                 .filter(each -> !each.arn().contains("unlisted"))
                 .toList(),
-        sound.work());
+        new FaultyWork(Objects.requireNonNull(sound.work())));
+  }
+
+  private record FaultyWork(BackgroundWork<Schedule> sound) implements BackgroundWork<Schedule> {
+    @Override
+    public List<Schedule> all() {
+      return sound.all();
+    }
+
+    @Override
+    public List<ResourceRoute> routes(Schedule schedule) {
+      return schedule.arn().contains("no-route") ? List.of() : sound.routes(schedule);
+    }
+
+    @Override
+    public CompletableFuture<Function<Schedule, ConnectorStatus>> status(List<Schedule> wanted) {
+      return sound
+          .status(wanted)
+          .thenApply(status ->
+              each ->
+                  each.arn().contains("no-reason")
+                      ? status.apply(each).toBuilder().clearLastError().build()
+                      : status.apply(each));
+    }
+
+    @Override
+    public List<Schedule> failing() {
+      return sound.failing();
+    }
   }
 
   @Override
