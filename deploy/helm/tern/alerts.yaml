@@ -111,7 +111,9 @@
     unless tern_connector_discarded_records_total{NODES} offset 10m) > 0
   labels: {severity: warning}
   annotations:
-    summary: The {{ $labels.kind }} {{ $labels.connector }} has lost records.
+    summary: >-
+      The {{ reReplaceAll "_" " " $labels.kind }} {{ $labels.connector }} has lost
+      {{ if eq $labels.kind "schedule_group" }}occurrences{{ else if eq $labels.kind "rule" }}events{{ else if eq $labels.kind "alarm" }}notifications{{ else }}records{{ end }}.
 - alert: TernConnectorBehind
   expr: max by (kind, account, connector) (tern_connector_retention_ratio{NODES}) > 0.5
   for: 1m
@@ -128,7 +130,9 @@
   for: 5m
   labels: {severity: warning}
   annotations:
-    summary: Resource {{ $labels.resource }} is failing.
+    summary: >-
+      Resource {{ $labels.resource }} is failing.
+      {{- if eq $labels.type "AWS::Scheduler::ScheduleGroup" }} "tern schedule list --failing" names its schedules.{{ end }}
 - alert: TernMappingFailing
   expr: max by (region, account, mapping) (lambda_mapping_failing{NODES}) > 0
   for: 5m

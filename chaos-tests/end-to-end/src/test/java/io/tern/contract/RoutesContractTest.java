@@ -108,6 +108,6 @@ class RoutesContractTest {
   }
 
   private static void eventually(Runnable check) {
-    await().atMost(java.time.Duration.ofSeconds(7)).untilAsserted(check::run);
+    await().atMost(ContractNode.WITHIN).untilAsserted(check::run);
   }
 }

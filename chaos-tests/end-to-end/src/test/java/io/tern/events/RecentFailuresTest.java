@@ -211,6 +211,6 @@ class RecentFailuresTest {
   }
 
   private static void eventually(Runnable check) {
-    await().atMost(java.time.Duration.ofSeconds(12)).untilAsserted(check::run);
+    await().atMost(EventClients.WITHIN).untilAsserted(check::run);
   }
 }

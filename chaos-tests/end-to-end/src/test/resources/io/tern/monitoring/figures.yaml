@@ -303,7 +303,7 @@ tests:
         values: 1x20
       - series: tern_backlog_throttled{job="tern",instance="n1",reason="disk",account="0",resource="queue orders"}
         values: 1x20
-      - series: tern_resource_failing{job="tern",instance="n1",type="t",resource="stuck"}
+      - series: tern_resource_failing{job="tern",instance="n1",type="AWS::Scheduler::ScheduleGroup",resource="stuck"}
         values: 1x20
       - series: kinesis_stream_updating{job="tern",instance="n1",region="r",account="0",stream="stuck"}
         values: 1x5 0x15
@@ -351,9 +351,9 @@ tests:
       - alertname: TernResourceFailing
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {severity: warning, type: t, resource: stuck}
+          - exp_labels: {severity: warning, type: "AWS::Scheduler::ScheduleGroup", resource: stuck}
             exp_annotations:
-              summary: Resource stuck is failing.
+              summary: Resource stuck is failing. "tern schedule list --failing" names its schedules.
       - alertname: TernMappingFailing
         eval_time: 6m
         exp_alerts:

@@ -91,6 +91,6 @@ record ConnectorProblem(ResourceSummary connector) {
     if (isBroken || status.getState().equals(ConnectorHealth.FAILING)) {
       return status.getSeverity() == Severity.BAD ? "is failing" : "is not working as configured";
     }
-    return "is in the state \"" + status.getState() + "\"";
+    return "is in the state " + status.getState();
   }
 }
