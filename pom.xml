@@ -6,7 +6,7 @@
   <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tern</name>
-  <description>A durable, clustered message broker that speaks Amazon SQS and SNS</description>
+  <description>A durable, clustered message broker with the APIs of Amazon SQS, SNS, Kinesis, Firehose and EventBridge</description>
   <url>${tern.url}</url>
   <licenses>
     <license>

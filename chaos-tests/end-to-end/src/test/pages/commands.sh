@@ -66,9 +66,9 @@ tern queue create thumbnails
 run tern-webhook-create tern-webhook-list tern-webhook-update tern-webhook-rotate tern-webhook-describe
 says thumbnails
 run tern-webhook-delete
-run tern-alarm-put tern-alarm-list tern-alarm-describe tern-alarm-set-state tern-alarm-delete
-run tern-schedule-put tern-schedule-list tern-schedule-describe tern-schedule-delete tern-schedule-resume
-run tern-bus-create tern-bus-put-rule tern-bus-list tern-bus-send tern-bus-delete-rule tern-bus-delete
+run tern-alarm-put tern-alarm-list tern-alarm-describe tern-alarm-disable tern-alarm-enable tern-alarm-set-state tern-alarm-delete
+run tern-schedule-put tern-schedule-list tern-schedule-describe tern-schedule-disable tern-schedule-enable tern-schedule-delete tern-schedule-resume
+run tern-bus-create tern-bus-put-rule tern-bus-list tern-bus-send tern-bus-describe-rule tern-bus-disable-rule tern-bus-enable-rule tern-bus-delete-rule tern-bus-delete
 run tern-stream-delete
 run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check
 says allowed

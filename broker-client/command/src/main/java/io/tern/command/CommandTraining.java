@@ -47,6 +47,12 @@ public final class CommandTraining {
         List.of("subscription", "list", "--endpoint", node),
         List.of("topic", "list", "--endpoint", node),
         List.of("topic", "publish", QUEUE, "a body", "--endpoint", node),
+        List.of("overview", "--endpoint", node),
+        List.of("topology", "--endpoint", node),
+        List.of("stream", "list", "--endpoint", node),
+        List.of("schedule", "list", "--endpoint", node),
+        List.of("bus", "list", "--endpoint", node),
+        List.of("alarm", "list", "--endpoint", node),
         List.of("topic", "delete", QUEUE, "--endpoint", node),
         List.of("queue", "delete", QUEUE, "--endpoint", node),
         List.of("cluster", "status", "--endpoint", node));

@@ -8,6 +8,7 @@ import io.tern.command.alarm.SetAlarmState;
 import io.tern.command.bus.CreateBus;
 import io.tern.command.bus.DeleteBus;
 import io.tern.command.bus.DeleteRule;
+import io.tern.command.bus.DescribeRule;
 import io.tern.command.bus.ListBuses;
 import io.tern.command.bus.PutRule;
 import io.tern.command.bus.SendEvent;
@@ -87,6 +88,8 @@ final class ConnectorCommands {
             Branch.Leaf.of("put", () -> new PutSchedule(console)),
             Branch.Leaf.of("list", () -> new ListSchedules(console)),
             Branch.Leaf.of("describe", () -> new DescribeSchedule(console)),
+            SetEnabled.leaf("disable", SetEnabled.Subject.SCHEDULE, console),
+            SetEnabled.leaf("enable", SetEnabled.Subject.SCHEDULE, console),
             Branch.Leaf.of("delete", () -> new DeleteSchedule(console)),
             Branch.Leaf.of("resume", () -> new ResumeSchedules(console))));
   }
@@ -100,6 +103,9 @@ final class ConnectorCommands {
             Branch.Leaf.of("put-rule", () -> new PutRule(console)),
             Branch.Leaf.of("list", () -> new ListBuses(console)),
             Branch.Leaf.of("send", () -> new SendEvent(console)),
+            Branch.Leaf.of("describe-rule", () -> new DescribeRule(console)),
+            SetEnabled.leaf("disable-rule", SetEnabled.Subject.RULE, console),
+            SetEnabled.leaf("enable-rule", SetEnabled.Subject.RULE, console),
             Branch.Leaf.of("delete-rule", () -> new DeleteRule(console)),
             Branch.Leaf.of("delete", () -> new DeleteBus(console))));
   }
@@ -112,6 +118,8 @@ final class ConnectorCommands {
             Branch.Leaf.of("put", () -> new PutAlarm(console)),
             Branch.Leaf.of("list", () -> new ListAlarms(console)),
             Branch.Leaf.of("describe", () -> new DescribeAlarm(console)),
+            SetEnabled.leaf("disable", SetEnabled.Subject.ALARM, console),
+            SetEnabled.leaf("enable", SetEnabled.Subject.ALARM, console),
             Branch.Leaf.of("set-state", () -> new SetAlarmState(console)),
             Branch.Leaf.of("delete", () -> new DeleteAlarm(console))));
   }

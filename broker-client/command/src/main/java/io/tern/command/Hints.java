@@ -37,11 +37,19 @@ final class Hints {
           new Hint(
               "queue redrive",
               "configured as a Dead Letter Queue",
-              "Name the dead-letter queue, not the queue that the messages return to."),
+              "Name the dead-letter queue, not the queue that the messages return to. If nothing sends dead letters there any more, use 'tern queue move-messages'."),
           new Hint(
               "queue redrive",
               "CouldNotDetermineMessageSource",
               "The next message has no source queue. Give --to, or remove it with 'tern queue search' and 'tern queue delete-messages'."),
+          new Hint(
+              "queue redrive",
+              "its target still fails",
+              "Those messages stay in the queue. Repair the target, and redrive again."),
+          new Hint(
+              "queue redrive",
+              "its rule .* no longer|payload was truncated|mapping's report",
+              "Give --to to move those messages to a queue."),
           new Hint(
               "queue .*",
               "\\(NUMBER\\)",

@@ -56,7 +56,7 @@ final class Welcome {
         "\n",
         "",
         "Tern serves until Ctrl-C, with its data in " + config.dataDirectory(),
-        "  SQS and SNS  " + url,
+        "  AWS APIs     " + url,
         "  gRPC         " + reachable(listen.host()) + ":" + listen.grpcPort(),
         "  console      " + console(config, admin),
         "  health       " + admin + "/health/ready",

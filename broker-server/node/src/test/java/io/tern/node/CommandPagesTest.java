@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** docs/cli.md is what the commands say, and every command says what a newcomer needs. */
@@ -99,6 +101,36 @@ class CommandPagesTest {
   @Test
   void theFirstWordsAreTheSameWithoutTheServer() {
     assertThat(help(ClientCommands::commands)).isEqualTo(help(Main::commands));
+  }
+
+  /** Completion and the help of "cluster" list the server's commands too. */
+  @ParameterizedTest
+  @ValueSource(strings = {"src/main/launch/tern", "../../deploy/local/tern"})
+  void aLauncherLoadsTheServerOnlyForItsCommands(String launcher) throws Exception {
+    String choice =
+        Files.readString(Path.of(launcher))
+            .replaceFirst("(?s).*\n(case \"\\$\\{1:-} .*?\nesac).*", "$1");
+    List<String> all = names(root);
+    all.remove("tern serve");
+    all.addAll(List.of("tern cluster", "tern cluster --help"));
+    String script =
+        "tern() { jar=server\n"
+            + choice
+            + "\n[ \"$jar\" = server ] || echo tern \"$@\"; }\n"
+            + String.join("\n", all);
+    List<String> ofClient = names(ClientCommands.commands(Console.ofProcess()).everything());
+    ofClient.removeAll(List.of("tern serve", "tern completion"));
+
+    Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
+    assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+        .containsExactlyElementsOf(ofClient);
+  }
+
+  private static List<String> names(CommandLine tree) {
+    List<CommandLine> leaves = new ArrayList<>();
+    collectLeaves(tree, leaves);
+    return new ArrayList<>(
+        leaves.stream().map(each -> each.getCommandSpec().qualifiedName()).toList());
   }
 
   private static String help(Function<Console, TernCommands> commands) {

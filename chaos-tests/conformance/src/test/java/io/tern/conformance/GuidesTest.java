@@ -39,7 +39,7 @@ class GuidesTest {
           .atMost(STARTS_WITHIN)
           .pollInterval(Duration.ofMillis(100))
           .until(() -> answers(endpoint));
-      assertThat(docker(name, page.block("It speaks SQS"))).contains("one tea, please");
+      assertThat(docker(name, page.block("It serves the AWS APIs"))).contains("one tea, please");
       docker(name, page.block("Its data stays"));
       assertThat(docker(name, page.block("**Locked down**"))).contains("stopped node=n1");
     } finally {

@@ -15,7 +15,10 @@ public record Outcome(int exit, String out, String err) {
   public Outcome done() {
     assertThat(exit).as(out + err).isZero();
     // A backup restarts when a leader changes, and a new cluster moves its leaders at any time.
-    assertThat(err.lines()).allMatch(line -> line.startsWith("tern: restarting the backup: "));
+    // A deletion names what still sends to the resource.
+    assertThat(err.lines())
+        .allMatch(
+            line -> line.matches("tern: (restarting the backup: |warning: .* still sends ).*"));
     return this;
   }
 

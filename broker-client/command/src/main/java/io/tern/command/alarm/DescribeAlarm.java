@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.ShownFailures;
 import io.tern.definitions.AlarmEntry;
 import io.tern.definitions.setup.AlarmSetup;
 import io.tern.proto.cloudwatch.AlarmHistoryItem;
@@ -25,7 +26,7 @@ import picocli.CommandLine;
 /** {@code tern alarm describe}. */
 @CommandLine.Command(
     name = "describe",
-    description = "Shows an alarm's state, settings and recent history.",
+    description = "Shows an alarm's state, settings, history and failed notifications.",
     footer = {"  tern alarm describe dead-letters"})
 public final class DescribeAlarm implements Callable<Integer> {
   private final Console console;
@@ -71,11 +72,13 @@ public final class DescribeAlarm implements Callable<Integer> {
       lines.add(time + "  " + item.getHistorySummary());
       history.add(Value.fields().with("time", time).with("summary", item.getHistorySummary()));
     }
-    return new Answer(
-        lines.stream().map(Printable::cell).toList(),
-        ListAlarms.fields(alarm, problem)
-            .with("settings", Value.sorted(settings))
-            .with("history", history));
+    Answer answer =
+        new Answer(
+            lines.stream().map(Printable::cell).toList(),
+            ListAlarms.fields(alarm, problem)
+                .with("settings", Value.sorted(settings))
+                .with("history", history));
+    return ShownFailures.of(session, alarm.getAlarmArn()).addTo(answer, "NOTIFICATION", session);
   }
 
   /** Why the alarm cannot work; empty if it can. */

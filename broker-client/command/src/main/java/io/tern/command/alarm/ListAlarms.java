@@ -2,10 +2,11 @@ package io.tern.command.alarm;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.ShownFailures;
 import io.tern.definitions.setup.AlarmSetup;
+import io.tern.definitions.setup.Setup;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 
 /** {@code tern alarm list}. */
@@ -39,9 +41,12 @@ public final class ListAlarms implements Callable<Integer> {
   private Answer run(Session session) {
     List<MetricAlarm> alarms = AlarmSetup.list(session);
     Map<String, String> problems = AlarmSetup.problems(session);
+    Map<String, ShownFailures> byArn = ShownFailures.of(session, Setup.Kind.ALARM);
+    Function<MetricAlarm, ShownFailures> failures =
+        alarm -> byArn.getOrDefault(alarm.getAlarmArn(), ShownFailures.NONE);
     Answer table =
         Answer.of(
-            new Table(
+            ShownFailures.table(
                 List.of("ALARM", "STATE", "SINCE", "METRIC"),
                 alarms.stream()
                     .map(each ->
@@ -49,18 +54,28 @@ public final class ListAlarms implements Callable<Integer> {
                             each.getAlarmName(),
                             each.getStateValue(),
                             time(each.getStateTransitionedTimestamp()),
-                            each.hasMetricName() ? each.getMetricName() : "(metric math)"))
+                            each.hasMetricName() ? each.getMetricName() : "(metric math)",
+                            failures.apply(each).summary()))
                     .toList()),
             "no alarms",
             Value.fields()
                 .with(
                     "alarms",
                     alarms.stream()
-                        .map(each -> fields(each, problems.getOrDefault(each.getAlarmName(), "")))
+                        .map(each ->
+                            fields(each, problems.getOrDefault(each.getAlarmName(), ""))
+                                .with("failing", failures.apply(each).isFailing()))
                         .toList()));
     List<String> lines = new ArrayList<>(table.lines());
     problems.forEach(
         (name, problem) -> lines.add("note: " + Printable.cell(AlarmSetup.warning(name, problem))));
+    alarms.stream()
+        .filter(each -> !each.getActionsEnabled())
+        .forEach(each ->
+            lines.add(
+                "note: the actions of alarm \""
+                    + Printable.cell(each.getAlarmName())
+                    + "\" are disabled"));
     return new Answer(lines, table.document());
   }
 

@@ -3,6 +3,7 @@ package io.tern.command.alarm;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.Replacement;
 import io.tern.command.schedule.TargetCheck;
 import io.tern.command.values.Seconds;
 import io.tern.definitions.setup.AlarmSetup;
@@ -152,8 +153,13 @@ public final class PutAlarm implements Callable<Integer> {
             .addAllAlarmActions(actions)
             .addAllOkActions(actions);
     dimensions.forEach((key, value) -> alarm.addDimensionsBuilder().setName(key).setValue(value));
-    var _ = new AlarmSetup(alarm.build(), Unlisted.RESET).apply(session, /* dryRun= */ false);
-    return Answer.stored("alarm", name, problem(session));
+    return Replacement.apply(
+            session,
+            new AlarmSetup(alarm.build(), Unlisted.RESET),
+            () ->
+                AlarmSetup.find(session, name)
+                    .map(found -> AlarmSetup.settings(found, arn -> arn).build()))
+        .addTo(Answer.stored("alarm", name, problem(session)));
   }
 
   /** The node reports only its first problem, so the command looks for all mistyped names. */

@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Senders;
 import io.tern.definitions.setup.Named;
 import io.tern.proto.events.DeleteEventBusRequest;
 import io.tern.support.rpc.Session;
@@ -34,8 +35,9 @@ public final class DeleteBus implements Callable<Integer> {
   }
 
   private Answer run(Session session) {
-    var _ = new Named(Named.Kind.BUS, name).arn(session);
+    String arn = new Named(Named.Kind.BUS, name).arn(session);
     session.events().deleteEventBus(DeleteEventBusRequest.newBuilder().setName(name).build());
+    Senders.warn(console, session, arn);
     return Answer.of(
         "bus \"" + name + "\" is deleted", Value.fields().with("name", name).with("deleted", true));
   }

@@ -3,12 +3,14 @@ package io.tern.command.bus;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.schedule.Replacement;
 import io.tern.command.schedule.TargetCheck;
 import io.tern.command.schedule.TargetOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.RuleSetup;
 import io.tern.proto.events.PutRuleRequest;
 import io.tern.proto.events.Target;
+import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,17 +87,24 @@ public final class PutRule implements Callable<Integer> {
     List<Target> targets = new ArrayList<>();
     arns.forEach(
         arn -> targets.add(target.setId(Integer.toString(targets.size() + 1)).setArn(arn).build()));
-    var _ =
+    RuleSetup setup =
         new RuleSetup(
-                (pattern.matches("\\w+\\(.*")
-                        ? rule.setScheduleExpression(pattern)
-                        : rule.setEventPattern(pattern))
-                    .build(),
-                targets,
-                Map.of())
-            .apply(session, /* dryRun= */ false);
+            (pattern.matches("\\w+\\(.*")
+                    ? rule.setScheduleExpression(pattern)
+                    : rule.setEventPattern(pattern))
+                .build(),
+            targets,
+            Map.of());
+    Replacement replacement =
+        Replacement.apply(
+            session,
+            setup,
+            () ->
+                Failures.unlessMissing(() -> RuleSetup.describe(session, path))
+                    .map(found ->
+                        found.rule().toBuilder().addAllPutTargets(found.targets()).build()));
     List<String> all = new ArrayList<>(arns);
     options.deadLetterQueue().ifPresent(all::add);
-    return Answer.stored("rule", name, TargetCheck.problem(session, all));
+    return replacement.addTo(Answer.stored("rule", name, TargetCheck.problem(session, all)));
   }
 }

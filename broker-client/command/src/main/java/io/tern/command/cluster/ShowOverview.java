@@ -192,6 +192,7 @@ public final class ShowOverview implements Callable<Integer> {
         .with("name", condition.getName())
         .with("severity", word(condition.getSeverity()))
         .with("about", condition.getAbout())
+        .withIf(!condition.getResourceArn().isEmpty(), "arn", condition.getResourceArn())
         .with("sentence", condition.getSentence())
         .with("advice", condition.getAdvice());
   }

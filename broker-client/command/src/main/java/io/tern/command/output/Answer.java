@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All that a command has to say, once for people and once for scripts. Commands return it. */
 public record Answer(List<String> lines, Value document) {
@@ -26,6 +27,13 @@ public record Answer(List<String> lines, Value document) {
     List<String> more = new ArrayList<>(lines);
     more.add(line);
     return new Answer(more, document);
+  }
+
+  /** With further lines for people, and the same as a list for scripts. */
+  public Answer and(List<String> more, String field, List<? extends Value> values) {
+    return new Answer(
+        Stream.concat(lines.stream(), more.stream()).toList(),
+        ((Value.Fields) document).with(field, values));
   }
 
   /** Prints what the format asks for. */

@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Senders;
 import io.tern.proto.sqs.DeleteQueueRequest;
 import io.tern.support.rpc.QueueNames;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class DeleteQueue implements Callable<Integer> {
         session -> {
           String url = QueueNames.url(session, name);
           session.sqs().deleteQueue(DeleteQueueRequest.newBuilder().setQueueUrl(url).build());
+          Senders.warn(console, session, "queue:" + name);
           return Answer.of(
               "queue \"" + name + "\" is deleted",
               Value.fields().with("name", name).with("deleted", true));

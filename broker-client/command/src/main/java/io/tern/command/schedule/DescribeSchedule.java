@@ -6,7 +6,6 @@ import io.tern.command.output.Table;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.ScheduleSetup;
-import io.tern.proto.console.ListResourcesRequest;
 import io.tern.proto.scheduler.ListOccurrencesRequest;
 import io.tern.proto.scheduler.Occurrences;
 import io.tern.proto.scheduler.Target;
@@ -22,7 +21,7 @@ import picocli.CommandLine;
 /** {@code tern schedule describe}. */
 @CommandLine.Command(
     name = "describe",
-    description = "Shows a schedule and its next five occurrences.",
+    description = "Shows a schedule, its next five occurrences and its recent failures.",
     footer = {"  tern schedule describe nightly"})
 public final class DescribeSchedule implements Callable<Integer> {
   private final Console console;
@@ -53,7 +52,7 @@ public final class DescribeSchedule implements Callable<Integer> {
                 () -> CommandFailure.refused("schedule \"" + name + "\" has just been deleted"));
     String deadLetters = target.getDeadLetterConfig().getArn();
     String problem = TargetCheck.problem(session, List.of(target.getArn(), deadLetters));
-    String lastError = lastError(session, path.parent());
+    ShownFailures failures = new ShownFailures(schedule.getFailuresList());
     List<List<String>> pairs =
         new ArrayList<>(
             List.of(
@@ -64,17 +63,19 @@ public final class DescribeSchedule implements Callable<Integer> {
                 List.of("Target", schedule.getTargetArn()),
                 List.of("Input", target.getInput()),
                 List.of("Dead-letter queue", deadLetters),
-                List.of("Problem", problem),
-                List.of("Last error in its group", lastError)));
+                List.of("Problem", problem)));
     ListSchedules.next(schedule).forEach(time -> pairs.add(List.of("Next", time)));
     pairs.removeIf(pair -> pair.getLast().isEmpty());
-    return new Answer(
-        Table.pairs(pairs),
-        ListSchedules.fields(schedule)
-            .withIf(target.hasInput(), "input", target.getInput())
-            .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters)
-            .withIf(!problem.isEmpty(), "problem", problem)
-            .withIf(!lastError.isEmpty(), "lastErrorInGroup", lastError));
+    Answer answer =
+        new Answer(
+            Table.pairs(pairs),
+            ListSchedules.fields(schedule)
+                .withIf(target.hasInput(), "input", target.getInput())
+                .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters)
+                .withIf(!problem.isEmpty(), "problem", problem)
+                // Scripts know this name from earlier releases.
+                .withIf(failures.isFailing(), "lastErrorInGroup", failures.summary()));
+    return failures.addTo(answer, "OCCURRENCE", session);
   }
 
   static Optional<Occurrences> occurrences(Session session, NestedName path) {
@@ -89,21 +90,5 @@ public final class DescribeSchedule implements Callable<Integer> {
         .stream()
         .filter(each -> each.getName().equals(path.name()))
         .findFirst();
-  }
-
-  private static String lastError(Session session, String group) {
-    return session
-        .console()
-        .listResources(
-            ListResourcesRequest.newBuilder()
-                .setType("AWS::Scheduler::ScheduleGroup")
-                .setContains(group)
-                .build())
-        .getResourcesList()
-        .stream()
-        .filter(each -> each.getName().equals(group))
-        .map(each -> each.getStatus().getLastError())
-        .findFirst()
-        .orElse("");
   }
 }

@@ -2,13 +2,14 @@ package io.tern.command.schedule;
 
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
-import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.ShortArns;
+import io.tern.proto.scheduler.ListOccurrencesRequest;
 import io.tern.proto.scheduler.Occurrences;
+import io.tern.support.CommandFailure;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import picocli.CommandLine;
 /** {@code tern schedule list}. */
 @CommandLine.Command(
     name = "list",
-    description = "Lists schedules with their next occurrence, and the targets that cannot work.",
+    description = "Lists schedules with their next occurrence, and says which are failing.",
     footer = {"  tern schedule list", "  tern schedule list --group mail --prefix a"})
 public final class ListSchedules implements Callable<Integer> {
   private final Console console;
@@ -40,6 +41,9 @@ public final class ListSchedules implements Callable<Integer> {
       description = "Only those whose names begin with this.")
   private String prefix = "";
 
+  @CommandLine.Option(names = "--failing", description = "Only those with an unresolved failure.")
+  private boolean failingOnly;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public ListSchedules(Console console) {
@@ -53,7 +57,17 @@ public final class ListSchedules implements Callable<Integer> {
 
   private Answer run(Session session) {
     ShortArns arns = ShortArns.of(session);
-    List<Occurrences> all = ScheduleSetup.list(session, group, prefix, _ -> true);
+    List<Occurrences> all =
+        ScheduleSetup.list(
+            session,
+            ListOccurrencesRequest.newBuilder()
+                .setGroupName(group)
+                .setNamePrefix(prefix)
+                .setFailingOnly(failingOnly),
+            _ -> true);
+    if (failingOnly && all.stream().anyMatch(each -> each.getFailuresCount() == 0)) {
+      throw CommandFailure.refused("--failing needs a newer release on the nodes");
+    }
     List<List<String>> rows =
         all.stream()
             .map(each ->
@@ -63,15 +77,16 @@ public final class ListSchedules implements Callable<Integer> {
                     arns.shortened(each.getTargetArn()),
                     next(each).stream()
                         .findFirst()
-                        .orElse(each.getState().toLowerCase(Locale.ROOT))))
+                        .orElse(each.getState().toLowerCase(Locale.ROOT)),
+                    new ShownFailures(each.getFailuresList()).summary()))
             .toList();
     String problem =
         TargetCheck.problem(
             session, all.stream().map(Occurrences::getTargetArn).distinct().toList());
     Answer answer =
         Answer.of(
-            new Table(List.of("SCHEDULE", "EXPRESSION", "TARGET", "NEXT"), rows),
-            "no schedules",
+            ShownFailures.table(List.of("SCHEDULE", "EXPRESSION", "TARGET", "NEXT"), rows),
+            failingOnly ? "no failing schedules" : "no schedules",
             Value.fields()
                 .with("schedules", all.stream().map(ListSchedules::fields).toList())
                 .withIf(!problem.isEmpty(), "problem", problem));
@@ -96,6 +111,7 @@ public final class ListSchedules implements Callable<Integer> {
         .with("zone", schedule.getTimeZone())
         .with("target", schedule.getTargetArn())
         .with("state", schedule.getState())
+        .with("failing", new ShownFailures(schedule.getFailuresList()).isFailing())
         .with("next", Value.texts(next(schedule)));
   }
 }

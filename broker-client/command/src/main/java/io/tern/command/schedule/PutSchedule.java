@@ -10,6 +10,7 @@ import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.Unlisted;
 import io.tern.proto.scheduler.CreateScheduleRequest;
 import io.tern.proto.scheduler.Target;
+import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
@@ -101,22 +102,26 @@ public final class PutSchedule implements Callable<Integer> {
     if (!path.parent().equals(NestedName.DEFAULT)) {
       var _ = new ScheduleGroupSetup(path.parent(), Map.of()).apply(session, /* dryRun= */ false);
     }
-    var _ =
+    ScheduleSetup setup =
         new ScheduleSetup(
-                CreateScheduleRequest.newBuilder()
-                    .setGroupName(path.parent())
-                    .setName(path.name())
-                    .setScheduleExpression(expression)
-                    .setScheduleExpressionTimezone(zone)
-                    .setState(disabled ? "DISABLED" : "ENABLED")
-                    .setActionAfterCompletion(deletes ? "DELETE" : "NONE")
-                    .setTarget(target)
-                    .build(),
-                Unlisted.RESET)
-            .apply(session, /* dryRun= */ false);
+            CreateScheduleRequest.newBuilder()
+                .setGroupName(path.parent())
+                .setName(path.name())
+                .setScheduleExpression(expression)
+                .setScheduleExpressionTimezone(zone)
+                .setState(disabled ? "DISABLED" : "ENABLED")
+                .setActionAfterCompletion(deletes ? "DELETE" : "NONE")
+                .setTarget(target)
+                .build(),
+            Unlisted.RESET);
+    Replacement replacement =
+        Replacement.apply(
+            session,
+            setup,
+            () -> Failures.unlessMissing(() -> ScheduleSetup.describe(session, path)));
     String problem =
         TargetCheck.problem(session, List.of(arn, options.deadLetterQueue().orElse("")));
-    Answer stored = Answer.stored("schedule", name, problem);
+    Answer stored = replacement.addTo(Answer.stored("schedule", name, problem));
     return disabled ? stored : withNextOccurrence(stored, session, path);
   }
 

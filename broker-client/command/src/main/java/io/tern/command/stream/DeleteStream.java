@@ -5,6 +5,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Senders;
 import io.tern.proto.kinesis.DeleteStreamRequest;
 import io.tern.support.CommandFailure;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public final class DeleteStream implements Callable<Integer> {
             }
             throw refusal;
           }
+          Senders.warn(console, session, "stream:" + name);
           return Answer.of(
               "stream \"" + name + "\" is deleted",
               Value.fields().with("name", name).with("deleted", true));

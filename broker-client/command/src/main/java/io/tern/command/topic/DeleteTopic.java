@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.rpc.Senders;
 import io.tern.proto.sns.DeleteTopicRequest;
 import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class DeleteTopic implements Callable<Integer> {
         session -> {
           String arn = TopicNames.arn(session, name);
           session.sns().deleteTopic(DeleteTopicRequest.newBuilder().setTopicArn(arn).build());
+          Senders.warn(console, session, arn);
           return Answer.of(
               "topic \"" + TopicNames.of(arn) + "\" is deleted",
               Value.fields().with("name", TopicNames.of(arn)).with("deleted", true));

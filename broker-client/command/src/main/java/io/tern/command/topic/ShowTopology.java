@@ -80,22 +80,13 @@ public final class ShowTopology implements Callable<Integer> {
   }
 
   private static Answer answer(GetTopologyResult result) {
-    List<List<String>> rows = new ArrayList<>();
+    List<List<String>> rows = sourceRows(result);
     List<Value> links = new ArrayList<>();
-    Set<Integer> reached =
-        result.getLinksList().stream().map(Link::getTo).collect(Collectors.toSet());
-    for (int at = 0; at < result.getPlacesCount(); at++) {
-      Place place = result.getPlaces(at);
-      // Only the right side of a row shows a status.
-      if (place.getKind() == Place.Kind.CONNECTOR && !reached.contains(at)) {
-        rows.add(row("outside", "everything", place));
-      }
-    }
     for (Link link : result.getLinksList()) {
       Place from = result.getPlaces(link.getFrom());
       Place to = result.getPlaces(link.getTo());
       String what =
-          link.getDenied() ? "?" : link.getLabel().isEmpty() ? "everything" : link.getLabel();
+          link.getDenied() ? "?" : link.getLabel().isEmpty() ? unlabelled(from) : link.getLabel();
       rows.add(row(named(from), what, to));
       links.add(
           Value.fields()
@@ -119,6 +110,34 @@ public final class ShowTopology implements Callable<Integer> {
         : answer;
   }
 
+  /** The connectors that no link leads to. Schedules, rules and alarms then send by themselves. */
+  private static List<List<String>> sourceRows(GetTopologyResult result) {
+    List<List<String>> rows = new ArrayList<>();
+    Set<Integer> reached =
+        result.getLinksList().stream().map(Link::getTo).collect(Collectors.toSet());
+    Set<Integer> sending =
+        result.getLinksList().stream().map(Link::getFrom).collect(Collectors.toSet());
+    for (int at = 0; at < result.getPlacesCount(); at++) {
+      Place place = result.getPlaces(at);
+      // Only the right side of a row shows a status.
+      if (place.getKind() == Place.Kind.CONNECTOR && !reached.contains(at)) {
+        boolean isSource = place.getArn().matches("arn:[^:]*:(scheduler|events|cloudwatch):.*");
+        if (!isSource) {
+          rows.add(row("outside", "everything", place));
+        } else if (!sending.contains(at) || place.getCount() > 0 || !place.getNote().isEmpty()) {
+          rows.add(
+              List.of(
+                  named(place),
+                  "-",
+                  "-",
+                  place.hasCount() ? Long.toString(place.getCount()) : "-",
+                  place.getNote()));
+        }
+      }
+    }
+    return rows;
+  }
+
   private static List<String> row(String from, String what, Place to) {
     boolean hasNoCount =
         to.getGone() || !to.getNoun().isEmpty() || to.getKind() == Place.Kind.EXTERNAL;
@@ -128,6 +147,14 @@ public final class ShowTopology implements Callable<Integer> {
         to.getNoun().isEmpty() ? to.getName() : named(to),
         to.hasCount() ? Long.toString(to.getCount()) : hasNoCount ? "-" : "?",
         to.getNote());
+  }
+
+  private static String unlabelled(Place from) {
+    return switch (from.getNoun()) {
+      case "rule" -> "matching events";
+      case "alarm" -> "notifications";
+      default -> "everything";
+    };
   }
 
   private static String named(Place place) {

@@ -1,7 +1,6 @@
 package io.tern.definitions.setup;
 
 import com.google.protobuf.Message;
-import io.grpc.StatusRuntimeException;
 import io.tern.proto.cloudwatch.DescribeAlarmsRequest;
 import io.tern.proto.cloudwatch.DescribeAlarmsResult;
 import io.tern.proto.cloudwatch.ListTagsForResourceRequest;
@@ -11,10 +10,8 @@ import io.tern.proto.cloudwatch.Tag;
 import io.tern.proto.cloudwatch.TagResourceRequest;
 import io.tern.proto.cloudwatch.UntagResourceRequest;
 import io.tern.proto.console.ListResourcesRequest;
-import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.support.CommandFailure;
-import io.tern.support.rpc.RpcLimits;
 import io.tern.support.rpc.SameFields;
 import io.tern.support.rpc.Session;
 import java.util.List;
@@ -34,23 +31,12 @@ public record AlarmSetup(PutMetricAlarmRequest alarm, Unlisted unlisted) impleme
   public static Map<String, String> problems(Session session) {
     Map<String, String> problems = new TreeMap<>();
     var request = ListResourcesRequest.newBuilder().setType(Kind.ALARM.type());
-    try {
-      for (int page = 0, seen = 0; seen < RpcLimits.LISTED; page++) {
-        ListResourcesResult result = session.console().listResources(request.setPage(page).build());
-        for (ResourceSummary each : result.getResourcesList()) {
-          // An alarm that is merely raised has a reason too, but not as an error.
-          String reason = each.getStatus().getReason();
-          if (!reason.isEmpty() && each.getStatus().getLastError().startsWith(reason)) {
-            problems.put(each.getArn().split(":alarm:", 2)[1], reason);
-          }
-        }
-        seen += result.getResourcesCount();
-        if (result.getResourcesCount() == 0 || seen >= result.getMatching()) {
-          break;
-        }
+    for (ResourceSummary each : ResourcePages.readable(session, request)) {
+      // An alarm that is merely raised has a reason too, but not as an error.
+      String reason = each.getStatus().getReason();
+      if (!reason.isEmpty() && each.getStatus().getLastError().startsWith(reason)) {
+        problems.put(each.getArn().split(":alarm:", 2)[1], reason);
       }
-    } catch (StatusRuntimeException _) {
-      // A warning that cannot be read must not fail an import or a list.
     }
     return problems;
   }
@@ -73,7 +59,7 @@ public record AlarmSetup(PutMetricAlarmRequest alarm, Unlisted unlisted) impleme
         DescribeAlarmsResult::getMetricAlarmsList);
   }
 
-  private static Optional<MetricAlarm> find(Session session, String name) {
+  public static Optional<MetricAlarm> find(Session session, String name) {
     return session
         .cloudWatch()
         .describeAlarms(DescribeAlarmsRequest.newBuilder().addAlarmNames(name).build())

@@ -40,8 +40,14 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted) i
   /** An empty group stands for all. */
   public static List<Occurrences> list(
       Session session, String group, String prefix, Predicate<Occurrences> filter) {
-    ListOccurrencesRequest.Builder request =
-        ListOccurrencesRequest.newBuilder().setGroupName(group).setNamePrefix(prefix);
+    return list(
+        session,
+        ListOccurrencesRequest.newBuilder().setGroupName(group).setNamePrefix(prefix),
+        filter);
+  }
+
+  public static List<Occurrences> list(
+      Session session, ListOccurrencesRequest.Builder request, Predicate<Occurrences> filter) {
     return TokenPages.all(
         token -> session.scheduler().listOccurrences(request.setNextToken(token).build()),
         ListOccurrencesResult::getNextToken,

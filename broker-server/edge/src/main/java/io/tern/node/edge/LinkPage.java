@@ -103,7 +103,7 @@ record LinkPage(String title, String asks, String about) {
     return page(
         ErrorCode.UNKNOWN_OPERATION.httpStatus(),
         "Tern",
-        paragraph("This is the SQS and SNS endpoint. Use its URL in an AWS SDK or the AWS CLI.")
+        paragraph("This is the endpoint of the AWS APIs. Use its URL in an AWS SDK or the AWS CLI.")
             + (consoleUrl.isEmpty() ? "" : link));
   }
 

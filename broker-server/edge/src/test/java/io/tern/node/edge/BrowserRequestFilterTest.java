@@ -136,7 +136,7 @@ class BrowserRequestFilterTest {
     String browser = BROWSER + "Accept: text/html,*/*;q=0.8";
     try (RawEndpoint endpoint = new RawEndpoint("", false)) {
       assertThat(ask(endpoint, root + HERE + browser, ""))
-          .contains("This is the SQS and SNS endpoint")
+          .contains("This is the endpoint of the AWS APIs")
           .as("this node has no console")
           .doesNotContain("console");
       assertThat(ask(endpoint, root + "Host: rebound.example:9324\n" + browser, ""))
