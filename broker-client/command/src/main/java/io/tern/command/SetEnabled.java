@@ -44,8 +44,7 @@ final class SetEnabled implements Callable<Integer> {
   private final Subject subject;
   private final boolean enables;
 
-  @CommandLine.Parameters(paramLabel = "NAME", description = "Its name.")
-  private String name = "";
+  private final CommandLine.Model.PositionalParamSpec argument;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -53,6 +52,19 @@ final class SetEnabled implements Callable<Integer> {
     this.console = console;
     this.subject = subject;
     this.enables = enables;
+    this.argument =
+        CommandLine.Model.PositionalParamSpec.builder()
+            .index("0")
+            .required(true)
+            .type(String.class)
+            .paramLabel(subject == Subject.SCHEDULE ? "NAME" : subject.name())
+            .description(
+                switch (subject) {
+                  case SCHEDULE -> "The schedule, or GROUP/NAME.";
+                  case RULE -> "BUS/NAME, or a name for a rule of the default bus.";
+                  case ALARM -> "The name of the alarm.";
+                })
+            .build();
   }
 
   /**
@@ -63,9 +75,11 @@ final class SetEnabled implements Callable<Integer> {
     return new Branch.Leaf(
         word,
         () -> {
-          CommandLine line = new CommandLine(new SetEnabled(console, subject, enables));
+          SetEnabled command = new SetEnabled(console, subject, enables);
+          CommandLine line = new CommandLine(command);
           line.getCommandSpec()
               .name(word)
+              .addPositional(command.argument)
               .usageMessage()
               .description(
                   (enables ? "Enables " : "Disables ")
@@ -82,18 +96,20 @@ final class SetEnabled implements Callable<Integer> {
   }
 
   private Answer run(Session session) {
+    String name = argument.getValue();
+    String note = "";
     switch (subject) {
-      case SCHEDULE -> setSchedule(session);
-      case RULE -> setRule(session);
-      case ALARM -> setAlarm(session);
+      case SCHEDULE -> note = setSchedule(session, name);
+      case RULE -> setRule(session, name);
+      case ALARM -> setAlarm(session, name);
     }
     return Answer.of(
-        subject.answer.formatted(name) + (enables ? " enabled" : " disabled"),
+        subject.answer.formatted(name) + (enables ? " enabled" : " disabled") + note,
         Value.fields().with("name", name).with("enabled", enables));
   }
 
-  /** Scheduler can only replace a whole schedule. */
-  private void setSchedule(Session session) {
+  /** Scheduler can only replace a whole schedule. Returns a note if that makes it fire. */
+  private String setSchedule(Session session, String name) {
     CreateScheduleRequest present = ScheduleSetup.describe(session, NestedName.of(name));
     String state = enables ? "ENABLED" : "DISABLED";
     if (!present.getState().equals(state)) {
@@ -101,10 +117,18 @@ final class SetEnabled implements Callable<Integer> {
           .scheduler()
           .updateSchedule(
               SameFields.copy(present, UpdateScheduleRequest.newBuilder()).setState(state).build());
+      String expression = present.getScheduleExpression();
+      if (enables && expression.startsWith("at(")) {
+        return "; it fires now if its time has passed";
+      }
+      if (enables && expression.startsWith("rate(") && !present.hasStartDate()) {
+        return "; its rate starts with an occurrence now";
+      }
     }
+    return "";
   }
 
-  private void setRule(Session session) {
+  private void setRule(Session session, String name) {
     NestedName path = NestedName.of(name);
     if (enables) {
       session
@@ -125,7 +149,7 @@ final class SetEnabled implements Callable<Integer> {
     }
   }
 
-  private void setAlarm(Session session) {
+  private void setAlarm(Session session, String name) {
     // The API ignores unknown names.
     var _ = AlarmSetup.require(session, name);
     if (enables) {

@@ -135,7 +135,11 @@ final class CommandPages {
     return command.mixins().getOrDefault(mixin, CommandSpec.create()).args();
   }
 
+  /** A single row needs no table. */
   private static String table(String title, List<String> rows) {
+    if (rows.size() == 1) {
+      return "\n" + rows.getFirst().replaceFirst("\\| (.*?) \\| (.*) \\|", "- $1: $2");
+    }
     return rows.isEmpty()
         ? ""
         : "\n| " + title + " | Meaning |\n|---|---|\n" + String.join("", rows);

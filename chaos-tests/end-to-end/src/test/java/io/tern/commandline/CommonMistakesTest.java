@@ -102,7 +102,7 @@ class CommonMistakesTest {
     await()
         .untilAsserted(() ->
             assertThat(done("schedule describe once"))
-                .contains("queue:typo was not found.", ":typo failed"));
+                .contains("queue:typo was not found.", "queue:typo  discarded"));
     assertThat(done("schedule list")).contains("warning: queue:typo was not found.");
     await()
         .untilAsserted(() ->

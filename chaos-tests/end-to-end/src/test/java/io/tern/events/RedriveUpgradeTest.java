@@ -11,6 +11,7 @@ import io.tern.commandline.Tern;
 import io.tern.setup.Release;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +25,14 @@ class RedriveUpgradeTest {
 
   @Test
   void oldLettersReachRepairedTargets() {
-    List<String> current = new ArrayList<>();
+    List<String> usual = new ArrayList<>();
     try (TernCluster cluster =
         TernCluster.startAfter(
             ClusterSpec.ofNodes("redrive-upgrade", 1).partitions(1).leavesAtOnce(),
             all ->
                 all.node(0)
                     .reconfigure(line -> {
-                      current.addAll(line);
+                      usual.addAll(line);
                       return Release.FOURTH.insteadOfTheBuild(line);
                     }))) {
       run(cluster, "queue create letters");
@@ -44,12 +45,13 @@ class RedriveUpgradeTest {
               + " queue:jobs --input=reminder --delete-after --dead-letter-queue=letters");
       awaitIn(cluster, "letters", "Before", "reminder");
 
-      restart(cluster.node(0), current);
+      restart(
+          cluster.node(0), Stream.concat(usual.stream(), Stream.of("--manual-finalize")).toList());
       run(cluster, "queue create jobs");
       run(cluster, RULE + "queue:jobs");
       assertThat(run(cluster, "queue redrive letters")).contains("moved 2");
 
-      restart(cluster.node(0), Release.FOURTH.insteadOfTheBuild(current));
+      restart(cluster.node(0), Release.FOURTH.insteadOfTheBuild(usual));
       run(cluster, "bus send default {} --source=till --type=After");
       awaitIn(cluster, "jobs", "Before", "reminder", "After");
       assertThat(run(cluster, "queue delete jobs")).contains("is deleted");

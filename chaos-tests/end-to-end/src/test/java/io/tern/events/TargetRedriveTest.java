@@ -227,6 +227,23 @@ class TargetRedriveTest {
   }
 
   @Test
+  void aRedriveToARepairedFunctionEndsTheFailure() {
+    aws.schedule(
+        "daily",
+        "rate(1 day)",
+        target(arn("lambda", "function:dead-once"))
+            .retryPolicy(p -> p.maximumRetryAttempts(0))
+            .deadLetterConfig(d -> d.arn(LETTERS)));
+    awaitLetters(1);
+    node.hold("dead-once").complete(null);
+    assertThat(node.tern("schedule", "list", "--failing")).contains("daily");
+    redrive(1);
+    await()
+        .atMost(EventClients.WITHIN)
+        .until(() -> node.tern("schedule", "list", "--failing").contains("no failing"));
+  }
+
+  @Test
   void aUniversalTargetCannotWriteADeadLetter() {
     aws.schedule(
         "imitator",

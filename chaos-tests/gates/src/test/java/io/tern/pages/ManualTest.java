@@ -34,6 +34,7 @@ class ManualTest {
     "disaster recovery, operation/disaster-recovery.md",
     "retention, limits.md",
     "quota, limits.md",
+    "DLQ, queues/queues.md",
     "Prometheus, metrics.md"
   })
   void aSearchOfTheIndexLeadsToThePageThatAnswersIt(String keyword, String name) {

@@ -107,7 +107,7 @@ final class BatchRedrive {
       if (message.getTryAgain()) {
         throw failure(message.getWhy());
       }
-      skipped.merge(message.getWhy(), 1L, Long::sum);
+      skipped.merge(message.getWhy().replaceFirst("\\.$", ""), 1L, Long::sum);
     }
   }
 

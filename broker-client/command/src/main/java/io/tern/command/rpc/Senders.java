@@ -1,5 +1,6 @@
 package io.tern.command.rpc;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Console;
 import io.tern.definitions.setup.ShortArns;
@@ -12,6 +13,9 @@ import io.tern.support.rpc.Session;
 
 /** Names what still sends to a resource that a command has deleted. */
 public final class Senders {
+
+  private static final String INCOMPLETE =
+      "tern: warning: not everything that still sends there could be listed";
 
   private Senders() {}
 
@@ -26,23 +30,32 @@ public final class Senders {
     try {
       arn = ShortArns.of(session).expanded(resource);
       routes = session.console().listRoutes(ListRoutesRequest.newBuilder().setTo(arn).build());
-    } catch (StatusRuntimeException _) {
-      // The deletion has succeeded, and an earlier release cannot list routes.
+    } catch (StatusRuntimeException failure) {
+      // The deletion has succeeded anyway. An earlier release cannot list routes.
+      if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        console.err().println(INCOMPLETE);
+      }
       return;
     }
     routes
         .getSendersList()
         .forEach(sender ->
             console.err().println("tern: warning: " + Printable.cell(sentence(sender, arn))));
-    if (routes.getIncomplete() && routes.getSendersCount() > 0) {
-      console.err().println("tern: warning: there may be more senders");
+    if (routes.getIncomplete()) {
+      console.err().println(INCOMPLETE);
     }
+  }
+
+  /** A queue has an ARN in every region. */
+  private static String withoutRegion(String arn) {
+    return arn.replaceFirst(":sqs:[^:]*", ":sqs:");
   }
 
   private static String sentence(ResourceSummary sender, String arn) {
     long schedules = sender.getRoutesList().stream().mapToLong(ResourceRoute::getSchedules).sum();
     boolean isTarget =
-        sender.getRoutesList().stream().anyMatch(route -> route.getTarget().equals(arn));
+        sender.getRoutesList().stream()
+            .anyMatch(route -> withoutRegion(route.getTarget()).equals(withoutRegion(arn)));
     return "%s \"%s\" still sends %sthere%s"
         .formatted(
             sender.getNoun(),

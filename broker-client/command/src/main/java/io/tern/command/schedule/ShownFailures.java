@@ -110,8 +110,7 @@ public record ShownFailures(List<DeliveryFailure> all) {
   }
 
   private static String age(DeliveryFailure failure) {
-    return Seconds.age(Stopwatch.millisSince( failure.getFailedMillis()))
-        + " ago";
+    return Seconds.age(Stopwatch.millisSince(failure.getFailedMillis())) + " ago";
   }
 
   private static String time(long millis) {

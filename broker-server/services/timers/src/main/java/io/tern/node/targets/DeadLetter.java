@@ -1,7 +1,5 @@
 package io.tern.node.targets;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tern.node.api.Replies;
 import io.tern.node.service.TargetRedrive;
 import io.tern.proto.content.EventOrigin;
@@ -9,15 +7,11 @@ import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import java.net.URLDecoder;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads back what {@link TargetFailure#giveUp} has put into a dead-letter queue. */
 public record DeadLetter(Message message, EventOrigin origin) {
-
-  /** The attribute with the message group or partition key, URL-encoded to suit any queue. */
-  static final String KEY = "TARGET_KEY";
 
   public static DeadLetter of(TargetRedrive.Letter stored) {
     return new DeadLetter(stored.message(), stored.content().getOrigin().getEvent());
@@ -49,11 +43,7 @@ public record DeadLetter(Message message, EventOrigin origin) {
 
   /** Its message group or partition key. Earlier releases did not store it. */
   public Optional<String> key() {
-    try {
-      return Optional.of(URLDecoder.decode(attribute(KEY), UTF_8)).filter(key -> !key.isEmpty());
-    } catch (IllegalArgumentException _) {
-      return Optional.empty();
-    }
+    return Optional.of(origin.getKey()).filter(key -> !key.isEmpty());
   }
 
   /** Whether the body is a universal target's request for the failed queue, topic or phone. */

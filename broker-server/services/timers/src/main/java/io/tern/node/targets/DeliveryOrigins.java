@@ -37,6 +37,7 @@ public final class DeliveryOrigins {
         .addAllIds(idsWith(origin, Origins.id(letter)))
         .setRedrives(origin.getRedrives() + 1)
         .clearFailedTarget()
+        .clearKey()
         .clearLastError()
         .build();
   }
@@ -71,6 +72,7 @@ public final class DeliveryOrigins {
     EventOrigin.Builder origin = delivery.getOrigin().toBuilder().clearLastError();
     if (delivery.getGivenUp()) {
       origin
+          .setKey(delivery.getRoute().getKey())
           .setFailedTarget(delivery.getRoute().getTarget().getArn())
           .setLastError(shortened(delivery.getAttributesOrDefault("ERROR_MESSAGE", "")));
     }

@@ -11,8 +11,6 @@ import io.tern.protocols.TernException;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -100,7 +98,7 @@ public record TargetFailure(String code, String message, boolean isTemporary) {
 
   /** The delivery as a dead letter. It is discarded if its route has no queue for those. */
   public Delivery giveUp(Delivery delivery) {
-    String key = URLEncoder.encode(delivery.getRoute().getKey(), StandardCharsets.UTF_8);
+
     ByteString body =
         ByteString.copyFromUtf8(NOT_IN_MESSAGES.matcher(Targets.body(delivery)).replaceAll("?"));
     return delivery.toBuilder()
@@ -108,7 +106,6 @@ public record TargetFailure(String code, String message, boolean isTemporary) {
         .setBody(body.substring(0, Math.min(body.size(), LETTER_BYTES)).toStringUtf8())
         .putAllAttributes(
             body.size() > LETTER_BYTES ? Map.of("IS_PAYLOAD_TRUNCATED", "true") : Map.of())
-        .putAllAttributes(key.isEmpty() ? Map.of() : Map.of(DeadLetter.KEY, key))
         .clearAttemptPlaceholder()
         .clearRetries()
         .clearAgeMillis()

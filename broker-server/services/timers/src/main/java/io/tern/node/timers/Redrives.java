@@ -6,6 +6,8 @@ import io.tern.node.api.Failures;
 import io.tern.node.api.Replies;
 import io.tern.node.memory.MemoryShare;
 import io.tern.node.outbound.Quotes;
+import io.tern.node.partition.Codec;
+import io.tern.node.partition.LeaderCall;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.TargetRedrive;
 import io.tern.node.targets.DeadLetter;
@@ -18,16 +20,19 @@ import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.NewDelivery;
+import io.tern.proto.timers.OwnerAnswer;
 import io.tern.proto.timers.Route;
 import io.tern.state.Arn;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.limits.GrpcLimits;
+import io.tern.state.limits.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +53,20 @@ public final class Redrives implements TargetRedrive {
   private static final long RESERVED_BYTES = 8 * GrpcLimits.PEEK_BYTES;
 
   private static final Pattern EVENT_ID = Pattern.compile("[0-9a-f-]{36}");
+
+  /** Resolves the failures of a delivery's sender and target. */
+  static final LeaderCall<Delivery, OwnerAnswer> SUCCEEDED =
+      LeaderCall.of(
+          "timers.redriven",
+          Codec.of(Delivery.parser()),
+          Codec.of(OwnerAnswer.parser()),
+          (term, delivery, _) ->
+              CompletableFuture.supplyAsync(
+                  () -> {
+                    term.leaderTask(TimerTask.class).recentFailures.succeeded(delivery);
+                    return OwnerAnswer.getDefaultInstance();
+                  },
+                  Thread::startVirtualThread));
 
   private final Timers timers;
   private final NodeContext node;
@@ -90,6 +109,7 @@ public final class Redrives implements TargetRedrive {
   private final class Batch {
     private final Caller caller;
     private final TakeOutRequest request;
+    private final Set<Delivery> reported = ConcurrentHashMap.newKeySet();
     private final long begunNanos = node.clock().real().monotonicNanos();
 
     Batch(Caller caller, TakeOutRequest request) {
@@ -131,11 +151,28 @@ public final class Redrives implements TargetRedrive {
         Optional<String> failure = attempt(delivery);
         if (failure.isEmpty()) {
           timers.traces().redriven(timers.partitions().getFirst(), delivery);
+          resolveFailures(delivery);
         }
         return new Outcome(
             letter.number(), failure.map(why -> "its target still fails: " + why).orElse(""));
       } catch (RuntimeException refusal) {
         return new Outcome(letter.number(), String.valueOf(Failures.told(refusal).getMessage()));
+      }
+    }
+
+    /** A target that admits the caller may still refuse the rule or schedule itself. */
+    private void resolveFailures(Delivery delivery) {
+      Route route = delivery.getRoute();
+      Delivery success =
+          Delivery.newBuilder()
+              .setOwner(delivery.getOwner())
+              .setSender(delivery.getSender())
+              .setRoute(Route.newBuilder().setTarget(route.getTarget()))
+              .build();
+      if (reported.add(success)
+          && new TargetAccess(node).refusal(route, route.getTarget()).isEmpty()) {
+        var _ =
+            node.askLeaders(timers.partitions().stream(), SUCCEEDED, success, Limits.ROUTE_MILLIS);
       }
     }
 

@@ -288,7 +288,7 @@ public final class Timers implements Service, Tenant {
 
   @Override
   public List<LeaderCall<?, ?>> calls() {
-    return List.of(meters.call, RESUME, TimerRoutes.CALL);
+    return List.of(meters.call, RESUME, TimerRoutes.CALL, Redrives.SUCCEEDED);
   }
 
   @Override
