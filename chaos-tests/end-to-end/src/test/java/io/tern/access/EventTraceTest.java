@@ -144,6 +144,34 @@ class EventTraceTest {
   }
 
   @Test
+  void theErrorOfAGroupIsShownOnlyToThoseWhoMayReadItsSchedule() throws IOException {
+    aws.scheduler().createScheduleGroup(r -> r.name("et-group"));
+    try {
+      aws.scheduler()
+          .createSchedule(r ->
+              r.groupName("et-group")
+                  .name("et-private")
+                  .scheduleExpression(EventClients.AT_ONCE)
+                  .flexibleTimeWindow(w -> w.mode("OFF"))
+                  .target(EventClients.target(arn("sqs", "et-private-queue")).build()));
+      Visitor watcher =
+          node.user(
+              ClosedNode.A,
+              "et_watcher",
+              "*",
+              List.of(
+                  "sqs:ListQueues", "scheduler:ListScheduleGroups", "scheduler:GetScheduleGroup"));
+      node.awaitOutput(node.owner, "overview --output=json", "et-private-queue");
+
+      assertThat(node.awaitOutput(watcher, "overview --output=json", "et-group"))
+          .contains("is failing")
+          .doesNotContain("et-private");
+    } finally {
+      aws.scheduler().deleteScheduleGroup(r -> r.name("et-group"));
+    }
+  }
+
+  @Test
   void aNotificationNamesItsAlarm() throws IOException {
     String topic = alarms.topicFor(aws.queue("et-alarm"));
     alarms

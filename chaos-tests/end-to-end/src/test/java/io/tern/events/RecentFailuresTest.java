@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -114,6 +115,70 @@ class RecentFailuresTest {
         .returns(false, DeliveryFailure::getResolved);
     aws.put("r", "{}");
     eventually(() -> assertThat(summary(rule).getStatus().getState()).isEqualTo("Active"));
+  }
+
+  @Test
+  void aDeliveryToAFunctionDoesNotEndTheFailureOfAQueue() {
+    aws.sqs()
+        .createQueue(
+            r -> r.queueName("small").attributesWithStrings(Map.of("MaximumMessageSize", "1024")));
+    String rule = arn("events", "rule/r");
+    String large = "{\"text\":\"" + "x".repeat(2_000) + "\"}";
+    AtomicInteger calls = new AtomicInteger();
+    node.server.handle(
+        "/2015-03-31/functions/second",
+        exchange -> RecordingServer.respond(exchange, calls.incrementAndGet() < 4 ? 503 : 202, ""));
+    aws.rule("r", target -> target.arn(arn("sqs", "small")));
+    aws.rule("r", target -> target.id("f").arn(arn("lambda", "function:second")));
+    aws.rule("control", target -> target.arn(arn("sqs", "small")));
+    aws.put("r", large);
+    aws.put("control", large);
+    node.advance(Duration.ofMinutes(1));
+
+    // Once the other rule has recovered, the leaders have compared their successes.
+    aws.put("control", "{}");
+    eventually(() ->
+        assertThat(summary(arn("events", "rule/control")).getStatus().getState())
+            .isEqualTo("Active"));
+
+    assertThat(summary(rule).getStatus().getFailuresList())
+        .filteredOn(each -> !each.getResolved())
+        .map(DeliveryFailure::getSender)
+        .containsExactly("t");
+  }
+
+  @Test
+  void anEventThatCannotBeTransformedIsAFailureAlsoWithADeadLetterQueue() {
+    aws.rule(
+        "r",
+        target ->
+            target
+                .arn(aws.queue("q"))
+                .deadLetterConfig(d -> d.arn(aws.queue("letters")))
+                .inputTransformer(i ->
+                    i.inputPathsMap(Map.of("a", "$.detail.a"))
+                        .inputTemplate("[" + "<a>,".repeat(900) + "0]")));
+    aws.put("r", "{\"a\":\"" + "x".repeat(5_000) + "\"}");
+
+    assertThat(EventClients.attributes(aws.next("letters")))
+        .containsEntry("ERROR_CODE", "INVALID_JSON");
+    assertThat(summary(arn("events", "rule/r")).getStatus().getFailuresList())
+        .singleElement()
+        .returns(DeliveryFailure.Outcome.DEAD_LETTERED, DeliveryFailure::getOutcome)
+        .returns(false, DeliveryFailure::getResolved)
+        .matches(each -> each.getReason().endsWith("too large."));
+  }
+
+  @Test
+  void aWeeklyScheduleIsFailingUntilItsNextOccurrence() {
+    aws.schedule("weekly", "rate(7 days)", target(arn("sqs", "missing")));
+    node.advance(Duration.ofDays(6));
+    // The reading that raises this alert also forgets old failures.
+    aws.rule("later", target -> target.arn(arn("sqs", "missing")));
+    aws.put("later", "{}");
+    node.awaitMetric("failing.*rule/later");
+
+    assertThat(failing()).map(Occurrences::getName).containsExactly("weekly");
   }
 
   @Test

@@ -188,6 +188,13 @@ record TypeView<D extends Resource>(
             .filter(each -> maySee(resource, each.getSender()))
             .map(each -> mayRead ? each : Quotes.removed(each))
             .toList();
+    if (status.getState().equals(ConnectorHealth.FAILING)
+        && status.getFailuresList().stream()
+            .anyMatch(each ->
+                each.getFailedMillis() == status.getLastErrorMillis()
+                    && !maySee(resource, each.getSender()))) {
+      status.setLastError("You have no permission to see the last error.");
+    }
     status.clearFailures().addAllFailures(failures);
     if (!mayRead) {
       status.setLastError(Quotes.removed(status.getLastError()));

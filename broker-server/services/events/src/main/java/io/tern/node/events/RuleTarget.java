@@ -201,7 +201,7 @@ final class RuleTarget {
           .setDetailType(arrival.detailType());
       if (stopsLoop(arrival)) {
         return new TargetFailure(
-                "THIRD_ACCOUNT_HOP_DETECTED",
+                TargetFailure.SECOND_HOP,
                 "An event that came from another bus is not forwarded again.",
                 /* isTemporary= */ false)
             .giveUp(delivery.build());
@@ -210,7 +210,8 @@ final class RuleTarget {
     try {
       return delivery.setBody(body(rule, arrival)).build();
     } catch (TernException unusable) {
-      return new TargetFailure("INVALID_JSON", unusable.detail(), /* isTemporary= */ false)
+      return new TargetFailure(
+              TargetFailure.INVALID_JSON, unusable.detail(), /* isTemporary= */ false)
           .giveUp(delivery.build());
     }
   }

@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
 public record TargetFailure(String code, String message, boolean isTemporary) {
   public static final String NO_PERMISSIONS = "NO_PERMISSIONS";
   public static final String NO_RESOURCE = "NO_RESOURCE";
+  public static final String INVALID_JSON = "INVALID_JSON";
+  public static final String SECOND_HOP = "THIRD_ACCOUNT_HOP_DETECTED";
   static final String FROM_TARGET = "ERROR_FROM_TARGET";
 
   public static final TargetFailure REMOVED =
@@ -81,6 +83,12 @@ public record TargetFailure(String code, String message, boolean isTemporary) {
           leftMillis > 0 ? "MaximumRetryAttempts" : "MaximumEventAgeInSeconds");
     }
     return hasDeadLetters ? Optional.of(letter.build()) : Optional.empty();
+  }
+
+  /** Whether it is the dead letter of an event that could not be transformed or forwarded. */
+  public static boolean wasNeverAttempted(Delivery delivery) {
+    String code = delivery.getAttributesOrDefault("ERROR_CODE", "");
+    return code.equals(INVALID_JSON) || code.equals(SECOND_HOP);
   }
 
   /** Whether the same delivery could succeed later. */

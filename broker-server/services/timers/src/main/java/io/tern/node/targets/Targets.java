@@ -97,7 +97,7 @@ public final class Targets implements AutoCloseable {
    */
   public NewDelivery prepare(Delivery delivery) {
     String arn = destination(delivery).getArn();
-    return !arn.isEmpty()
+    return !delivery.getGivenUp()
             && TargetKind.of(arn) == TargetKind.QUEUE
             && attempt(delivery, /* wasRefused= */ false) instanceof Queued queued
         ? queued.message()

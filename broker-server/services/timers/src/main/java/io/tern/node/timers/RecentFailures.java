@@ -43,6 +43,9 @@ public final class RecentFailures {
       Comparator.comparing(DeliveryFailure::getResolved)
           .thenComparingLong(each -> -each.getFailedMillis());
 
+  /** Stands for all queues among the targets that have accepted something. */
+  static final String ANY_QUEUE = "queues";
+
   private record Key(String sender, String target) {}
 
   private final Timers timers;
@@ -68,6 +71,13 @@ public final class RecentFailures {
    */
   void attempted(Delivery delivery, Targets.Result result, Supplier<Optional<Route>> current) {
     switch (result) {
+      case Targets.Queued _ when TargetFailure.wasNeverAttempted(delivery) ->
+          failed(
+              delivery.toBuilder().clearGivenUp().build(),
+              "",
+              delivery.getAttributesOrDefault("ERROR_MESSAGE", ""),
+              DeliveryFailure.Outcome.DEAD_LETTERED,
+              current);
       case Targets.Sent _, Targets.Queued _ -> succeeded(delivery);
       case Targets.Waiting waiting ->
           failed(
@@ -227,14 +237,14 @@ public final class RecentFailures {
 
   /**
    * Takes over the successes of another partition. A message for a queue is counted only by its
-   * owner.
+   * owner, so it must be too late to be another copy of the event that failed.
    */
   synchronized void succeeded(long owner, OwnerAnswer.Owner elsewhere) {
     for (FailureHistory history : of(owner).filter(FailureHistory::awaitsSuccess).toList()) {
       String target = history.latest().getTarget();
       long millis =
           TargetKind.QUEUE.matches(target)
-              ? elsewhere.getHealth().getLastDeliveryMillis()
+              ? elsewhere.getSentMillisOrDefault(ANY_QUEUE, 0) - TimerLimits.FAN_OUT_MILLIS
               : elsewhere.getSentMillisOrDefault(target, 0);
       if (millis > history.latest().getFailedMillis()) {
         history.resolve();

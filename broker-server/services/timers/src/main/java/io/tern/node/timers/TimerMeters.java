@@ -61,6 +61,7 @@ public final class TimerMeters {
   private final NodeContext node;
   private final Map<Long, Usage> unread = new ConcurrentHashMap<>();
   private final Map<Long, Long> deliveredMillis = new ConcurrentHashMap<>();
+  private final Map<Long, Long> queuedMillis = new ConcurrentHashMap<>();
 
   final TargetCounts counts;
 
@@ -94,11 +95,14 @@ public final class TimerMeters {
   }
 
   /** On an apply thread. */
-  void count(Usage added) {
+  void count(Usage added, boolean isOfQueue) {
     counts.add(added);
     unread.merge(added.getOwner(), added, TimerMachine::sum);
     if (added.getDelivered() > 0) {
       deliveredMillis.put(added.getOwner(), node.clock().wallMillis());
+      if (isOfQueue) {
+        queuedMillis.put(added.getOwner(), node.clock().wallMillis());
+      }
     }
   }
 
@@ -109,6 +113,7 @@ public final class TimerMeters {
     ConnectorMeters meters = node.metrics().connectors();
     timers.tasks().forEach(task -> check(task.recentFailures));
     deliveredMillis.keySet().retainAll(owners.keySet());
+    queuedMillis.keySet().retainAll(owners.keySet());
     unread.keySet().retainAll(owners.keySet());
     Map<Long, Usage> led = led();
     owners.forEach((id, owner) -> {
@@ -178,6 +183,7 @@ public final class TimerMeters {
       Usage usage = task.read(machine -> machine.usage(owner));
       OwnerAnswer.Owner.Builder part = answer.addOwnersBuilder().setUsage(usage);
       part.getHealthBuilder().setLastDeliveryMillis(deliveredMillis.getOrDefault(owner, 0L));
+      part.putSentMillis(RecentFailures.ANY_QUEUE, queuedMillis.getOrDefault(owner, 0L));
       task.recentFailures.addTo(part, owner, targets);
     }
     return answer.build();

@@ -96,7 +96,11 @@ final class TimerTask implements LeaderTask {
   public void applied(AppliedEntry entry, ReplicatedMachine machine) {
     for (TimerChange change : TimerMachine.STORAGE.changes(entry)) {
       follow(change);
-      change.getUsageList().forEach(timers.meters()::count);
+      // Only the leader's commits have a revision, and they count only calls as delivered.
+      change
+          .getUsageList()
+          .forEach(
+              added -> timers.meters().count(added, /* isOfQueue= */ change.getRevision() == 0));
     }
   }
 

@@ -63,7 +63,10 @@ public final class TimerLimits {
    */
   public static final int FAILED_OCCURRENCES = 5;
 
-  public static final long FAILURE_MILLIS = 2 * 86_400_000;
+  public static final long FAILURE_MILLIS = 8 * 86_400_000;
+
+  /** The copies of one event normally enter their queues within this time. */
+  public static final long FAN_OUT_MILLIS = 1_000;
 
   /** The failures in the status of one owner. */
   public static final int SHOWN_FAILURES = 20;
