@@ -72,7 +72,7 @@ export function writeTypes() {
   const methods = SERVICES.flatMap((name) => root.lookupService(`tern.${name}`).methodsArray)
     .filter((method) => !method.requestStream && !method.responseStream)
     // CloudWatch has operations on tags too, which would make those of topics ambiguous.
-    .filter(({ name, parent }) => parent.name !== "CloudWatch" || name.includes("Alarm"))
+    .filter(({ name, parent }) => parent.name !== "CloudWatch" || !name.includes("Resource"))
     .map((method) => method.resolve());
   const plain = methods.filter(({ parent }) => !QUALIFIED.includes(parent.parent.name));
   // Only the operations that a source names, because the shapes of their answers are part of the first load.

@@ -6,7 +6,7 @@ const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[\w-]+)?\)/g;
 /** HTML, because Docsify converts no Markdown for a route that ends in .html. */
 const NOT_FOUND = '<h1>Page not found</h1><p>Search the manual, or open <a href="#/docs/README">the index</a>.</p>';
 
-type Hooks = { beforeEach(edit: (markdown: string) => string): void };
+type Hooks = { beforeEach(edit: (markdown: string) => string): void; afterEach(edit: (html: string) => string): void };
 
 /** A node has no source code, so links to it become the file's path. */
 function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
@@ -17,6 +17,10 @@ function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
     }),
   );
 }
+
+/** Docsify calls a block without a language "markup". */
+const unlabelPlainBlocks = (hooks: Hooks) =>
+  hooks.afterEach((html) => html.replaceAll('<pre data-lang="markup"', '<pre data-lang=""'));
 
 Object.assign(window, {
   $docsify: {
@@ -33,6 +37,6 @@ Object.assign(window, {
     // Otherwise a crafted link could have any other response of the node rendered as HTML.
     routes: { "(?!(/[\\w-]+)*/?$)[^]*": NOT_FOUND },
     search: { depth: 3, maxAge: 600_000, placeholder: "Search", noData: "No results", resultSource: "page" },
-    plugins: [nameSourceFiles],
+    plugins: [nameSourceFiles, unlabelPlainBlocks],
   },
 });

@@ -18,6 +18,7 @@ export interface Session {
   awsUrl: string;
   ready: boolean;
   reason: string;
+  lacksMailServer: boolean;
 }
 
 interface Operations extends ProtoOperations {

@@ -63,6 +63,9 @@ export const clock = (millis: number, upTo: "minutes" | "seconds" | "millis" = "
 /** "2026-03-01 14:02:10.204 UTC". */
 export const moment = (millis: number) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : "");
 
+/** The same without milliseconds. */
+export const dateTime = (millis: number) => moment(millis).replace(/\.\d+/, "");
+
 const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
 
 /** Shows the characters that would hide or reorder text. With `lines`, line feeds and tabs stay what they are. */

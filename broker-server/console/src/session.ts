@@ -15,6 +15,7 @@ export const NO_SESSION: Readonly<Session> = {
   awsUrl: "",
   ready: false,
   reason: "",
+  lacksMailServer: false,
 };
 
 /** Filled before any screen is shown. */

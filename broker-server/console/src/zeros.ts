@@ -21,5 +21,5 @@ function fill(message: Members, name: string) {
 export function fillZeros(operation: string, answer: Members) {
   // kinesis.GetRecords answers with KinesisGetRecordsResult.
   const name = operation.replace(/^(.)(\w*)\./, (_, first, rest) => first.toUpperCase() + rest);
-  for (const service of ["", "Sqs", "Sns"]) fill(answer, `${service}${name}Result`);
+  for (const service of ["", "Sqs", "Sns", "Cloudwatch"]) fill(answer, `${service}${name}Result`);
 }

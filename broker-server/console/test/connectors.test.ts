@@ -10,6 +10,13 @@ test("the ends of a connector have short names, and those in the cluster have li
     "#/streams/clicks",
   ]);
   assert.deepEqual(shown("arn:aws:lambda:us-east-1:000000000000:function:resize:live"), ["resize:live", undefined]);
+  for (const [service, resource, page] of [
+    ["events", "rule/large", "#/buses/default/large"],
+    ["events", "rule/shop/large", "#/buses/shop/large"],
+    ["scheduler", "schedule/consumer/nightly", "#/schedules/consumer/nightly"],
+    ["cloudwatch", "alarm:a/consumer/b:c?", "#/alarms/a%2Fconsumer%2Fb%3Ac%3F"],
+  ])
+    assert.equal(endOf(`arn:aws:${service}:us-east-1:000000000000:${resource}`).href, page);
   assert.deepEqual(shown("arn:aws:s3:::archive"), ["s3://archive", undefined]);
   assert.deepEqual(shown("http://resize.example:8080/"), ["http://resize.example:8080/", undefined]);
 });

@@ -9,7 +9,9 @@ const MARKUP = "<img src=x onerror=alert(1)>";
 const ROLE = "arn:aws:iam::000000000000:role/firehose";
 const [{ aws, tern }] = nodes;
 
-const row = (page, table, name) => page.getByRole("table", { name: table }).getByRole("row").filter({ hasText: name });
+const row = (page, table, name) =>
+  page.getByRole("table", { name: table }).getByRole("row").filter({ hasText: name }).first();
+const note = (ofRow) => ofRow.locator("+ tr .cell-note");
 const firehose = (action, request) => awsJson(aws, `Firehose_20150804.${action}`, request);
 
 async function look(page, name) {
@@ -88,7 +90,7 @@ test("a dead destination is named with its error, and delays no other", { slow: 
   await deliveryStream(t, alive, `${web.url}/alive`);
 
   await open("#/connectors");
-  await refreshedUntil(row(page, "Delivery streams", dead).getByText(/503/));
+  await refreshedUntil(note(row(page, "Delivery streams", dead)).getByText(/503/));
   assert.match(await row(page, "Delivery streams", dead).innerText(), /Failing.*Direct put.*\/dead\s+1\s/s);
   await refreshedUntil(row(page, "Delivery streams", alive).locator("time"));
   assert.match(await row(page, "Delivery streams", alive).innerText(), /Active.*\/alive\s+0\s/s);
@@ -133,7 +135,7 @@ test("a function that fails is shown with its queue and its backlog", { slow: tr
 
   await open(`#/connectors?find=${name}`);
   const mapping = row(page, "Event source mappings", name);
-  await refreshedUntil(mapping.getByText(/503/));
+  await refreshedUntil(note(mapping).getByText(/503/));
   assert.match(await mapping.innerText(), /Failing.*\/dead\s+1\s/s);
   await mapping.getByRole("link").first().click();
   await page.getByText(UUID, { exact: true }).waitFor();
@@ -145,58 +147,4 @@ test("a function that fails is shown with its queue and its backlog", { slow: tr
   await row(page, "Consuming connectors", name).getByText("Active").waitFor();
   await link(page, "Show in topology").click();
   await link(page.locator(".topo-row", { hasText: `${web.url}/dead` }), "mapping").waitFor();
-});
-
-test("a group shows its next occurrences, and a rule says why an event does not match", { control: true }, async ({
-  t,
-  page,
-  open,
-}) => {
-  const name = unique("shop");
-  await tern("schedule", "put", `${name}/yearly`, "cron(0 12 15 6 ? 2090-2099)", "queue:none");
-  t.after(() => tern("schedule", "delete", "--whole-group", name));
-  await tern("bus", "put-rule", name, '{"source":["till"]}', "queue:none");
-  t.after(() => tern("bus", "delete-rule", name));
-  await open(`#/connectors?find=${name}`);
-  await row(page, "Schedule groups", name).getByRole("link", { name }).click();
-  await row(page, "Schedules", "yearly").getByText("2091").waitFor();
-  await axe(page);
-  await picture(page, "views/schedules", { fullPage: true });
-  await page.goBack();
-  await row(page, "Rules", name).getByRole("link", { name }).click();
-  await page.getByLabel("Event source").fill(MARKUP);
-  await page.getByText(`"source" is "${MARKUP}", not "till"`).waitFor();
-  await picture(page, "views/rule", { fullPage: true });
-  await page.getByLabel("Event source").fill("till");
-  await page.getByText("Matches", { exact: true }).waitFor();
-  await axe(page);
-});
-
-test("notify me creates an alarm, whose state is on the queue's page and the overview", { control: true }, async ({
-  t,
-  page,
-  open,
-}) => {
-  const name = unique("watched");
-  const alarm = `${name}-backlog`;
-  const { QueueUrl } = await sqs.createQueue({ QueueName: name });
-  t.after(() => sqs.deleteQueue({ QueueUrl }));
-  await sqs.sendMessage({ QueueUrl, MessageBody: "tea" });
-  await open(`#/queues/${name}`);
-  await page.getByRole("button", { name: "Notify me" }).click();
-  await page.getByRole("dialog").getByLabel("Topic").fill(name);
-  await axe(page);
-  await picture(page, "views/notify");
-  await page.getByRole("button", { name: "Save alarm" }).click();
-  t.after(() => tern("alarm", "delete", alarm));
-  t.after(() => tern("topic", "delete", name));
-  await refreshedUntil(row(page, "Alarms", alarm));
-  await open("#/");
-  const problem = row(page, "Needs attention", alarm);
-  await tern("alarm", "set-state", alarm, "ALARM");
-  await refreshedUntil(problem.getByText(/ALARM: /));
-  await picture(page, "views/alarm-overview");
-  await link(problem, alarm).click();
-  await page.getByText("Maximum of ApproximateNumberOfMessagesVisible is greater than 0").waitFor();
-  await axe(page);
 });

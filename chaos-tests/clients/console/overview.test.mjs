@@ -6,3 +6,4 @@ import "./links.mjs";
 import "./log-archive.mjs";
 import "./streams.mjs";
 import "./connectors.mjs";
+import "./events.mjs";

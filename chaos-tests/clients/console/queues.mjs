@@ -124,7 +124,10 @@ test("a redrive of 10 a second is watched and stopped; deleting tells what break
   tolerate(/status of 40[04]/);
   await button(page, "More").click();
   await button(page, "Delete queue").click();
-  await page.getByText(`This is the dead-letter queue for ${name}.`).waitFor();
+  await page
+    .locator("dialog .notice", { hasText: "send their dead letters here" })
+    .getByRole("link", { name })
+    .waitFor();
   await page.getByLabel("to confirm").fill(`${name}-dead`);
   await button(page, /^Permanently/).click();
   await title(page, "Queues").waitFor();

@@ -1,4 +1,5 @@
 // The queues, topics and traffic of a small tea shop, for the tour and for the manual's pictures.
+import { arnOf, backlogAlarm, scheduleTo } from "./event-steps.mjs";
 import { awsJson, leaseTable } from "./leases.mjs";
 import { failAll, send } from "./steps.mjs";
 
@@ -50,7 +51,21 @@ export async function openShop({ sqs, sns, api, aws }) {
   await send(urls.billing, 12, (number) => order(number, "CHF"), sqs);
   await failAll(urls.billing, sqs);
   await pageViews(api, aws);
+  await automation(api);
   return { urls, trade: (round) => trade({ sqs, sns }, urls, topics, round) };
+}
+
+/** A schedule, a bus with a rule, and an alarm. None of them fires. */
+async function automation(api) {
+  await api("CreateSchedule", scheduleTo("stocktaking", "warehouse", { ScheduleExpressionTimezone: "Europe/Oslo" }));
+  await api("CreateEventBus", { Name: "tills" });
+  await api("PutRule", {
+    Name: "large-refunds",
+    EventBusName: "tills",
+    EventPattern: '{"detail":{"refund":[{"numeric":[">",100]}]}}',
+    putTargets: [{ Id: "1", Arn: arnOf("sqs", "fraud-review") }],
+  });
+  await api("PutMetricAlarm", backlogAlarm("warehouse", { Threshold: 5000 }));
 }
 
 /** A stream with records, a consumer, a delivery stream and a resharding behind it. */

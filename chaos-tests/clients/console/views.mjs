@@ -14,6 +14,14 @@ export const SCREENS = [
   ["streams", "#/streams?find=page-views", "table >> text=page-views"],
   ["stream", "#/streams/page-views?application=recommendations/recommendations", "text=Lag by shard"],
   ["records", "#/streams/page-views/records", "text=Continue in shard"],
+  ["schedules", "#/schedules?find=stock", "table >> text=stocktaking"],
+  ["groups", "#/schedules?view=groups", "table[aria-label=Groups]"],
+  ["schedule", "#/schedules/default/stocktaking", "text=Retries"],
+  ["buses", "#/buses", "text=tills/large-refunds"],
+  ["bus", "#/buses/tills", "text='large-refunds'"],
+  ["rule", "#/buses/tills/large-refunds", "text=No match"],
+  ["alarms", "#/alarms", "table >> text=warehouse-backlog"],
+  ["alarm", "#/alarms/warehouse-backlog", "canvas"],
   ["connectors", "#/connectors?find=page-view", "table >> text=page-view-archive"],
   [
     "connector",
@@ -47,6 +55,12 @@ export const DIALOGS = [
   ["reshard", "#/streams/page-views", "dialog", "Reshard"],
   ["retention", "#/streams/page-views", "dialog", "More", "Change retention"],
   ["delete-stream", "#/streams/page-views", "dialog", "More", "Delete stream"],
+  ["new-schedule", "#/schedules", "dialog", "Create schedule"],
+  ["pause-schedule", "#/schedules/default/stocktaking", "dialog", "Pause schedule"],
+  ["send-event", "#/buses/tills", "dialog >> text=large-refunds", "Send event"],
+  ["edit-rule", "#/buses/tills/large-refunds", "dialog textarea", "Edit"],
+  ["new-alarm", "#/alarms", "dialog", "Create alarm"],
+  ["notify", "#/queues/warehouse", "dialog >> text=already exists", "Notify me"],
   ["nowhere", "#/nowhere", "text=page does not exist"],
 ];
 

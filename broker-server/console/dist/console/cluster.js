@@ -224,7 +224,7 @@ function NodeCard({
         a(Fact, { label: "Disk", children: a(Disk, { free: node.diskFreeBytes, size: node.diskSizeBytes }) }),
         !!node.heapMaxBytes && a(Resources, { node }),
         a(Fact, { label: "Version", children: node.version ? a(Text, { children: node.version }) : a(Unknown, {}) }),
-        !!node.httpPort && a(Fact, { label: "SQS and SNS", children: a(Text, { children: `${node.tls ? "https" : "http"}://${node.apiAddress.replace(/:\d+$/, "")}:${node.httpPort}` }) }),
+        !!node.httpPort && a(Fact, { label: "AWS APIs", children: a(Text, { children: `${node.tls ? "https" : "http"}://${node.apiAddress.replace(/:\d+$/, "")}:${node.httpPort}` }) }),
         a(Fact, { label: node.apiAddress ? "gRPC" : "Peer address", children: a(Text, { children: node.apiAddress || node.peerAddress }) })
       ] })
     }

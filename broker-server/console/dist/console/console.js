@@ -437,6 +437,7 @@ var SHAPES = {
   GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"], readMillis: [0] },
   GetStreamLagResult: { applications: [[], "ApplicationLag"], omitted: [0], unavailableTables: [[]], streamArn: [""] },
   ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"], otherRegions: [[]] },
+  ListRoutesResult: { senders: [[], "ResourceSummary"], incomplete: [!1] },
   ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
   DrainNodeResult: { handedOver: [0], kept: [0] },
   DescribeAccessResult: { mode: ["ACCESS_MODE_UNSPECIFIED"], declared: [null, "Declaration"], warnings: [[]] },
@@ -453,13 +454,23 @@ var SHAPES = {
   KinesisGetRecordsResult: { Records: [[], "KinesisStreamRecord"], ChildShards: [[], "KinesisChildShard"] },
   KinesisListStreamConsumersResult: { Consumers: [[], "KinesisStreamConsumer"] },
   KinesisListTagsForStreamResult: { Tags: [[], "KinesisTag"] },
-  TraceMessageResult: { topicArn: [""], copies: [[], "TracedCopy"], warnings: [[]], lookedAt: [0], total: [0], nextToken: [""], recorded: [!1] },
+  TraceMessageResult: { topicArn: [""], copies: [[], "TracedCopy"], warnings: [[]], lookedAt: [0], total: [0], nextToken: [""], recorded: [!1], eventId: [""] },
   RecordQueueResult: { recording: [null, "Recording"] },
   RecordTopicResult: { recording: [null, "Recording"] },
   ListRecordingsResult: { recordings: [[], "Recording"], everything: [!1] },
+  SchedulerGetScheduleResult: { FlexibleTimeWindow: [null, "SchedulerFlexibleTimeWindow"], Target: [null, "SchedulerTarget"] },
   SchedulerListOccurrencesResult: { schedules: [[], "SchedulerOccurrences"], nextToken: [""] },
+  EventsCreateEventBusResult: { DeadLetterConfig: [null, "EventsDeadLetterConfig"], LogConfig: [null, "EventsLogConfig"] },
+  EventsDescribeEventBusResult: { DeadLetterConfig: [null, "EventsDeadLetterConfig"], LogConfig: [null, "EventsLogConfig"] },
+  EventsUpdateEventBusResult: { DeadLetterConfig: [null, "EventsDeadLetterConfig"], LogConfig: [null, "EventsLogConfig"] },
+  EventsRemoveTargetsResult: { FailedEntries: [[], "EventsRemoveTargetsResultEntry"] },
+  EventsListTargetsByRuleResult: { Targets: [[], "EventsTarget"] },
+  EventsPutEventsResult: { Entries: [[], "EventsPutEventsResultEntry"] },
   EventsExplainEventResult: { rules: [[], "EventsRuleMatch"] },
-  Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""] },
+  CloudwatchGetMetricDataResult: { MetricDataResults: [[], "CloudwatchMetricDataResult"], Messages: [[], "CloudwatchMessageData"] },
+  CloudwatchDescribeAlarmsResult: { CompositeAlarms: [[], "CloudwatchOmitted"], MetricAlarms: [[], "CloudwatchMetricAlarm"], LogAlarms: [[], "CloudwatchOmitted"] },
+  CloudwatchDescribeAlarmHistoryResult: { AlarmHistoryItems: [[], "CloudwatchAlarmHistoryItem"] },
+  Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""], resourceArn: [""] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
@@ -480,17 +491,21 @@ var SHAPES = {
   StreamStats: { name: [""], arn: [""], status: [""], onDemand: [!1], createdMillis: [0], denied: [!1], openShards: [0], retentionHours: [0], maxRecordKib: [0], consumers: [0] },
   ShardStats: { id: [""], parents: [[]], firstHashKey: [""], lastHashKey: [""], closedMillis: [0], partition: [0], lastRecordMillis: [0] },
   ApplicationLag: { name: [""], kind: ["KCL"], table: [""], uncertain: [!1], shards: [[], "ShardLag"] },
-  ResourceSummary: { type: [""], noun: [""], arn: [""], name: [""], source: [""], targets: [[]], failureTarget: [""], details: [{}], status: [null, "ConnectorStatus"] },
+  ResourceSummary: { type: [""], noun: [""], arn: [""], name: [""], source: [""], targets: [[]], failureTarget: [""], details: [{}], status: [null, "ConnectorStatus"], routes: [[], "ResourceRoute"], routesIncomplete: [!1], item: [""] },
   DeclaredType: { type: [""], noun: [""], hasWork: [!1], mayList: [!1] },
   ClusterSettings: { replicas: [0], leaderZone: [""] },
   Declaration: { accounts: [[], "Account"], policies: [[], "Policy"], groups: [[], "Group"], users: [[], "User"], roles: [[], "Role"], providers: [[], "IdentityProvider"], keys: [[], "AccessKey"] },
   Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
   LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
   KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
-  TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"], broadcast: [null, "BroadcastFigures"] },
+  TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"], broadcast: [null, "BroadcastFigures"], senderArn: [""], targetId: [""], topicArn: [""] },
   Recording: { arn: [""], startMillis: [0], endMillis: [0] },
-  SchedulerOccurrences: { groupName: [""], name: [""], expression: [""], timeZone: [""], targetArn: [""], state: [""], nextMillis: [[]] },
+  SchedulerTarget: { DeadLetterConfig: [null, "SchedulerDeadLetterConfig"], EcsParameters: [null, "SchedulerUnsupported"], EventBridgeParameters: [null, "SchedulerEventBridgeParameters"], KinesisParameters: [null, "SchedulerKinesisParameters"], RetryPolicy: [null, "SchedulerRetryPolicy"], SageMakerPipelineParameters: [null, "SchedulerUnsupported"], SqsParameters: [null, "SchedulerSqsParameters"] },
+  SchedulerOccurrences: { groupName: [""], name: [""], expression: [""], timeZone: [""], targetArn: [""], state: [""], nextMillis: [[]], failures: [[], "DeliveryFailure"] },
+  EventsTarget: { InputTransformer: [null, "EventsInputTransformer"], KinesisParameters: [null, "EventsKinesisParameters"], RunCommandParameters: [null, "EventsUnsupported"], EcsParameters: [null, "EventsUnsupported"], BatchParameters: [null, "EventsUnsupported"], SqsParameters: [null, "EventsSqsParameters"], HttpParameters: [null, "EventsUnsupported"], RedshiftDataParameters: [null, "EventsUnsupported"], SageMakerPipelineParameters: [null, "EventsUnsupported"], DeadLetterConfig: [null, "EventsDeadLetterConfig"], RetryPolicy: [null, "EventsRetryPolicy"], AppSyncParameters: [null, "EventsUnsupported"] },
   EventsRuleMatch: { name: [""], arn: [""], reason: [""] },
+  CloudwatchMetricDataResult: { Timestamps: [[]], Values: [[]] },
+  CloudwatchMetricAlarm: { OKActions: [[]], AlarmActions: [[]], InsufficientDataActions: [[]], Dimensions: [[], "CloudwatchDimension"], Metrics: [[], "CloudwatchMetricDataQuery"], EvaluationWindow: [null, "CloudwatchEvaluationWindow"] },
   CareReason: { rule: [""], severity: ["WELL"], text: [""] },
   Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0], stalled: [!1] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
@@ -499,7 +514,8 @@ var SHAPES = {
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   BroadcastFigures: { messageId: [""], publishedMillis: [0], delivered: [0], waiting: [0], failed: [0], retried: [0], filtered: [0], finished: [!1], paused: [!1] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], checkpoint: [""], owner: [""], leaseCounter: [""] },
-  ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""] },
+  ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""], failures: [[], "DeliveryFailure"] },
+  ResourceRoute: { source: [""], condition: [""], target: [""], deadLetterQueue: [""], schedules: [0] },
   Account: { id: [""], name: [""], maxBytes: [0] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
@@ -509,13 +525,19 @@ var SHAPES = {
   AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
   LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
   TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
+  DeliveryFailure: { sender: [""], target: [""], reason: [""], outcome: ["RETRYING"], failedMillis: [0], dueMillis: [0], resolved: [!1] },
+  EventsInputTransformer: { InputPathsMap: [{}] },
+  CloudwatchMetricDataQuery: { MetricStat: [null, "CloudwatchMetricStat"] },
+  CloudwatchEvaluationWindow: { WallClockWindow: [null, "CloudwatchOmitted"], SlidingWindow: [null, "CloudwatchOmitted"] },
   Replica: { nodeId: [""], healing: [!1] },
   Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
   PartitionTraffic: { commandsPerSecond: [0], bytesPerSecond: [0], load: [0], sources: [[], "TrafficSource"] },
   CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
   SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
+  CloudwatchMetricStat: { Metric: [null, "CloudwatchMetric"] },
   TrafficSource: { kind: [""], id: [""], percent: [0], name: [""] },
-  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] }
+  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] },
+  CloudwatchMetric: { Dimensions: [[], "CloudwatchDimension"] }
 };
 
 var shapes = SHAPES;
@@ -530,7 +552,7 @@ function fill(message, name) {
 }
 function fillZeros(operation, answer) {
   let name = operation.replace(/^(.)(\w*)\./, (_3, first, rest) => first.toUpperCase() + rest);
-  for (let service of ["", "Sqs", "Sns"]) fill(answer, `${service}${name}Result`);
+  for (let service of ["", "Sqs", "Sns", "Cloudwatch"]) fill(answer, `${service}${name}Result`);
 }
 
 var ApiError = class extends Error {
@@ -647,6 +669,9 @@ var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
   queue: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",
   topic: "M8 7.5v1M5.5 5.5a3.5 3.5 0 0 0 0 5M10.5 5.5a3.5 3.5 0 0 1 0 5M3.4 3.4a6.5 6.5 0 0 0 0 9.2M12.6 3.4a6.5 6.5 0 0 1 0 9.2",
   stream: "M2 4h8M12.5 4H14M2 8h3M7.5 8H14M2 12h6M10.5 12H14",
+  schedule: `${RING}M8 4.5V8l2.5 1.5`,
+  bus: "M1.5 8h13M4.5 8V3.5M11.5 8V3.5M8 8v4.5M3 3.5h3M10 3.5h3M6.5 12.5h3",
+  alarm: "M2.5 11.5h11L12 9V6a4 4 0 0 0-8 0v3zM6.5 14h3",
   connector: "M6 1.5v3M10 1.5v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
   topology: "M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5",
   cluster: "M2 2.5h12v4.5H2zM2 9h12v4.5H2zM4.5 4.75h.5M4.5 11.25h.5",
@@ -754,7 +779,7 @@ function iso(millis) {
   let behindMillis = utc.get() ? 0 : new Date(millis).getTimezoneOffset() * 6e4;
   return new Date(millis - behindMillis).toJSON() ?? "";
 }
-var clock = (millis, upTo = "seconds") => iso(millis).slice(11, { minutes: 16, seconds: 19, millis: 23 }[upTo]), moment = (millis) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : ""), UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
+var clock = (millis, upTo = "seconds") => iso(millis).slice(11, { minutes: 16, seconds: 19, millis: 23 }[upTo]), moment = (millis) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : ""), dateTime = (millis) => moment(millis).replace(/\.\d+/, ""), UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
 function visible(text, lines = !1) {
   return text.replace(UNSEEN, (character) => {
     if (lines && (character === `
@@ -777,7 +802,8 @@ var NO_SESSION = {
   version: "",
   awsUrl: "",
   ready: !1,
-  reason: ""
+  reason: "",
+  lacksMailServer: !1
 }, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`, nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
 function useMay(resource, actions) {
   let everything = !session.closed && session.mode === "change", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
@@ -1198,67 +1224,6 @@ function QueueField({ fits = () => !0, ...field }) {
   return a3(TextField, { ...field, suggestions: data?.queues.map((queue) => queue.name).filter(fits) ?? [] });
 }
 
-var ROW_OPENER = "td:not(.cell-actions) :is(a, button)";
-function openRow({ target, currentTarget }) {
-  target.closest("a, button, label, dialog, .cell-select, .cell-actions") || String(getSelection()) || currentTarget.querySelector(ROW_OPENER)?.click();
-}
-var looksOf = ({ kind, hide }) => classes(kind && `cell-${kind}`, hide && `hide-${hide}`);
-function Heading({ column }) {
-  let { label, kind, sorted, onSort } = column;
-  return a3("th", { scope: "col", class: looksOf(column), "aria-sort": sorted, children: onSort ? a3("button", { type: "button", onClick: onSort, children: [
-    label,
-    a3(Icon, { name: sorted === "ascending" ? "up" : "down" })
-  ] }) : a3("span", { class: classes(kind === "actions" && "unseen"), children: label }) });
-}
-function Table({
-  label,
-  columns: columns2,
-  rows,
-  rowKey,
-  current,
-  selection,
-  empty
-}) {
-  if (rows.length === 0 && empty) return a3($, { children: empty });
-  let shown = columns2.filter((column) => column !== !1), selectable = (all) => all.filter((row) => selection?.allows?.(row) ?? !0).map(rowKey), box = (name, keys) => selection && a3(
-    Checkbox,
-    {
-      hideLabel: !0,
-      disabled: keys.length === 0,
-      label: `Select ${name}`,
-      value: keys.length > 0 && keys.every((key) => selection.keys.includes(key)),
-      onChange: (on) => selection.onChange([...selection.keys.filter((key) => !keys.includes(key)), ...on ? keys : []])
-    }
-  );
-  return a3("div", { class: "table", tabIndex: 0, children: a3("table", { "aria-label": label, children: [
-    a3("thead", { children: a3("tr", { children: [
-      selection && a3("th", { class: "cell-select", children: box("all", selectable(rows)) }),
-      shown.map((column) => a3(Heading, { column }, column.label))
-    ] }) }),
-    a3("tbody", { children: rows.map((row) => a3("tr", { "aria-current": rowKey(row) === current || void 0, onClick: openRow, children: [
-      selection && a3("td", { class: "cell-select", children: box(String(rowKey(row)), selectable([row])) }),
-      shown.map((column) => a3("td", { class: looksOf(column), children: column.cell(row) }, column.label))
-    ] }, rowKey(row))) })
-  ] }) });
-}
-var PAGE_ROWS = 100;
-function Pager({ page, total, onChange }) {
-  let last = Math.min(total, (page + 1) * PAGE_ROWS);
-  return a3($, { children: [
-    a3("span", { class: "muted", children: [
-      count(Math.min(last, page * PAGE_ROWS + 1)),
-      " to ",
-      count(last),
-      " of ",
-      count(total)
-    ] }),
-    a3("div", { class: "row end", children: [
-      a3(Button, { small: !0, busy: page === 0, onClick: () => onChange(page - 1), children: "Previous" }),
-      a3(Button, { small: !0, busy: last >= total, onClick: () => onChange(page + 1), children: "Next" })
-    ] })
-  ] });
-}
-
 function href(path, params = {}) {
   let given = Object.entries(params).flatMap(([name, value]) => value ? [[name, String(value)]] : []);
   return `#/${path.map(encodeURIComponent).join("/")}${given.length ? `?${new URLSearchParams(given)}` : ""}`;
@@ -1280,6 +1245,74 @@ function go(target, how = "push") {
   target !== location.hash && (history[`${how}State`](null, "", target), route.set(parseRoute(target)));
 }
 var hrefWith = (params) => href(route.get().path, { ...route.get().params, ...params }), setParams = (params, how) => go(hrefWith(params), how);
+
+var ROW_OPENER = "td:not(.cell-actions) :is(a, button)";
+function openRow({ target, currentTarget }) {
+  target.closest("a, button, label, dialog, .cell-select, .cell-actions") || String(getSelection()) || currentTarget.querySelector(ROW_OPENER)?.click();
+}
+var looksOf = ({ kind, hide }) => classes(kind && `cell-${kind}`, hide && `hide-${hide}`);
+function Heading({ column }) {
+  let { label, kind, sorted, onSort } = column;
+  return a3("th", { scope: "col", class: looksOf(column), "aria-sort": sorted, children: onSort ? a3("button", { type: "button", onClick: onSort, children: [
+    label,
+    a3(Icon, { name: sorted === "ascending" ? "up" : "down" })
+  ] }) : a3("span", { class: classes(kind === "actions" && "unseen"), children: label }) });
+}
+var cellsOf = (row, columns2, spans) => (spans ? columns2.slice(0, 1) : columns2).map((column) => a3("td", { class: looksOf(column), colSpan: spans ? columns2.length : void 0, children: column.cell(row) }, column.label)), noteRow = (key, columns2, note) => note && a3("tr", { children: a3("td", { class: "cell-wrap cell-note", colSpan: columns2, children: note }) }, `${key} note`);
+function Table({
+  label,
+  columns: columns2,
+  rows,
+  rowKey,
+  current,
+  selection,
+  empty,
+  note,
+  spans
+}) {
+  if (rows.length === 0 && empty) return a3($, { children: empty });
+  let shown = columns2.filter((column) => column !== !1), selectable = (all) => all.filter((row) => selection?.allows?.(row) ?? !0).map(rowKey), box = (name, keys) => selection && a3(
+    Checkbox,
+    {
+      hideLabel: !0,
+      disabled: keys.length === 0,
+      label: `Select ${name}`,
+      value: keys.length > 0 && keys.every((key) => selection.keys.includes(key)),
+      onChange: (on) => selection.onChange([...selection.keys.filter((key) => !keys.includes(key)), ...on ? keys : []])
+    }
+  );
+  return a3("div", { class: "table", tabIndex: 0, children: a3("table", { "aria-label": label, children: [
+    a3("thead", { children: a3("tr", { children: [
+      selection && a3("th", { class: "cell-select", children: box("all", selectable(rows)) }),
+      shown.map((column) => a3(Heading, { column }, column.label))
+    ] }) }),
+    a3("tbody", { children: rows.flatMap((row) => [
+      a3("tr", { "aria-current": rowKey(row) === current || void 0, onClick: openRow, children: [
+        selection && a3("td", { class: "cell-select", children: box(String(rowKey(row)), selectable([row])) }),
+        cellsOf(row, shown, spans?.(row))
+      ] }, rowKey(row)),
+      noteRow(rowKey(row), shown.length, note?.(row))
+    ]) })
+  ] }) });
+}
+var PAGE_ROWS = 100;
+function Pager({ page, total, onChange }) {
+  let last = Math.min(total, (page + 1) * PAGE_ROWS);
+  return a3($, { children: [
+    a3("span", { class: "muted", children: [
+      count(Math.min(last, page * PAGE_ROWS + 1)),
+      " to ",
+      count(last),
+      " of ",
+      count(total)
+    ] }),
+    a3("div", { class: "row end", children: [
+      a3(Button, { small: !0, busy: page === 0, onClick: () => onChange(page - 1), children: "Previous" }),
+      a3(Button, { small: !0, busy: last >= total, onClick: () => onChange(page + 1), children: "Next" })
+    ] })
+  ] });
+}
+var pager = (page, total) => (total > PAGE_ROWS || page > 0) && a3(Pager, { page, total, onChange: (next) => setParams({ page: next }) });
 
 function Health({ overview: { data, error } }) {
   return error?.status === 0 ? a3("a", { class: "health bad", href: "#/", children: a3(Status, { severity: "BAD", children: "Not responding" }) }) : error || !data ? null : a3("a", { class: `health ${TONES[data.severity]}`, href: "#/", title: data.sentence, children: a3(Status, { severity: data.severity, children: WORDS[data.severity] }) });
@@ -1328,6 +1361,9 @@ var PLACES = [
   { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
   { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
   { path: "streams", label: "Streams", icon: "stream", key: "s", needs: ["kinesis:ListStreams"] },
+  { path: "schedules", label: "Schedules", icon: "schedule", key: "h", needs: ["scheduler:ListSchedules"] },
+  { path: "buses", label: "Buses", icon: "bus", key: "b", needs: [] },
+  { path: "alarms", label: "Alarms", icon: "alarm", key: "m", needs: ["cloudwatch:DescribeAlarms"] },
   { path: "connectors", label: "Connectors", icon: "connector", key: "n", needs: [] },
   {
     path: "topology",
@@ -1434,15 +1470,20 @@ function listenToKeys(open) {
 var PAGES = {
   sqs: ["queue", queueHref],
   sns: ["topic", topicHref],
-  kinesis: ["stream", streamHref]
+  kinesis: ["stream", streamHref],
+  "scheduler schedule-group": ["schedule", (name) => href(["schedules", name])],
+  "scheduler schedule": ["schedule", (path) => href(["schedules", ...path.split("/")])],
+  "events event-bus": ["bus", (name) => href(["buses", name])],
+  "events rule": ["filter", (path) => href(["buses", ...["default", ...path.split("/")].slice(-2)])],
+  cloudwatch: ["alarm", (name) => href(["alarms", name])]
 };
 function endOf(address) {
   let [start, , service = "", , , ...rest] = address.split(":");
   if (start !== "arn") return { name: address, icon: "link" };
-  let resource = rest.join(":").replace(/^[a-z-]+[:/]|\/consumer\/.*/g, ""), [icon, page] = PAGES[service] ?? ["connector"];
+  let [, type, path = ""] = /^(?:([a-z-]+)[:/])?(.*)/s.exec(rest.join(":")) ?? [], resource = service === "kinesis" ? path.replace(/\/consumer\/.*/, "") : path, [icon, page] = PAGES[`${service} ${type}`] ?? PAGES[service] ?? ["connector"];
   return { name: service === "s3" ? `s3://${resource}` : resource, icon, href: page?.(resource) };
 }
-var resourceHref = (arn) => endOf(arn).href ?? href(["connectors", arn]);
+var resourceHref = (arn) => endOf(arn).href ?? href(["connectors", arn]), typeOf = (arn) => arn.split(/[:/]/)[5]?.replaceAll("-", " "), troubleHref = (arn) => resourceHref(arn) + (arn.includes(":schedule-group/") ? "?view=failing" : "");
 
 var OF_EACH_KIND = 6, UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, act = (icon, label, run) => ({ icon, label, note: "", run }), link = (icon, label, note, to) => ({
   icon,
@@ -1450,33 +1491,37 @@ var OF_EACH_KIND = 6, UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, act = 
   note,
   to,
   run: () => go(to)
-});
+}), CREATIONS = [
+  ["sqs:CreateQueue", "queue", "#/queues?new=true"],
+  ["sns:CreateTopic", "topic", "#/topics?act=new"],
+  ["kinesis:CreateStream", "stream", "#/streams?act=new"],
+  ["scheduler:CreateSchedule", "schedule", "#/schedules?act=new-schedule"],
+  ["events:CreateEventBus", "bus", "#/buses?act=new-bus"],
+  ["events:PutRule", "rule", "#/buses?act=new-rule"],
+  ["cloudwatch:PutMetricAlarm", "alarm", "#/alarms?act=new-alarm"]
+];
 function useEntries(contains, places) {
-  let may = useMay("", [
-    "sqs:ListQueues",
-    "sqs:CreateQueue",
-    "sns:CreateTopic",
-    "kinesis:CreateStream"
-  ]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), listed = usePoll(
+  let may = useMay("", ["sqs:ListQueues", "scheduler:ListSchedules", ...CREATIONS.map(([action]) => action)]), once = { everyMillis: 0, keep: !0 }, queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : void 0, once), listed = usePoll(
     "ListResources",
     contains ? { contains, withoutStatus: !0, exceptType: "AWS::SQS::Queue" } : void 0,
     once
-  ), { types = [], resources = [] } = listed.data ?? {}, best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
+  ), isName = /^[\w.-]{1,64}$/.test(contains) && may("scheduler:ListSchedules"), schedules = usePoll("scheduler.ListOccurrences", isName ? { namePrefix: contains } : void 0, once), { types = [], resources = [] } = listed.data ?? {}, best = (found = []) => found.toSorted((a4, b2) => a4.name.length - b2.name.length).slice(0, contains ? OF_EACH_KIND : 0), entries = [
     ...best(queues.data?.queues).map(
       ({ name, unknown, visible: visible2 }) => link("queue", name, `Queue, ${unknown ? "?" : count(visible2)} ready`, queueHref(name))
     ),
     ...types.flatMap(({ type }) => best(resources.filter((each) => each.type === type))).map(({ arn, name, noun }) => link(endOf(arn).icon, name, capitalized(noun), resourceHref(arn))),
+    ...best(schedules.data?.schedules).map(
+      ({ groupName, name }) => link("schedule", name, `Schedule in ${groupName}`, href(["schedules", groupName, name]))
+    ),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
-    ...may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: !0 }))] : [],
-    ...may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : [],
-    ...may("kinesis:CreateStream") ? [link("plus", "Create stream", "", href(["streams"], { act: "new" }))] : [],
+    ...CREATIONS.filter(([action]) => may(action)).map(([, noun, to]) => link("plus", `Create ${noun}`, "", to)),
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get()))
   ].filter(
     (entry) => UUID.test(contains) && entry.to?.endsWith(contains) || entry.label.toLowerCase().includes(contains.toLowerCase())
   );
-  return UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || listed.loading };
+  return UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || listed.loading || schedules.loading && !entries[0] };
 }
 function Palette({ places, onClose }) {
   let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
@@ -1531,7 +1576,7 @@ function Palette({ places, onClose }) {
             onClick: () => choose(entry),
             children: [
               a3(Icon, { name: entry.icon }),
-              a3("span", { class: "cut", children: entry.label }),
+              a3("span", { class: "cut", children: visible(entry.label) }),
               a3("span", { class: "hint end", children: entry.note })
             ]
           },
@@ -1688,6 +1733,40 @@ function Readings({ series, charts }) {
       columns: [{ label: "Time", cell: (at) => clock(millisAt(series, at)) }, ...columns2]
     }
   );
+}
+
+function useSenders(to) {
+  let { data, error } = usePoll("ListRoutes", { to }, { everyMillis: 0 }), having = (end) => (data?.senders ?? []).map((sender) => ({
+    ...sender,
+    routes: sender.routes.filter((route2) => endOf(route2[end]).href === endOf(to).href)
+  })).filter(({ routes }) => routes.length > 0);
+  return { direct: having("target"), deadLetters: having("deadLetterQueue"), incomplete: !!error || data?.incomplete };
+}
+function SenderList({ senders }) {
+  return senders.map(({ arn, noun, name, routes }) => {
+    let schedules = routes.reduce((sum, route2) => sum + route2.schedules, 0), words = schedules ? plural(schedules, "schedule") : routes[0]?.condition;
+    return a3("p", { children: [
+      capitalized(noun),
+      " ",
+      a3("a", { href: resourceHref(arn), children: a3(Text, { children: name }) }),
+      " ",
+      words && a3("span", { class: "muted", children: [
+        "· ",
+        a3(Text, { children: words })
+      ] })
+    ] }, arn);
+  });
+}
+function SendersWarning({ arn }) {
+  let { direct, deadLetters, incomplete } = useSenders(arn), warning = (heading, senders) => senders.length > 0 && a3(Notice, { tone: "warn", children: [
+    a3("strong", { children: heading }),
+    a3(SenderList, { senders })
+  ] });
+  return a3($, { children: [
+    warning("Deliveries from these will fail:", direct),
+    warning("These send their dead letters here:", deadLetters),
+    incomplete && a3("p", { class: "warn", children: "There may be senders that are not listed here." })
+  ] });
 }
 
 var SWITCH = [
@@ -1868,8 +1947,8 @@ function useFeeders(name) {
   });
 }
 var NAMED = 5;
-function namesOf(feeders = [], kind) {
-  let names = [...new Set(feeders.filter((each) => each.kind === kind).map((each) => each.place.name))];
+function namesOf(senders) {
+  let names = senders.map(({ noun, name }) => noun === "queue" ? name : `${noun} ${name}`);
   return names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
 }
 
@@ -1903,7 +1982,7 @@ function useBatches(name) {
   return { progress, run };
 }
 function RedriveDialog({ name, onClose }) {
-  let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), sources = namesOf(useFeeders(name), "DEAD_LETTERS"), { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 }), queue = data?.queue, inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions, batches = useBatches(name), kind = queue?.onlyForSubscriptions ? "subscription" : inBatches ? "source" : "source queue", target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
+  let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), senders = useSenders(queueArn(name)).deadLetters, sources = namesOf(senders), { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 }), queue = data?.queue, inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions, batches = useBatches(name), failed = senders.every(({ noun }) => noun === "topic") ? "subscription" : "failed target", kind = queue?.onlyForSubscriptions ? failed : inBatches ? "source" : "source queue", target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
   async function act2() {
     return inBatches ? batches.run(to === "other" ? queueUrl(target) : "source", Number(perSecond)) : (await call("StartMessageMoveTask", {
       SourceArn: queueArn(name),
@@ -2273,7 +2352,7 @@ var FIGURES = {
   }
 };
 
-var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10, problemHref = ({ kind, gone, arn, name }) => gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : resourceHref(arn), quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10, problemHref = ({ kind, gone, arn, name }) => gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn), quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
 function quiet(queue) {
   let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble) => [trouble, Date.now() + DAY_MILLIS]);
   quietUntil.set(Object.fromEntries([...kept, ...added])), announce(`${queue.name} is snoozed for 1 day in this browser, unless its status gets worse.`);
@@ -2325,7 +2404,16 @@ function Care({ overview }) {
           "Show ",
           plural(quieted, "snoozed queue")
         ] }),
-        children: loud.length > 0 && a3("div", { class: "overview-list", children: a3(Table, { label: "Needs attention", rows: loud, rowKey: (problem) => problem.key, columns: columns2 }) })
+        children: loud.length > 0 && a3("div", { class: "overview-list", children: a3(
+          Table,
+          {
+            label: "Needs attention",
+            rows: loud,
+            rowKey: (problem) => problem.key,
+            columns: loud.some(({ queue }) => queue) ? columns2 : columns2.slice(0, 1),
+            spans: ({ queue }) => !queue
+          }
+        ) })
       }
     ),
     redriving && a3(RedriveDialog, { name: redriving, onClose: () => setRedriving(void 0) })
@@ -2396,7 +2484,7 @@ function Streams() {
   );
 }
 
-var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
+var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" }, hrefOf = ({ resourceArn }) => resourceArn.includes(`:${session.region}:${session.account}:`) ? troubleHref(resourceArn) : void 0;
 function Overview({ poll }) {
   return poll.error?.status === 403 ? a3(NoListing, { title: "Overview" }) : a3(Page, { title: "Overview", children: a3(Loaded, { poll, children: (overview) => a3($, { children: [
     a3(Verdict, { overview }),
@@ -2419,7 +2507,7 @@ function Traffic({ overview }) {
 function Verdict({
   overview: { severity, sentence: sentence2, conditions, totals, incomplete, problems, aboutFirstProblem }
 }) {
-  let page = LOSS_PAGES[conditions.find((each) => each.sentence === sentence2)?.name ?? ""] ?? "cluster", first = aboutFirstProblem && problems[0], names = [...new Set(conditions.map((condition) => condition.name))];
+  let told = conditions.find((each) => each.sentence === sentence2), resource = told && hrefOf(told), page = LOSS_PAGES[told?.name ?? ""] ?? "cluster", first = aboutFirstProblem && problems[0], names = [...new Set(conditions.map((condition) => condition.name))];
   return a3("section", { class: `card overview-health ${TONES[severity]}`, "aria-label": "Health", children: [
     a3("div", { class: "verdict", children: [
       a3(Status, { severity }),
@@ -2432,23 +2520,28 @@ function Verdict({
         "View ",
         first.noun || (first.kind === "QUEUE" ? "queue" : "topic")
       ] }),
-      !first && names.length > 0 && a3(Button, { small: !0, href: `#/${page}`, children: [
+      !first && names.length > 0 && a3(Button, { small: !0, href: resource ?? `#/${page}`, children: [
         "View ",
-        page
+        a3(Text, { children: resource ? endOf(told.resourceArn).name : page })
       ] })
     ] }),
     names.map((name) => a3(Trouble, { told: sentence2, alike: conditions.filter((condition) => condition.name === name) }, name))
   ] });
 }
+function Linked({ condition, text }) {
+  let href2 = hrefOf(condition), words = visible(href2 && text.startsWith("arn:") ? `${typeOf(text)} ${endOf(text).name}` : text);
+  return href2 ? a3("a", { href: href2, children: words }) : words;
+}
 function Trouble({ told, alike: [first, ...others] }) {
   return first ? a3("div", { class: "overview-trouble", children: [
     !told.includes(first.sentence) && a3("p", { children: [
       a3(Status, { severity: first.severity }),
-      a3("strong", { children: a3(Text, { children: first.sentence }) })
+      a3("strong", { children: a3(Linked, { condition: first, text: first.sentence }) })
     ] }),
     others.length > 0 && a3("p", { children: [
-      "Also affected: ",
-      others.map((other) => other.about).join(", "),
+      "Also affected:",
+      " ",
+      others.flatMap((other, at) => [at > 0 && ", ", a3(Linked, { condition: other, text: other.about }, at)]),
       "."
     ] }),
     a3("p", { children: [
@@ -2980,7 +3073,7 @@ function PurgeDialog({ name, onClose }) {
   );
 }
 function DeleteDialog({ name, onClose }) {
-  let amount = useAmount(name, "all"), feeders = useFeeders(name), [topics, sources] = [namesOf(feeders, "SUBSCRIPTION"), namesOf(feeders, "DEAD_LETTERS")], onItsScreen = useRoute().path[1] === name;
+  let amount = useAmount(name, "all"), onItsScreen = useRoute().path[1] === name;
   async function act2() {
     return await call("DeleteQueue", { QueueUrl: queueUrl(name) }), onItsScreen && go("#/queues", "replace"), `Deleted ${name}.`;
   }
@@ -2998,16 +3091,7 @@ function DeleteDialog({ name, onClose }) {
           a3("strong", { children: amount }),
           ", and cannot be undone. You can reuse the name after 60 seconds."
         ] }),
-        topics && a3(Notice, { tone: "warn", children: [
-          "This queue is subscribed to ",
-          a3("strong", { children: topics }),
-          ". Those messages can no longer be delivered."
-        ] }),
-        sources && a3(Notice, { tone: "warn", children: [
-          "This is the dead-letter queue for ",
-          a3("strong", { children: sources }),
-          "."
-        ] })
+        a3(SendersWarning, { arn: queueArn(name) })
       ]
     }
   );
@@ -3031,61 +3115,6 @@ function QueueActItems({
 function QueueActDialog({ name, act: act2, onClose }) {
   let { Dialog: Dialog2 } = ACTS[act2];
   return a3(Dialog2, { name, onClose });
-}
-
-var age = (millis) => duration(millis / 1e3);
-function named(address) {
-  let { name, href: href2 } = endOf(address), text = a3(Text, { children: name });
-  return a3("p", { children: href2 ? a3("a", { href: href2, children: text }) : text }, address);
-}
-var COLUMNS2 = [
-  {
-    label: "Name",
-    kind: "wrap",
-    cell: ({ arn, name, status }) => a3($, { children: [
-      a3("div", { class: "topic-named", children: [
-        a3("a", { class: "name", href: resourceHref(arn), children: a3(Text, { children: name }) }),
-        status && a3(Status, { severity: status.severity, children: status.state })
-      ] }),
-      (status?.reason || status?.severity === "BAD") && a3("p", { class: "muted", children: a3(Text, { children: status.reason || status.lastError }) })
-    ] })
-  },
-  { label: "Source", kind: "wrap", hide: "medium", cell: ({ source }) => named(source) },
-  { label: "Destination", kind: "wrap", hide: "narrow", cell: ({ targets }) => targets.map(named) },
-  {
-    label: "Waiting",
-    kind: "number",
-    cell: ({ status }) => status?.backlog === void 0 ? "–" : a3(Count, { value: status.backlog })
-  },
-  {
-    label: "Lag",
-    kind: "number",
-    hide: "narrow",
-    cell: ({ status }) => status?.oldestMillis ? age(status.oldestMillis) : "–"
-  },
-  {
-    label: "Last delivery",
-    kind: "number",
-    hide: "narrow",
-    cell: ({ status }) => !!status?.lastDeliveryMillis && a3(Time, { millis: status.lastDeliveryMillis })
-  }
-];
-function ConnectorTable({ title, rows, total }) {
-  return rows.length === 0 ? null : a3(Card, { flush: !0, title, about: total && count(total), children: a3("div", { class: "topic-subscriptions", children: a3(Table, { label: title, columns: COLUMNS2, rows, rowKey: (each) => each.arn }) }) });
-}
-function Readers({ source }) {
-  let { data } = usePoll("ListResources", { source }), all = data?.resources ?? [], alarms = all.filter(({ noun }) => noun === "alarm");
-  return a3($, { children: [
-    a3(ConnectorTable, { title: "Alarms", rows: alarms }),
-    a3(
-      ConnectorTable,
-      {
-        title: "Consuming connectors",
-        rows: all.filter((each) => !alarms.includes(each)),
-        total: data && data.matching - alarms.length
-      }
-    )
-  ] });
 }
 
 var principalName = (arn) => arn.replace(new RegExp(`^arn:aws:(iam|sts)::${session.account}:`), "");
@@ -3122,7 +3151,7 @@ function Clients({ clients }) {
   ) });
 }
 
-var ADVICE = {
+var Readers = lazy(async () => (await import("./connectors.js")).Readers), ADVICE = {
   retention: "Start or add consumers, or increase the message retention period in Settings.",
   "dead-letters": "View the messages to find out why they failed, and fix the cause before you send them again.",
   "no-receiver": "Check that its consumers are running.",
@@ -3190,15 +3219,20 @@ function Reason({ reason, look }) {
   );
 }
 function Neighbours({ queue }) {
-  let feeders = useFeeders(queue.name), topics = feeders?.filter((each) => each.kind === "SUBSCRIPTION") ?? [], sources = feeders?.filter((each) => each.kind === "DEAD_LETTERS") ?? [];
+  let feeders = useFeeders(queue.name), topics = feeders?.filter((each) => each.kind === "SUBSCRIPTION") ?? [], { direct, deadLetters } = useSenders(queueArn(queue.name)), others = direct.filter(({ noun }) => noun !== "topic");
   return a3(
     Card,
     {
-      title: "Related topics and queues",
+      title: "Related resources",
       actions: feeders && a3(Button, { small: !0, kind: "quiet", icon: "topology", href: topologyHref(queueArn(queue.name)), children: "Show in topology" }),
       children: a3(Facts, { children: [
         feeders && a3(Fact, { label: "Subscribed to", children: topics.length ? a3(Links, { feeders: topics }) : "No topics" }),
-        sources.length > 0 && a3(Fact, { label: "Dead-letter queue for", children: a3(Links, { feeders: sources }) }),
+        Object.entries({ "Target of": others, "Dead-letter queue for": deadLetters }).map(
+          ([label, senders]) => senders.length > 0 && a3(Fact, { label, children: [
+            a3(SenderList, { senders: senders.slice(0, NEIGHBOURS_SHOWN) }),
+            a3(More, { total: senders.length })
+          ] }, label)
+        ),
         a3(Fact, { label: "Dead-letter queue", children: queue.deadLetterQueue ? a3($, { children: [
           a3("a", { href: queueHref(queue.deadLetterQueue), children: queue.deadLetterQueue }),
           " ",
@@ -3216,22 +3250,23 @@ function Neighbours({ queue }) {
     }
   );
 }
+var More = ({ total }) => total > NEIGHBOURS_SHOWN && a3("p", { class: "muted", children: [
+  "and ",
+  total - NEIGHBOURS_SHOWN,
+  " more"
+] });
 function Links({ feeders }) {
   return a3($, { children: [
     feeders.slice(0, NEIGHBOURS_SHOWN).map(({ place, label, subscriptionArn }) => a3("p", { children: [
-      a3("a", { href: place.kind === "TOPIC" ? topicHref(place.name) : queueHref(place.name), children: place.name }),
+      a3("a", { href: topicHref(place.name), children: place.name }),
       " ",
       a3("span", { class: "muted", children: a3(Text, { children: label }) })
     ] }, place.arn + subscriptionArn)),
-    feeders.length > NEIGHBOURS_SHOWN && a3("p", { class: "muted", children: [
-      "and ",
-      feeders.length - NEIGHBOURS_SHOWN,
-      " more"
-    ] })
+    a3(More, { total: feeders.length })
   ] });
 }
 
-var Messages = lazy(async () => (await import("./messages.js")).Messages), Settings = lazy(async () => (await import("./setup.js")).Settings), Access = lazy(async () => (await import("./setup.js")).Access), Connect = lazy(async () => (await import("./setup.js")).Connect), NotifyDialog = lazy(async () => (await import("./setup.js")).NotifyDialog), PARENT = { label: "Queues", href: "#/queues" }, PUT_ALARM = "cloudwatch:PutMetricAlarm", TABS = [
+var Messages = lazy(async () => (await import("./messages.js")).Messages), Settings = lazy(async () => (await import("./setup.js")).Settings), Access = lazy(async () => (await import("./setup.js")).Access), Connect = lazy(async () => (await import("./setup.js")).Connect), NotifyDialog = lazy(async () => (await import("./events.js")).NotifyDialog), PARENT = { label: "Queues", href: "#/queues" }, PUT_ALARM = "cloudwatch:PutMetricAlarm", TABS = [
   [void 0, "Monitoring"],
   ["messages", "Messages"],
   ["settings", "Settings"],
@@ -3268,7 +3303,7 @@ function Queue({ name, tab }) {
         shown === "settings" && a3(Settings, { name, encrypted: poll.data?.encrypted }),
         shown === "access" && a3(Access, { name }),
         shown === "connect" && a3(Connect, { name }),
-        act2 === "notify" && a3(NotifyDialog, { name, onClose: () => ask() }),
+        act2 === "notify" && a3(NotifyDialog, { name }),
         isAct(act2) && may(act2) && a3(QueueActDialog, { name, act: act2, onClose: () => ask() })
       ]
     }
@@ -3505,7 +3540,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
   ] }) : a3("span", { class: "muted", children: "–" });
 }
 
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), events = () => import("./events.js"), Schedules = lazy(async () => (await events()).Schedules), Schedule = lazy(async () => (await events()).Schedule), Buses = lazy(async () => (await events()).Buses), Bus = lazy(async () => (await events()).Bus), Rule = lazy(async () => (await events()).Rule), Alarms = lazy(async () => (await events()).Alarms), Alarm = lazy(async () => (await events()).Alarm), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3519,6 +3554,12 @@ function Screen({ path: [place, name, tab], overview }) {
       return name ? a3(Topic, { name, tab }) : a3(Topics, {});
     case "streams":
       return name ? a3(Stream, { name, tab }) : a3(Streams2, {});
+    case "schedules":
+      return name && tab ? a3(Schedule, { group: name, name: tab }) : a3(Schedules, { group: name });
+    case "buses":
+      return name ? tab ? a3(Rule, { bus: name, name: tab }) : a3(Bus, { name }) : a3(Buses, {});
+    case "alarms":
+      return name ? a3(Alarm, { name }) : a3(Alarms, {});
     case "connectors":
       return a3(Connectors, { arn: name, name: tab });
     case "topology":
@@ -3543,7 +3584,7 @@ function Screen({ path: [place, name, tab], overview }) {
   }
 }
 
-var TOAST_MILLIS = 6e3;
+var TOAST_MILLIS = 6e3, NARROW_PLACES = 4;
 function Frame() {
   let { path, params } = useRoute(), [overlay, setOverlay] = s2(), overview = usePoll(
     "GetOverview",
@@ -3554,9 +3595,7 @@ function Frame() {
     PLACES.flatMap((place) => place.needs)
   ), listed = usePoll("ListResources", session.closed ? { connectorsOnly: !0, withoutStatus: !0 } : void 0, {
     everyMillis: 0
-  }), listsConnectors = !session.closed || listed.data?.types.some((type) => type.hasWork && type.mayList), places = PLACES.filter(
-    (place) => !may.known || (place.path === "connectors" ? listsConnectors : may(...place.needs))
-  ), main = _2(null), screen = path.slice(0, 2).join("/"), former = _2(screen);
+  }), lists = (noun) => !session.closed || listed.data?.types.some((type) => type.mayList && (noun ? type.noun === noun : type.hasWork)), byType = { connectors: !!lists(), buses: !!lists("rule") }, places = PLACES.filter((place) => !may.known || (byType[place.path] ?? may(...place.needs))), main = _2(null), screen = path.slice(0, path[0] === "schedules" || path[0] === "buses" ? 3 : 2).join("/"), former = _2(screen);
   useCell(utc), d2(() => listenToKeys(setOverlay), []), d2(() => {
     former.current !== screen && (former.current = screen, main.current?.focus({ preventScroll: !0 }), scrollTo(0, 0));
   }, [screen]);
@@ -3565,11 +3604,7 @@ function Frame() {
     a3("nav", { class: "side", "aria-label": "Main", children: [
       a3("div", { class: "skip", children: a3(Button, { onClick: () => main.current?.focus(), children: "Skip to content" }) }),
       a3(Brand, {}),
-      places.map((place) => a3(PlaceLink, { place, current: place.path === (path[0] ?? "") }, place.path)),
-      a3("a", { href: "manual/", class: "hide-narrow", children: [
-        a3(Icon, { name: "help" }),
-        "Manual"
-      ] }),
+      a3(PlaceLinks, { places, current: path[0] ?? "" }),
       a3("p", { class: "hint", children: [
         "Connected to ",
         session.node,
@@ -3588,10 +3623,29 @@ function Frame() {
     a3(Toast, {})
   ] });
 }
-function PlaceLink({ place, current }) {
-  return a3("a", { href: `#/${place.path}`, "aria-current": current ? "page" : void 0, children: [
-    a3(Icon, { name: place.icon }),
-    place.label
+function PlaceLinks({ places, current }) {
+  return a3($, { children: [
+    places.map(({ path, icon, label }, at) => a3(
+      "a",
+      {
+        href: `#/${path}`,
+        class: at < NARROW_PLACES ? void 0 : "in-menu",
+        "aria-current": path === current ? "page" : void 0,
+        children: [
+          a3(Icon, { name: icon }),
+          label
+        ]
+      },
+      path
+    )),
+    a3("a", { href: "manual/", class: "in-menu", children: [
+      a3(Icon, { name: "help" }),
+      "Manual"
+    ] }),
+    a3(Menu, { label: "Menu", children: [
+      places.slice(NARROW_PLACES).map(({ path, icon, label }) => a3(MenuItem, { icon, onClick: () => go(`#/${path}`), children: label }, path)),
+      a3(MenuItem, { icon: "help", onClick: () => location.assign("manual/"), children: "Manual" })
+    ] })
   ] });
 }
 function Freshness() {
@@ -3677,6 +3731,7 @@ export {
   ago,
   clock,
   moment,
+  dateTime,
   visible,
   sentence,
   capitalized,
@@ -3720,9 +3775,6 @@ export {
   Fact,
   Code,
   QueueField,
-  Table,
-  PAGE_ROWS,
-  Pager,
   href,
   queueHref,
   topicHref,
@@ -3733,12 +3785,19 @@ export {
   go,
   hrefWith,
   setParams,
+  Table,
+  PAGE_ROWS,
+  Pager,
+  pager,
   endOf,
   resourceHref,
+  typeOf,
+  Plot,
   valuesOf,
   RATES,
   millisAt,
   Charts,
+  SendersWarning,
   SWITCH,
   ATTRIBUTES,
   isFifo,
@@ -3764,10 +3823,6 @@ export {
   FifoFields,
   SendDialog,
   RecordDialog,
-  age,
-  named,
-  ConnectorTable,
-  Readers,
   principalName,
   tagQueue,
   TagDialog

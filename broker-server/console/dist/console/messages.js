@@ -4,6 +4,9 @@ import {
   publishedIn
 } from "./shared-body.js";
 import {
+  named
+} from "./shared-table.js";
+import {
   $,
   ActDialog,
   Badge,
@@ -59,11 +62,29 @@ import {
   y
 } from "./console.js";
 
-var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3;
+var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3, senderOf = ({ MessageAttributes: { RULE_ARN, SCHEDULE_ARN } }) => (RULE_ARN ?? SCHEDULE_ARN)?.StringValue;
+function FailedTarget({ message }) {
+  let text = (name) => message.MessageAttributes[name]?.StringValue ?? "", [sender, item] = text("RULE_ARN") ? ["Rule", "event"] : ["Schedule", "occurrence"];
+  return a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
+    a("strong", { children: [
+      "A ",
+      sender.toLowerCase(),
+      " could not deliver this ",
+      item,
+      "."
+    ] }),
+    a(Facts, { children: [
+      a(Fact, { label: sender, children: named(senderOf(message) ?? "") }),
+      a(Fact, { label: "Target", children: named(text("TARGET_ARN")) }),
+      a(Fact, { label: "Error", children: a(Text, { children: text("ERROR_MESSAGE") }) })
+    ] })
+  ] }) });
+}
 function FailedDelivery({ queue, message }) {
   let { SenderId, DeadLetterQueueSourceArn } = message.Attributes, feeders = useFeeders(queue);
+  if (senderOf(message) && !DeadLetterQueueSourceArn) return a(FailedTarget, { message });
   if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
-  let unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL, named = typeof unsubscribe == "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn"), possible = feeders.filter((each) => each.subscriptionArn && (!named || each.subscriptionArn === named)), failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
+  let unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL, own = typeof unsubscribe == "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn"), possible = feeders.filter((each) => each.subscriptionArn && (!own || each.subscriptionArn === own)), failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
   return possible.length === 0 ? a(FailedMember, { messageId: message.MessageId ?? "" }) : failed.length === 0 ? null : a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
     a("strong", { children: possible.length === 1 ? "A subscription could not deliver this message." : "This raw message does not name its subscription. These subscriptions use this dead-letter queue:" }),
     failed.slice(0, MOST_SHOWN).map((each) => a(Subscription, { link: each }, each.subscriptionArn)),
@@ -209,9 +230,10 @@ function State({ row }) {
   }
 }
 
-var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", sourcesOf = ({ rows, forSubscriptions }) => rows.map(
-  ({ message: { Attributes: Attributes2 } }) => nameOf(Attributes2.DeadLetterQueueSourceArn ?? "") || (forSubscriptions && Attributes2.SenderId === SNS_SENDER ? SUBSCRIPTION : "")
-).filter(Boolean);
+var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", TARGET = "the failed target", isQueue = (source) => source !== SUBSCRIPTION && source !== TARGET, sourcesOf = ({ rows, forSubscriptions }) => rows.map(({ message }) => {
+  let { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
+  return DeadLetterQueueSourceArn || !forSubscriptions ? nameOf(DeadLetterQueueSourceArn) : SenderId === SNS_SENDER ? SUBSCRIPTION : senderOf(message) ? TARGET : "";
+}).filter(Boolean);
 function TakeOutButtons({ what, ...selected }) {
   let [act, setAct] = s(), Asking = act && DIALOGS[act];
   return a($, { children: [
@@ -232,7 +254,7 @@ async function takeOut({ view, rows, onTaken }, to) {
   return onTaken(skipped), plural(taken.length, "message");
 }
 function RedriveDialog(props) {
-  let sources = [...new Set(sourcesOf(props))], to = sources.length === 1 ? sources[0] : sources.includes(SUBSCRIPTION) ? "their sources" : plural(sources.length, "queue"), many = plural(sourcesOf(props).length, "message"), queues = sources.filter((each) => each !== SUBSCRIPTION).join(", ");
+  let sources = [...new Set(sourcesOf(props))], to = sources.length === 1 ? sources[0] : sources.every(isQueue) ? plural(sources.length, "queue") : "their sources", many = plural(sourcesOf(props).length, "message"), queues = sources.filter(isQueue).join(", ");
   return a(
     ActDialog,
     {
@@ -241,13 +263,14 @@ function RedriveDialog(props) {
       onClose: props.onClose,
       act: async () => `Moved ${await takeOut(props, "source")} back to ${to}.`,
       children: [
-        to !== SUBSCRIPTION && a("p", { class: "muted", children: AS_NEW }),
+        queues && a("p", { class: "muted", children: AS_NEW }),
         queues && a("p", { children: [
           "Each message returns to its source queue: ",
           a("b", { children: queues }),
           "."
         ] }),
-        sources.includes(SUBSCRIPTION) && a("p", { children: "A message that a subscription could not deliver goes to that subscription again, and to no other." })
+        sources.includes(SUBSCRIPTION) && a("p", { children: "A message that a subscription could not deliver goes to that subscription again, and to no other." }),
+        sources.includes(TARGET) && a("p", { children: "An event or occurrence goes to the target at which it failed, and to no other." })
       ]
     }
   );

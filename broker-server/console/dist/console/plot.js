@@ -7,6 +7,7 @@ import {
   d,
   duration,
   millisAt,
+  moment,
   rate,
   s,
   theme,
@@ -2393,11 +2394,31 @@ function smoothed(values, window2) {
   return values.map((value, at) => (sum += value - (values[at - window2] ?? 0), sum / Math.min(window2, at + 1)));
 }
 
-var HEIGHT_PIXELS = 168, TIME_STEPS_MILLIS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 28800, 43200].map(
-  (seconds) => seconds * 1e3
-), DASHES = [[], [10, 4], [3, 3]];
+var HEIGHT_PIXELS = 168, TIME_STEPS_MILLIS = [
+  5,
+  10,
+  30,
+  60,
+  120,
+  300,
+  600,
+  900,
+  1800,
+  3600,
+  7200,
+  14400,
+  28800,
+  43200,
+  86400,
+  345600
+].map((seconds) => seconds * 1e3), DASHES = [[], [10, 4], [3, 3]];
+function rangeOf({ steps }, lowest, highest) {
+  let span = highest - lowest || 4, step = steps.find((each) => each * 4 >= span) ?? span;
+  return [step * Math.floor(lowest / step), step * Math.max(2, Math.ceil(highest / step))];
+}
+var tickOf = (millis, stepMillis) => stepMillis < 864e5 ? clock(millis, stepMillis < 6e4 ? "seconds" : "minutes") : moment(millis).slice(5, 10);
 function options(box, chart, onPoint) {
-  let looks = getComputedStyle(box), colour = (line) => getComputedStyle(box.parentElement?.querySelectorAll("i")[line] ?? box).color, axis = { stroke: () => looks.color, font: `11px ${looks.fontFamily}`, ticks: { show: !1 } }, stepFor = (highest) => chart.steps.find((step) => step * 4 >= highest) ?? highest;
+  let looks = getComputedStyle(box), colour = (line) => getComputedStyle(box.parentElement?.querySelectorAll("i")[line] ?? box).color, axis = { stroke: () => looks.color, font: `11px ${looks.fontFamily}`, ticks: { show: !1 } };
   return {
     width: box.clientWidth,
     height: HEIGHT_PIXELS,
@@ -2407,7 +2428,7 @@ function options(box, chart, onPoint) {
     hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? void 0)] },
     scales: {
       x: { time: !1 },
-      y: { range: (_3, __, highest) => [0, stepFor(highest) * Math.max(2, Math.ceil(highest / stepFor(highest)))] }
+      y: { range: (_3, lowest, highest) => rangeOf(chart, Math.min(0, lowest), Math.max(0, highest)) }
     },
     axes: [
       {
@@ -2416,7 +2437,7 @@ function options(box, chart, onPoint) {
         space: 72,
         grid: { show: !1 },
         incrs: TIME_STEPS_MILLIS,
-        values: (_3, ticks2, __, ___, step) => ticks2.map((millis) => clock(millis, step < 6e4 ? "seconds" : "minutes"))
+        values: (_3, ticks2, __, ___, step) => ticks2.map((millis) => tickOf(millis, step))
       },
       {
         ...axis,
@@ -2434,7 +2455,7 @@ function options(box, chart, onPoint) {
         fill: line === 0 ? () => colour(line).replace(")", ", 0.08)") : void 0,
         dash: DASHES[line]?.map((pixels) => pixels * devicePixelRatio),
         width: 2,
-        points: { show: !1 }
+        points: { show: !!chart.sparse && line === 0, size: 4 }
       }))
     ]
   };
@@ -2443,7 +2464,9 @@ function Plot({ series, chart }) {
   let box = _(null), plot = _(null), [pointed, setPointed] = s(), { lines, window: window2 } = A(() => {
     let raw = chart.lines.map(([figure]) => valuesOf(series, figure)), size = chart.format === rate ? windowOf(raw[0]?.length ?? 0, series.stepMillis) : 1, gaps2 = new Set(series.gaps);
     return {
-      lines: raw.map((values) => smoothed(values, size).map((value, at) => gaps2.has(at) ? null : value)),
+      lines: raw.map(
+        (values) => (size > 1 ? smoothed(values, size) : values).map((value, at) => gaps2.has(at) ? null : value)
+      ),
       window: size
     };
   }, [series]), format = (value) => typeof value == "number" ? chart.format(value) : "–";

@@ -514,49 +514,9 @@ function TopicAccess({ name }) {
     )
   ] });
 }
-
-var METRICS = { backlog: "ApproximateNumberOfMessagesVisible", age: "ApproximateAgeOfOldestMessage" };
-function NotifyDialog({ name, onClose }) {
-  let [metric, setMetric] = s("backlog"), [above, setAbove] = s("0"), [topic, setTopic] = s("alarms"), [email, setEmail] = s(""), AlarmName = `${name}-${metric}`;
-  async function act() {
-    if (!/^\d+$/.test(above)) throw new Error("The threshold must be a whole number.");
-    let { TopicArn = "" } = await call("CreateTopic", { Name: topic });
-    return email && await call("Subscribe", { TopicArn, Protocol: "email", Endpoint: email }), await call("PutMetricAlarm", {
-      AlarmName,
-      Namespace: "AWS/SQS",
-      MetricName: METRICS[metric],
-      Dimensions: [{ Name: "QueueName", Value: name }],
-      Statistic: "Maximum",
-      Period: 60,
-      EvaluationPeriods: 1,
-      Threshold: Number(above),
-      ComparisonOperator: "GreaterThanThreshold",
-      AlarmActions: [TopicArn],
-      OKActions: [TopicArn]
-    }), `Saved the alarm ${AlarmName}.`;
-  }
-  return a(ActDialog, { title: `Alarm ${AlarmName}`, button: "Save alarm", act, onClose, children: a("div", { class: "fields", children: [
-    a(
-      SelectField,
-      {
-        label: "Metric",
-        value: metric,
-        onChange: setMetric,
-        options: [
-          ["backlog", "Messages ready"],
-          ["age", "Oldest message, in seconds"]
-        ]
-      }
-    ),
-    a(TextField, { label: "Above", required: !0, autofocus: !0, value: above, onChange: setAbove }),
-    a(TextField, { label: "Topic", required: !0, hint: "Created if it does not exist.", value: topic, onChange: setTopic }),
-    a(TextField, { label: "Email", hint: "Optional. It must be confirmed.", value: email, onChange: setEmail })
-  ] }) });
-}
 export {
   Access,
   Connect,
-  NotifyDialog,
   Settings,
   TopicAccess,
   TopicSettings

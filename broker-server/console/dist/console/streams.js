@@ -2,6 +2,9 @@ import {
   Body
 } from "./shared-body.js";
 import {
+  Readers
+} from "./shared-table.js";
+import {
   $,
   A,
   ActDialog,
@@ -21,9 +24,9 @@ import {
   PAGE_ROWS,
   Page,
   Pager,
-  Readers,
   SearchField,
   SelectField,
+  SendersWarning,
   Stat,
   Stats,
   Status,
@@ -48,6 +51,7 @@ import {
   hrefWith,
   moment,
   pageOf,
+  pager,
   plural,
   s,
   setParams,
@@ -209,7 +213,7 @@ function RetentionDialog({ stream: { name, retentionHours } }) {
     }
   );
 }
-function DeleteDialog({ stream: { name, consumers, storedBytes } }) {
+function DeleteDialog({ stream: { name, arn, consumers, storedBytes } }) {
   async function remove() {
     return await call("kinesis.DeleteStream", { StreamName: name, EnforceConsumerDeletion: consumers > 0 }), go("#/streams", "replace"), `Deleted the stream ${name}.`;
   }
@@ -221,11 +225,14 @@ function DeleteDialog({ stream: { name, consumers, storedBytes } }) {
       button: `Delete ${name}${consumers ? ` and ${plural(consumers, "consumer")}` : ""}`,
       act: remove,
       onClose: closeDialog,
-      children: a("p", { children: [
-        "All its records",
-        storedBytes ? ` (${bytes(storedBytes)})` : "",
-        " are deleted, and producers and consumers will get an error. This cannot be undone."
-      ] })
+      children: [
+        a("p", { children: [
+          "All its records",
+          storedBytes ? ` (${bytes(storedBytes)})` : "",
+          " are deleted, and producers and consumers will get an error. This cannot be undone."
+        ] }),
+        a(SendersWarning, { arn })
+      ]
     }
   );
 }
@@ -482,52 +489,6 @@ function Detail({ record, shard }) {
   );
 }
 
-var modeOf = (stream) => stream.onDemand ? "On-demand" : "Provisioned", hours = (value) => duration(value * 3600);
-function State({ stream }) {
-  return stream.status !== "ACTIVE" ? a(Status, { severity: "LOOK", children: stream.status === "DELETING" ? "Deleting" : "Updating" }) : stream.denied ? a("span", { class: "muted", children: "No permission to view details" }) : stream.storedBytes === void 0 ? a("span", { class: "muted", children: "Partition not responding" }) : null;
-}
-var shown = (stream, value) => stream.denied ? void 0 : value, COLUMNS2 = [
-  {
-    label: "Name",
-    kind: "fill",
-    cell: (stream) => a("div", { class: "topic-named", children: [
-      a("a", { class: "name cut", href: streamHref(stream.name), children: stream.name }),
-      a(State, { stream })
-    ] })
-  },
-  { label: "Mode", hide: "narrow", cell: modeOf },
-  { label: "Shards", kind: "number", cell: (stream) => a(Count, { value: shown(stream, stream.openShards) }) },
-  {
-    label: "Retention",
-    kind: "number",
-    hide: "narrow",
-    cell: (stream) => a(Count, { value: shown(stream, stream.retentionHours), format: hours })
-  },
-  {
-    label: "Consumers",
-    kind: "number",
-    hide: "narrow",
-    cell: (stream) => a(Count, { value: shown(stream, stream.consumers) })
-  },
-  { label: "Size", kind: "number", cell: (stream) => a(Count, { value: stream.storedBytes, format: bytes }) }
-];
-function Streams() {
-  let { params } = useRoute(), [find, page] = [params.find ?? "", pageOf(params.page)], poll = usePoll("ListStreamStats", { contains: find.trim(), page }, { keep: !0 }), mayCreate = useMay(streamArn("*"), ["kinesis:CreateStream"])("kinesis:CreateStream"), empty = find || page ? a(Empty, { icon: "search", title: "No matching streams" }) : a(Empty, { icon: "stream", title: "No streams yet", children: "A Kinesis stream keeps records in order, so that any number of consumers can read and replay them." }), create = a(Button, { kind: "primary", icon: "plus", onClick: openDialog("new"), children: "Create stream" });
-  return a(Page, { title: "Streams", about: poll.data && count(poll.data.matching), actions: mayCreate && create, children: [
-    a("div", { class: "row", children: a(
-      SearchField,
-      {
-        label: "Search by name",
-        value: find,
-        onChange: (text) => setParams({ find: text, page: 0 }, "replace")
-      }
-    ) }),
-    a(Loaded, { poll, children: ({ streams, matching }) => a(Card, { flush: !0, footer: pager(page, matching), children: a(Table, { label: "Streams", columns: COLUMNS2, rows: streams, rowKey: (stream) => stream.name, empty }) }) }),
-    mayCreate && params.act === "new" && a(NewStream, {})
-  ] });
-}
-var pager = (page, total) => (total > PAGE_ROWS || page > 0) && a(Pager, { page, total, onChange: (next) => setParams({ page: next }) });
-
 var SHOWN = [
   ["", "All"],
   ["open", "Open only"]
@@ -604,6 +565,51 @@ function Shards({ name, shards, reads }) {
       )
     }
   );
+}
+
+var modeOf = (stream) => stream.onDemand ? "On-demand" : "Provisioned", hours = (value) => duration(value * 3600);
+function State({ stream }) {
+  return stream.status !== "ACTIVE" ? a(Status, { severity: "LOOK", children: stream.status === "DELETING" ? "Deleting" : "Updating" }) : stream.denied ? a("span", { class: "muted", children: "No permission to view details" }) : stream.storedBytes === void 0 ? a("span", { class: "muted", children: "Partition not responding" }) : null;
+}
+var shown = (stream, value) => stream.denied ? void 0 : value, COLUMNS2 = [
+  {
+    label: "Name",
+    kind: "fill",
+    cell: (stream) => a("div", { class: "topic-named", children: [
+      a("a", { class: "name cut", href: streamHref(stream.name), children: stream.name }),
+      a(State, { stream })
+    ] })
+  },
+  { label: "Mode", hide: "narrow", cell: modeOf },
+  { label: "Shards", kind: "number", cell: (stream) => a(Count, { value: shown(stream, stream.openShards) }) },
+  {
+    label: "Retention",
+    kind: "number",
+    hide: "narrow",
+    cell: (stream) => a(Count, { value: shown(stream, stream.retentionHours), format: hours })
+  },
+  {
+    label: "Consumers",
+    kind: "number",
+    hide: "narrow",
+    cell: (stream) => a(Count, { value: shown(stream, stream.consumers) })
+  },
+  { label: "Size", kind: "number", cell: (stream) => a(Count, { value: stream.storedBytes, format: bytes }) }
+];
+function Streams() {
+  let { params } = useRoute(), [find, page] = [params.find ?? "", pageOf(params.page)], poll = usePoll("ListStreamStats", { contains: find.trim(), page }, { keep: !0 }), mayCreate = useMay(streamArn("*"), ["kinesis:CreateStream"])("kinesis:CreateStream"), empty = find || page ? a(Empty, { icon: "search", title: "No matching streams" }) : a(Empty, { icon: "stream", title: "No streams yet", children: "A Kinesis stream keeps records in order, so that any number of consumers can read and replay them." }), create = a(Button, { kind: "primary", icon: "plus", onClick: openDialog("new"), children: "Create stream" });
+  return a(Page, { title: "Streams", about: poll.data && count(poll.data.matching), actions: mayCreate && create, children: [
+    a("div", { class: "row", children: a(
+      SearchField,
+      {
+        label: "Search by name",
+        value: find,
+        onChange: (text) => setParams({ find: text, page: 0 }, "replace")
+      }
+    ) }),
+    a(Loaded, { poll, children: ({ streams, matching }) => a(Card, { flush: !0, footer: pager(page, matching), children: a(Table, { label: "Streams", columns: COLUMNS2, rows: streams, rowKey: (stream) => stream.name, empty }) }) }),
+    mayCreate && params.act === "new" && a(NewStream, {})
+  ] });
 }
 
 var PARENT = { label: "Streams", href: "#/streams" }, READ = ["kinesis:GetShardIterator", "kinesis:GetRecords"], RETAIN = ["kinesis:IncreaseStreamRetentionPeriod", "kinesis:DecreaseStreamRetentionPeriod"], ACTIONS = [

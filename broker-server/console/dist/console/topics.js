@@ -29,6 +29,7 @@ import {
   RecordDialog,
   SearchField,
   SelectField,
+  SendersWarning,
   Stat,
   Stats,
   Status,
@@ -364,6 +365,7 @@ function SubscribeDialog({ name, tries, onClose }) {
           a(SelectField, { label: "Protocol", options: OPTIONS, disabled: fifo, ...bound("kind") }),
           form.kind === "sqs" ? a(QueueField, { ...endpoint, fits }) : a(TextField, { ...endpoint })
         ] }),
+        form.kind.startsWith("email") && session.lacksMailServer && a(Notice, { tone: "warn", children: "No mail server is configured, so the address gets no confirmation request." }),
         form.kind === "firehose" && a(TextField, { label: "Subscription role ARN", required: !0, ...bound("role") }),
         mayBeRaw(form.kind) && a(Checkbox, { ...RAW, ...bound("raw") }),
         a(FilterFields, { topicArn: topicArn(name), filter: form.filter, tries, onChange: bound("filter").onChange }),
@@ -829,7 +831,8 @@ function DeleteDialog({ topic: { name, arn, subscriptions }, archived }) {
       onClose: close,
       children: [
         a("p", { children: "Publishers will get an error, and pending deliveries are dropped. Messages already delivered to queues are kept. This cannot be undone." }),
-        archived && a(Notice, { tone: "warn", children: "The topic's archive and all messages in it are also deleted." })
+        archived && a(Notice, { tone: "warn", children: "The topic's archive and all messages in it are also deleted." }),
+        a(SendersWarning, { arn })
       ]
     }
   );

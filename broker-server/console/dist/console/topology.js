@@ -38,13 +38,14 @@ import {
 
 var names = new Intl.Collator("en", { numeric: !0 }), byName = (a2, b) => +!a2 - +!b || names.compare(a2?.name ?? "", b?.name ?? ""), rank = (place) => ({ WELL: 0, LOOK: 1, BAD: 2 })[place?.severity ?? "WELL"], placesOf = (way) => [way.topic, way.target, ...way.exits.flatMap((exit) => [exit.via, exit.place])].filter(
   (place) => place !== void 0
-);
+), isSource = ({ noun }) => ["schedule group", "rule", "alarm"].includes(noun);
 function waysOf({ places, links }) {
-  let placeAt = (at) => places[at], leaving = (at) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at), fed = new Set(links.map((link) => link.to)), beginsRow = ({ kind, from, to }) => kind === "SUBSCRIPTION" || kind === "CONNECTOR" && (placeAt(from).kind === "CONNECTOR" ? !fed.has(from) && placeAt(to).kind !== "EXTERNAL" : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)), exits = new Map();
+  let placeAt = (at) => places[at], leaving = (at) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at), fed = new Set(links.map((link) => link.to)), beginsRow = ({ kind, from, to }) => kind === "SUBSCRIPTION" || kind === "CONNECTOR" && (placeAt(from).kind === "CONNECTOR" ? !fed.has(from) && (isSource(placeAt(from)) || placeAt(to).kind !== "EXTERNAL") : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)), exits = new Map();
   for (let { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
     let [key, place] = [subscriptionArn || from, placeAt(to)], through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
       label: next.label,
       via: place,
+      condition: label,
       place: placeAt(next.to)
     }));
     exits.set(key, [...exits.get(key) ?? [], ...through.length ? through : [{ label, place }]]);
@@ -59,7 +60,7 @@ function waysOf({ places, links }) {
     ...[...exits.values()].flat().map((exit) => exit.via)
   ]);
   for (let [at, place] of places.entries())
-    drawn.has(place) || (place.kind === "TOPIC" ? ways.push({ topic: place, exits: [] }) : (exits.has(at) || !fed.has(at)) && ways.push({ target: place, exits: exitsOf(at) }));
+    drawn.has(place) || place.gone && fed.has(at) && !exits.has(at) || (place.kind === "TOPIC" || isSource(place) && !fed.has(at) ? ways.push({ topic: place, exits: [] }) : (exits.has(at) || !fed.has(at)) && ways.push({ target: place, exits: exitsOf(at) }));
   return ways;
 }
 function found(ways, text) {
@@ -102,7 +103,7 @@ function feeders({ places, links }) {
   return counts;
 }
 
-var iconOf = ({ kind, arn }) => kind === "ENDPOINT" || kind === "EXTERNAL" ? "link" : endOf(arn).icon, BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/, wordsOf = (link) => link.denied ? "filter hidden" : link.label || "all messages";
+var iconOf = ({ kind, arn }) => kind === "ENDPOINT" || kind === "EXTERNAL" ? "link" : endOf(arn).icon, BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/, wordsOf = (link) => link.denied ? "filter hidden" : link.label || "all messages", nothingAfter = (source) => source?.kind === "TOPIC" ? "No subscriptions" : "No targets";
 function hrefOf({ kind, arn }, topic) {
   return kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : kind === "CONNECTOR" ? resourceHref(arn) : arn ? hrefWith({ around: arn, find: "" }) : void 0;
 }
@@ -125,7 +126,8 @@ function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
       title: visible([place.name, place.note || place.noun].filter(Boolean).join(": ")),
       "aria-current": current || void 0,
       children: [
-        well ? a(Icon, { name: iconOf(place) }) : a(Status, { severity: place.severity }),
+        !well && a(Status, { severity: place.severity }),
+        (well || place.kind === "CONNECTOR") && a(Icon, { name: iconOf(place) }),
         a("span", { class: "topo-name", children: a("bdi", { children: visible(place.name).split(BREAKS).flatMap((piece, at) => [piece, a("wbr", {}, at)]) }) }),
         feeders2 > 1 && a("span", { class: "topo-shared", title: `Receives messages from ${feeders2} sources`, children: [
           "×",
@@ -144,10 +146,10 @@ function Name({ place, topic }) {
 function edgesOf(ways) {
   let exits = new Set(), edges = [];
   for (let way of ways) {
-    way.topic && edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "No subscriptions", to: way.target });
+    way.topic && edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : nothingAfter(way.topic), to: way.target });
     for (let exit of way.exits) {
       let { via, label, place } = exit;
-      !way.target || exits.has(exit) || (via && !exits.has(via) && edges.push({ from: way.target, words: via.noun, to: via }), edges.push({ from: via ?? way.target, words: label, to: place }), exits.add(exit).add(via ?? exit));
+      !way.target || exits.has(exit) || (via && !exits.has(via) && edges.push({ from: way.target, words: exit.condition || via.noun, to: via }), edges.push({ from: via ?? way.target, words: label, to: place }), exits.add(exit).add(via ?? exit));
     }
   }
   return edges;
@@ -223,7 +225,7 @@ function Wire({
 }
 function Filter({ way, scene }) {
   let { link } = way;
-  return link ? link.kind === "CONNECTOR" ? a("span", { class: "topo-label", children: link.label || way.target?.noun || way.topic?.noun }) : link.denied || session.mode === "figures" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
+  return link ? link.label && way.target?.kind === "CONNECTOR" ? a("a", { class: "topo-label topo-filter", href: hrefOf(way.target), title: visible(link.label), children: a(Text, { children: link.label }) }) : link.kind === "CONNECTOR" ? a("span", { class: "topo-label", children: a(Text, { children: link.label || way.target?.noun || way.topic?.noun || "" }) }) : link.denied || session.mode === "figures" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
     "button",
     {
       type: "button",
@@ -255,20 +257,28 @@ function Row({ way, up, down, scene }) {
         looks: classes(target.gone && "topo-broken", !topic && "topo-direct"),
         children: a(Filter, { way, scene })
       }
-    ) : a("span", { class: "topo-note", children: "No subscriptions" }),
+    ) : a("span", { class: "topo-note", children: nothingAfter(topic) }),
     a("div", { class: "topo-target", children: target && box(target, up.target) }),
-    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, via, place }, at) => a("div", { class: "topo-exit", children: [
+    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, via, condition, place }, at) => a("div", { class: "topo-exit", children: [
       a(
         Wire,
         {
           from: [at > 0, at < exits.length - 1],
           to: [up.exit, down.exit],
           looks: (place.gone || via?.severity === "BAD") && "topo-broken",
-          children: via ? a("a", { class: "topo-label topo-filter", href: hrefOf(via), title: visible(via.note || via.name), children: [
-            via.severity !== "WELL" && a(Status, { severity: via.severity }),
-            " ",
-            label || via.noun.split(" ").at(-1)
-          ] }) : label && a("span", { class: "topo-label", title: `Dead letters: ${label}`, children: label.replace("after ", "") })
+          children: via ? a(
+            "a",
+            {
+              class: "topo-label topo-filter",
+              href: hrefOf(via),
+              title: visible([via.name, condition, via.note].filter(Boolean).join(": ")),
+              children: [
+                via.severity !== "WELL" && a(Status, { severity: via.severity }),
+                " ",
+                label || via.noun.split(" ").at(-1)
+              ]
+            }
+          ) : label && a("span", { class: "topo-label", title: `Dead letters: ${label}`, children: label.replace("after ", "") })
         }
       ),
       a("div", { children: box(place, up.exit) })
@@ -348,7 +358,7 @@ function Topology({ overview }) {
 }
 var nounOf = ({ kind, noun }) => noun || (kind === "EXTERNAL" ? "endpoint" : kind.toLowerCase());
 function sizes({ places }) {
-  let nouns = places.filter((place) => !place.gone).map((place) => place.kind === "CONNECTOR" ? "connector" : nounOf(place));
+  let nouns = places.filter((place) => !place.gone).map(nounOf);
   return [...new Set(["topic", "queue", ...nouns])].flatMap((noun) => {
     let { length } = nouns.filter((each) => each === noun);
     return length ? plural(length, noun) : [];

@@ -14,6 +14,8 @@ import {
   asApiError,
   call,
   count,
+  endOf,
+  href,
   moment,
   nameOf,
   plural,
@@ -21,8 +23,8 @@ import {
   queueHref,
   s,
   sentence,
-  topicArn,
-  topicHref,
+  session,
+  typeOf,
   y
 } from "./console.js";
 
@@ -38,11 +40,33 @@ var TONES = {
   EXPIRED: "bad"
 };
 function Location({ location, part, number }) {
-  let name = nameOf(location);
-  return location === topicArn(name) ? a("a", { href: topicHref(name), children: name }) : location !== queueArn(name) ? a(Text, { children: location }) : a("a", { href: number ? queueHref(name, "messages", { part, message: number }) : queueHref(name), children: name });
+  let name = nameOf(location), isOwn = location.includes(`:${session.region}:${session.account}:`) && location.startsWith("arn:"), end = endOf(location);
+  if (!isOwn || !end.href) return a(Text, { children: location });
+  let isMessage = number && location === queueArn(name);
+  return a("a", { href: isMessage ? queueHref(name, "messages", { part, message: number }) : end.href, children: a(Text, { children: end.name }) });
+}
+function Route({ senderArn, topicArn }) {
+  return senderArn ? a("p", { class: "muted", children: [
+    "from ",
+    typeOf(senderArn),
+    " ",
+    a(Location, { location: senderArn }),
+    topicArn && a($, { children: [
+      " ",
+      "via topic ",
+      a(Location, { location: topicArn })
+    ] })
+  ] }) : null;
 }
 var columns = (label) => [
-  { label: "Where", kind: "wrap", cell: (row) => a(Location, { ...row }) },
+  {
+    label: "Where",
+    kind: "wrap",
+    cell: (row) => a($, { children: [
+      a(Location, { ...row }),
+      "senderArn" in row && a(Route, { ...row })
+    ] })
+  },
   {
     label,
     cell: ({ state }) => a(Badge, { tone: TONES[state], children: state[0] + state.slice(1).toLowerCase().replace("_", " ") })
@@ -62,7 +86,7 @@ function useTrace(messageId) {
     return search().catch((thrown) => stopper.signal.aborted || setState({ data, error: asApiError(thrown) })), () => stopper.abort();
   }, [messageId, round]), { ...state, loading: !state.data, refresh: () => setRound(round + 1) };
 }
-function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicArn: topicArn2 }) {
+function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicArn }) {
   let all = copies.flatMap((copy) => copy.events).sort((a2, b) => a2.millis - b.millis), publish = all.find(({ state }) => state === "PUBLISHED"), events = all.filter((event) => event === publish || event.state !== "PUBLISHED"), progress = nextToken ? a($, { children: [
     a(Progress, { label: "Search", value: lookedAt, max: total }),
     " Searching: ",
@@ -77,9 +101,9 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
       {
         flush: !0,
         title: "Copies",
-        about: topicArn2 && a($, { children: [
+        about: topicArn && a($, { children: [
           "Published to ",
-          a(Location, { location: topicArn2 })
+          a(Location, { location: topicArn })
         ] }),
         footer: progress,
         children: a(
@@ -89,7 +113,7 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
             columns: [...columns("State")],
             rows: copies,
             rowKey: (copy) => copies.indexOf(copy),
-            empty: a(Empty, { icon: "search", title: nextToken ? "No copy found yet" : "No copy found" })
+            empty: a(Empty, { icon: "search", title: nextToken ? "No copy found yet" : "No copy found", children: "A trace takes the ID from SendMessage, Publish, ReceiveMessage, PutEvents or a webhook, or a schedule's execution ID." })
           }
         )
       }
@@ -107,14 +131,27 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
   ] });
 }
 function Trace({ id = "" }) {
-  let poll = useTrace(id);
+  let poll = useTrace(id), eventId = poll.data?.eventId;
   return a(
     Page,
     {
       title: "Message trace",
       about: a(Text, { children: id }),
       actions: a(Button, { icon: "refresh", onClick: poll.refresh, children: "Search again" }),
-      children: a(Loaded, { poll, children: (result) => a(Found, { ...result }) })
+      children: [
+        eventId && eventId !== id && a(
+          Notice,
+          {
+            actions: a(Button, { small: !0, href: href(["trace", eventId]), children: "Trace all copies" }),
+            children: [
+              "This message is a copy of the event ",
+              a(Text, { children: eventId }),
+              "."
+            ]
+          }
+        ),
+        a(Loaded, { poll, children: (result) => a(Found, { ...result }) })
+      ]
     }
   );
 }

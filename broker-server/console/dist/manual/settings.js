@@ -10,6 +10,7 @@
       })
     );
   }
+  const unlabelPlainBlocks = (hooks) => hooks.afterEach((html) => html.replaceAll('<pre data-lang="markup"', '<pre data-lang=""'));
   Object.assign(window, {
     $docsify: {
       name: "Tern manual",
@@ -25,7 +26,7 @@
       // Otherwise a crafted link could have any other response of the node rendered as HTML.
       routes: { "(?!(/[\\w-]+)*/?$)[^]*": NOT_FOUND },
       search: { depth: 3, maxAge: 6e5, placeholder: "Search", noData: "No results", resultSource: "page" },
-      plugins: [nameSourceFiles]
+      plugins: [nameSourceFiles, unlabelPlainBlocks]
     }
   });
 })();

@@ -4,10 +4,10 @@ import { announcement } from "../act";
 import { silentSinceMillis } from "../api";
 import { useCell } from "../cell";
 import { clock, visible } from "../format";
-import { Button, Icon, Notice } from "../parts";
+import { Button, Icon, Menu, MenuItem, Notice } from "../parts";
 import { paused, refreshAll, usePoll } from "../poll";
 import { utc } from "../preferences";
-import { useRoute } from "../route";
+import { go, useRoute } from "../route";
 import { session, useMay } from "../session";
 import { Bar } from "./bar";
 import { Help } from "./help";
@@ -18,6 +18,8 @@ import { Brand } from "./porch";
 import { Screen } from "./screen";
 
 const TOAST_MILLIS = 6000;
+/** On a narrow screen, the other pages are in a menu. */
+const NARROW_PLACES = 4;
 
 export function Frame() {
   const { path, params } = useRoute();
@@ -34,12 +36,12 @@ export function Frame() {
   const listed = usePoll("ListResources", session.closed ? { connectorsOnly: true, withoutStatus: true } : undefined, {
     everyMillis: 0,
   });
-  const listsConnectors = !session.closed || listed.data?.types.some((type) => type.hasWork && type.mayList);
-  const places = PLACES.filter(
-    (place) => !may.known || (place.path === "connectors" ? listsConnectors : may(...place.needs)),
-  );
+  const lists = (noun?: string) =>
+    !session.closed || listed.data?.types.some((type) => type.mayList && (noun ? type.noun === noun : type.hasWork));
+  const byType: Record<string, boolean | undefined> = { connectors: !!lists(), buses: !!lists("rule") };
+  const places = PLACES.filter((place) => !may.known || (byType[place.path] ?? may(...place.needs)));
   const main = useRef<HTMLElement>(null);
-  const screen = path.slice(0, 2).join("/");
+  const screen = path.slice(0, path[0] === "schedules" || path[0] === "buses" ? 3 : 2).join("/");
   const former = useRef(screen);
   useCell(utc);
   useLayoutEffect(() => listenToKeys(setOverlay), []);
@@ -57,13 +59,7 @@ export function Frame() {
           <Button onClick={() => main.current?.focus()}>Skip to content</Button>
         </div>
         <Brand />
-        {places.map((place) => (
-          <PlaceLink key={place.path} place={place} current={place.path === (path[0] ?? "")} />
-        ))}
-        <a href="manual/" class="hide-narrow">
-          <Icon name="help" />
-          Manual
-        </a>
+        <PlaceLinks places={places} current={path[0] ?? ""} />
         <p class="hint">
           Connected to {session.node}
           <br />
@@ -82,12 +78,35 @@ export function Frame() {
   );
 }
 
-function PlaceLink({ place, current }: { place: Place; current: boolean }) {
+function PlaceLinks({ places, current }: { places: Place[]; current: string }) {
   return (
-    <a href={`#/${place.path}`} aria-current={current ? "page" : undefined}>
-      <Icon name={place.icon} />
-      {place.label}
-    </a>
+    <>
+      {places.map(({ path, icon, label }, at) => (
+        <a
+          key={path}
+          href={`#/${path}`}
+          class={at < NARROW_PLACES ? undefined : "in-menu"}
+          aria-current={path === current ? "page" : undefined}
+        >
+          <Icon name={icon} />
+          {label}
+        </a>
+      ))}
+      <a href="manual/" class="in-menu">
+        <Icon name="help" />
+        Manual
+      </a>
+      <Menu label="Menu">
+        {places.slice(NARROW_PLACES).map(({ path, icon, label }) => (
+          <MenuItem key={path} icon={icon} onClick={() => go(`#/${path}`)}>
+            {label}
+          </MenuItem>
+        ))}
+        <MenuItem icon="help" onClick={() => location.assign("manual/")}>
+          Manual
+        </MenuItem>
+      </Menu>
+    </>
   );
 }
 

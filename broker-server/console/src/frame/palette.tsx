@@ -1,7 +1,7 @@
 // One field that finds resources, messages, screens and actions.
 
 import { useEffect, useState } from "preact/hooks";
-import { capitalized, count } from "../format";
+import { capitalized, count, visible } from "../format";
 import { Icon, type IconName, useModal } from "../parts";
 import { paused, usePoll } from "../poll";
 import { switchTheme, utc } from "../preferences";
@@ -25,14 +25,18 @@ const link = (icon: IconName, label: string, note: string, to: string): Entry =>
   run: () => go(to),
 });
 
-function useEntries(contains: string, places: Place[]) {
-  const may = useMay("", [
-    "sqs:ListQueues",
+const CREATIONS = [
+  ["sqs:CreateQueue", "queue", "#/queues?new=true"],
+  ["sns:CreateTopic", "topic", "#/topics?act=new"],
+  ["kinesis:CreateStream", "stream", "#/streams?act=new"],
+  ["scheduler:CreateSchedule", "schedule", "#/schedules?act=new-schedule"],
+  ["events:CreateEventBus", "bus", "#/buses?act=new-bus"],
+  ["events:PutRule", "rule", "#/buses?act=new-rule"],
+  ["cloudwatch:PutMetricAlarm", "alarm", "#/alarms?act=new-alarm"],
+] as const;
 
-    "sqs:CreateQueue",
-    "sns:CreateTopic",
-    "kinesis:CreateStream",
-  ]);
+function useEntries(contains: string, places: Place[]) {
+  const may = useMay("", ["sqs:ListQueues", "scheduler:ListSchedules", ...CREATIONS.map(([action]) => action)]);
   const once = { everyMillis: 0, keep: true };
   const queues = usePoll("ListQueueFigures", contains && may("sqs:ListQueues") ? { contains } : undefined, once);
   const listed = usePoll(
@@ -40,6 +44,8 @@ function useEntries(contains: string, places: Place[]) {
     contains ? { contains, withoutStatus: true, exceptType: "AWS::SQS::Queue" } : undefined,
     once,
   );
+  const isName = /^[\w.-]{1,64}$/.test(contains) && may("scheduler:ListSchedules");
+  const schedules = usePoll("scheduler.ListOccurrences", isName ? { namePrefix: contains } : undefined, once);
   const { types = [], resources = [] } = listed.data ?? {};
   const best = <T extends { name: string }>(found: T[] = []) =>
     found.toSorted((a, b) => a.name.length - b.name.length).slice(0, contains ? OF_EACH_KIND : 0);
@@ -50,10 +56,11 @@ function useEntries(contains: string, places: Place[]) {
     ...types
       .flatMap(({ type }) => best(resources.filter((each) => each.type === type)))
       .map(({ arn, name, noun }) => link(endOf(arn).icon, name, capitalized(noun), resourceHref(arn))),
+    ...best(schedules.data?.schedules).map(({ groupName, name }) =>
+      link("schedule", name, `Schedule in ${groupName}`, href(["schedules", groupName, name])),
+    ),
     ...places.map((place) => link(place.icon, place.label, "Page", `#/${place.path}`)),
-    ...(may("sqs:CreateQueue") ? [link("plus", "Create queue", "", href(["queues"], { new: true }))] : []),
-    ...(may("sns:CreateTopic") ? [link("plus", "Create topic", "", href(["topics"], { act: "new" }))] : []),
-    ...(may("kinesis:CreateStream") ? [link("plus", "Create stream", "", href(["streams"], { act: "new" }))] : []),
+    ...CREATIONS.filter(([action]) => may(action)).map(([, noun, to]) => link("plus", `Create ${noun}`, "", to)),
     act("pause", paused.get() ? "Resume" : "Pause", () => paused.set(!paused.get())),
     act("theme", "Switch theme", switchTheme),
     act("refresh", utc.get() ? "Show local times" : "Show times in UTC", () => utc.set(!utc.get())),
@@ -66,7 +73,8 @@ function useEntries(contains: string, places: Place[]) {
   // A key that may not list queues still gets to those that it knows by name.
   if (contains && may.known && !may("sqs:ListQueues"))
     entries.push(link("queue", contains, "Queue", queueHref(contains)));
-  return { entries, loading: !may.known || queues.loading || listed.loading };
+  // Schedules need every partition, so Enter waits for them only if nothing else was found.
+  return { entries, loading: !may.known || queues.loading || listed.loading || (schedules.loading && !entries[0]) };
 }
 
 export function Palette({ places, onClose }: { places: Place[]; onClose(): void }) {
@@ -130,7 +138,7 @@ export function Palette({ places, onClose }: { places: Place[]; onClose(): void 
             onClick={() => choose(entry)}
           >
             <Icon name={entry.icon} />
-            <span class="cut">{entry.label}</span>
+            <span class="cut">{visible(entry.label)}</span>
             <span class="hint end">{entry.note}</span>
           </button>
         ))}

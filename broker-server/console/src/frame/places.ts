@@ -4,6 +4,9 @@ export const PLACES = [
   { path: "queues", label: "Queues", icon: "queue", key: "q", needs: [] },
   { path: "topics", label: "Topics", icon: "topic", key: "t", needs: ["sns:ListTopics"] },
   { path: "streams", label: "Streams", icon: "stream", key: "s", needs: ["kinesis:ListStreams"] },
+  { path: "schedules", label: "Schedules", icon: "schedule", key: "h", needs: ["scheduler:ListSchedules"] },
+  { path: "buses", label: "Buses", icon: "bus", key: "b", needs: [] },
+  { path: "alarms", label: "Alarms", icon: "alarm", key: "m", needs: ["cloudwatch:DescribeAlarms"] },
   { path: "connectors", label: "Connectors", icon: "connector", key: "n", needs: [] },
   {
     path: "topology",

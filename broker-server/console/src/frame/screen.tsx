@@ -11,6 +11,14 @@ const Topics = lazy(async () => (await import("../screens/topics/topics.lazy")).
 const Topic = lazy(async () => (await import("../screens/topics/topics.lazy")).Topic);
 const Streams = lazy(async () => (await import("../screens/streams/streams.lazy")).Streams);
 const Stream = lazy(async () => (await import("../screens/streams/streams.lazy")).Stream);
+const events = () => import("../screens/events/events.lazy");
+const Schedules = lazy(async () => (await events()).Schedules);
+const Schedule = lazy(async () => (await events()).Schedule);
+const Buses = lazy(async () => (await events()).Buses);
+const Bus = lazy(async () => (await events()).Bus);
+const Rule = lazy(async () => (await events()).Rule);
+const Alarms = lazy(async () => (await events()).Alarms);
+const Alarm = lazy(async () => (await events()).Alarm);
 const Connectors = lazy(async () => (await import("../screens/connectors/connectors.lazy")).Connectors);
 const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
@@ -35,6 +43,13 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return name ? <Topic name={name} tab={tab} /> : <Topics />;
     case "streams":
       return name ? <Stream name={name} tab={tab} /> : <Streams />;
+    case "schedules":
+      return name && tab ? <Schedule group={name} name={tab} /> : <Schedules group={name} />;
+    case "buses":
+      if (!name) return <Buses />;
+      return tab ? <Rule bus={name} name={tab} /> : <Bus name={name} />;
+    case "alarms":
+      return name ? <Alarm name={name} /> : <Alarms />;
     case "connectors":
       return <Connectors arn={name} name={tab} />;
     case "topology":

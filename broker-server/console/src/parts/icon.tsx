@@ -6,6 +6,9 @@ const PATHS = {
   topic:
     "M8 7.5v1M5.5 5.5a3.5 3.5 0 0 0 0 5M10.5 5.5a3.5 3.5 0 0 1 0 5M3.4 3.4a6.5 6.5 0 0 0 0 9.2M12.6 3.4a6.5 6.5 0 0 1 0 9.2",
   stream: "M2 4h8M12.5 4H14M2 8h3M7.5 8H14M2 12h6M10.5 12H14",
+  schedule: `${RING}M8 4.5V8l2.5 1.5`,
+  bus: "M1.5 8h13M4.5 8V3.5M11.5 8V3.5M8 8v4.5M3 3.5h3M10 3.5h3M6.5 12.5h3",
+  alarm: "M2.5 11.5h11L12 9V6a4 4 0 0 0-8 0v3zM6.5 14h3",
   connector: "M6 1.5v3M10 1.5v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
   topology: "M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5",
   cluster: "M2 2.5h12v4.5H2zM2 9h12v4.5H2zM4.5 4.75h.5M4.5 11.25h.5",

@@ -1,6 +1,8 @@
 // A native table. The first link or button of a row opens it: j and k go there, and a click on the row clicks it.
+
 import type { ComponentChildren } from "preact";
 import { count } from "../format";
+import { setParams } from "../route";
 import { Button, classes } from "./button";
 import { Checkbox } from "./field";
 import { Icon } from "./icon";
@@ -26,6 +28,10 @@ interface TableProps<R, K> {
   selection?: { keys: readonly K[]; onChange(keys: K[]): void; allows?(row: R): boolean };
   /** Stands in place of a table without rows. */
   empty?: ComponentChildren;
+  /** A line below a row that has the table's whole width, such as an error. */
+  note?(row: R): ComponentChildren;
+  /** Whether a row has only its first cell, which then takes the whole width. */
+  spans?(row: R): boolean;
 }
 
 export const ROW_OPENER = "td:not(.cell-actions) :is(a, button)";
@@ -54,6 +60,22 @@ function Heading<R>({ column }: { column: Column<R> }) {
   );
 }
 
+const cellsOf = <R,>(row: R, columns: Column<R>[], spans?: boolean) =>
+  (spans ? columns.slice(0, 1) : columns).map((column) => (
+    <td key={column.label} class={looksOf(column)} colSpan={spans ? columns.length : undefined}>
+      {column.cell(row)}
+    </td>
+  ));
+
+const noteRow = (key: string | number, columns: number, note: ComponentChildren) =>
+  note && (
+    <tr key={`${key} note`}>
+      <td class="cell-wrap cell-note" colSpan={columns}>
+        {note}
+      </td>
+    </tr>
+  );
+
 export function Table<R, K extends string | number>({
   label,
   columns,
@@ -62,6 +84,8 @@ export function Table<R, K extends string | number>({
   current,
   selection,
   empty,
+  note,
+  spans,
 }: TableProps<R, K>) {
   if (rows.length === 0 && empty) return <>{empty}</>;
   const shown = columns.filter((column) => column !== false);
@@ -90,16 +114,13 @@ export function Table<R, K extends string | number>({
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
+          {rows.flatMap((row) => [
             <tr key={rowKey(row)} aria-current={rowKey(row) === current || undefined} onClick={openRow}>
               {selection && <td class="cell-select">{box(String(rowKey(row)), selectable([row]))}</td>}
-              {shown.map((column) => (
-                <td key={column.label} class={looksOf(column)}>
-                  {column.cell(row)}
-                </td>
-              ))}
-            </tr>
-          ))}
+              {cellsOf(row, shown, spans?.(row))}
+            </tr>,
+            noteRow(rowKey(row), shown.length, note?.(row)),
+          ])}
         </tbody>
       </table>
     </div>
@@ -127,3 +148,7 @@ export function Pager({ page, total, onChange }: { page: number; total: number; 
     </>
   );
 }
+
+/** The footer of a table, if it has several pages. */
+export const pager = (page: number, total: number) =>
+  (total > PAGE_ROWS || page > 0) && <Pager page={page} total={total} onChange={(next) => setParams({ page: next })} />;

@@ -6,7 +6,7 @@ import { clock, count, duration, moment, rate } from "../../format";
 import { Button, Card, Choice, type Column, lazy, Table } from "../../parts";
 import { setParams, useRoute } from "../../route";
 
-const Plot = lazy(async () => (await import("./plot.lazy")).Plot);
+export const Plot = lazy(async () => (await import("./plot.lazy")).Plot);
 
 /** Lists of equal length, one for each line, at equal steps of time. */
 export type Timeline = Pick<Series, "firstMillis" | "stepMillis"> & { gaps?: number[] };
@@ -20,6 +20,8 @@ export interface Chart {
   format(value: number): string;
   /** The steps that its axis may have, in the unit of the API. */
   steps: number[];
+  /** Values may be null, so the first line marks each of its points. */
+  sparse?: boolean;
 }
 
 const ROUND = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map((each) => each * 10 ** power)).flat();

@@ -2,24 +2,32 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
-import { clock, duration, rate } from "../../format";
+import { clock, duration, moment, rate } from "../../format";
 import { theme, utc } from "../../preferences";
 import { type Chart, millisAt, type Timeline, valuesOf } from "./charts";
 import { smoothed, windowOf } from "./smooth";
 
 const HEIGHT_PIXELS = 168;
-const TIME_STEPS_MILLIS = [5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 28_800, 43_200].map(
-  (seconds) => seconds * 1000,
-);
+const TIME_STEPS_MILLIS = [
+  5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 28_800, 43_200, 86_400, 345_600,
+].map((seconds) => seconds * 1000);
 /** Lines differ in more than colour, and one that covers another lets it show. */
 const DASHES = [[], [10, 4], [3, 3]];
+
+function rangeOf({ steps }: Chart, lowest: number, highest: number): [number, number] {
+  const span = highest - lowest || 4;
+  const step = steps.find((each) => each * 4 >= span) ?? span;
+  return [step * Math.floor(lowest / step), step * Math.max(2, Math.ceil(highest / step))];
+}
+
+const tickOf = (millis: number, stepMillis: number) =>
+  stepMillis < 86_400_000 ? clock(millis, stepMillis < 60_000 ? "seconds" : "minutes") : moment(millis).slice(5, 10);
 
 function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefined) => void): uPlot.Options {
   // A canvas knows no custom properties: colours are read from the elements around it.
   const looks = getComputedStyle(box);
   const colour = (line: number) => getComputedStyle(box.parentElement?.querySelectorAll("i")[line] ?? box).color;
   const axis = { stroke: () => looks.color, font: `11px ${looks.fontFamily}`, ticks: { show: false } };
-  const stepFor = (highest: number) => chart.steps.find((step) => step * 4 >= highest) ?? highest;
   return {
     width: box.clientWidth,
     height: HEIGHT_PIXELS,
@@ -29,7 +37,7 @@ function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefine
     hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
     scales: {
       x: { time: false },
-      y: { range: (_, __, highest) => [0, stepFor(highest) * Math.max(2, Math.ceil(highest / stepFor(highest)))] },
+      y: { range: (_, lowest, highest) => rangeOf(chart, Math.min(0, lowest), Math.max(0, highest)) },
     },
     axes: [
       {
@@ -38,8 +46,7 @@ function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefine
         space: 72,
         grid: { show: false },
         incrs: TIME_STEPS_MILLIS,
-        values: (_, ticks, __, ___, step) =>
-          ticks.map((millis) => clock(millis, step < 60_000 ? "seconds" : "minutes")),
+        values: (_, ticks, __, ___, step) => ticks.map((millis) => tickOf(millis, step)),
       },
       {
         ...axis,
@@ -57,7 +64,7 @@ function options(box: HTMLElement, chart: Chart, onPoint: (at: number | undefine
         fill: line === 0 ? () => colour(line).replace(")", ", 0.08)") : undefined,
         dash: DASHES[line]?.map((pixels) => pixels * devicePixelRatio),
         width: 2,
-        points: { show: false },
+        points: { show: !!chart.sparse && line === 0, size: 4 },
       })),
     ],
   };
@@ -72,7 +79,9 @@ export function Plot({ series, chart }: { series: Timeline; chart: Chart }) {
     const size = chart.format === rate ? windowOf(raw[0]?.length ?? 0, series.stepMillis) : 1;
     const gaps = new Set(series.gaps);
     return {
-      lines: raw.map((values) => smoothed(values, size).map((value, at) => (gaps.has(at) ? null : value))),
+      lines: raw.map((values) =>
+        (size > 1 ? smoothed(values, size) : values).map((value, at) => (gaps.has(at) ? null : value)),
+      ),
       window: size,
     };
   }, [series]);

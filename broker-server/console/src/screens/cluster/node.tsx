@@ -63,7 +63,7 @@ export function NodeCard({
         {!!node.heapMaxBytes && <Resources node={node} />}
         <Fact label="Version">{node.version ? <Text>{node.version}</Text> : <Unknown />}</Fact>
         {!!node.httpPort && (
-          <Fact label="SQS and SNS">
+          <Fact label="AWS APIs">
             <Text>{`${node.tls ? "https" : "http"}://${node.apiAddress.replace(/:\d+$/, "")}:${node.httpPort}`}</Text>
           </Fact>
         )}

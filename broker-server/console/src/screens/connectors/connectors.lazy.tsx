@@ -1,5 +1,6 @@
 // What moves data into and out of the cluster: all connectors by type, and one resource of any type.
-import type { ConnectorStatus, ResourceSummary } from "../../api";
+import { useLayoutEffect } from "preact/hooks";
+import type { ResourceSummary } from "../../api";
 import { capitalized, count } from "../../format";
 import {
   Button,
@@ -12,8 +13,6 @@ import {
   Page,
   Pager,
   SearchField,
-  Stat,
-  Stats,
   Status,
   Text,
   Time,
@@ -21,8 +20,11 @@ import {
 import { usePoll } from "../../poll";
 import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
 import { nameOf } from "../../session";
-import { Schedules, TestEvent } from "./events";
-import { age, ConnectorTable, named } from "./table";
+import { endOf } from "./model";
+import { Counts, Failures } from "./status";
+import { ConnectorTable, named } from "./table";
+
+export { Readers } from "./table";
 
 const PARENT = { label: "Connectors", href: "#/connectors" };
 
@@ -64,33 +66,13 @@ function All({ name = "" }: { name?: string }) {
   );
 }
 
-function Counts({ status: { backlog, oldestMillis, totals } }: { status: ConnectorStatus }) {
-  return (
-    <Stats>
-      {backlog !== undefined && (
-        <Stat label="Waiting" note={!!oldestMillis && `the oldest for ${age(oldestMillis)}`}>
-          {count(backlog)}
-        </Stat>
-      )}
-      {Object.entries(totals).map(([label, value]) => (
-        <Stat key={label} label={label}>
-          {count(value)}
-        </Stat>
-      ))}
-    </Stats>
-  );
-}
-
-function Details({
-  resource: { type, name, arn, source, targets, failureTarget, details, status },
-}: {
-  resource: ResourceSummary;
-}) {
-  const bus = [arn, source].find((each) => each.includes(":event-bus/"));
+function Details({ resource }: { resource: ResourceSummary }) {
+  const { arn, source, targets, failureTarget, details, status } = resource;
   const ends = { Source: [source], Destination: targets, "On failure": [failureTarget] };
   return (
     <>
-      {status && <Counts status={status} />}
+      <Counts resource={resource} />
+      <Failures failures={status?.failures} item={resource.item} />
       <Card title="Details">
         <Facts>
           {status?.lastError && (
@@ -122,8 +104,6 @@ function Details({
           )}
         </Facts>
       </Card>
-      {type === "AWS::Scheduler::ScheduleGroup" && <Schedules groupName={name} />}
-      {bus && <TestEvent eventBusName={bus} />}
     </>
   );
 }
@@ -156,7 +136,10 @@ function One({ arn }: { arn: string }) {
   );
 }
 
-/** The links of earlier releases have a kind and a name instead of an ARN, and lead to a search. */
+/** Links of earlier releases keep working: a kind and a name lead to a search, and an ARN to its own page. */
 export function Connectors({ arn, name }: { arn?: string; name?: string }) {
+  const ownPage = arn && endOf(arn).href;
+  useLayoutEffect(() => void (ownPage && go(ownPage, "replace")), [ownPage]);
+  if (ownPage) return null;
   return arn?.startsWith("arn:") ? <One arn={arn} /> : <All name={name} />;
 }

@@ -13,15 +13,28 @@ const PAGES: Record<string, [IconName, (name: string) => string]> = {
   sqs: ["queue", queueHref],
   sns: ["topic", topicHref],
   kinesis: ["stream", streamHref],
+  "scheduler schedule-group": ["schedule", (name) => href(["schedules", name])],
+  "scheduler schedule": ["schedule", (path) => href(["schedules", ...path.split("/")])],
+  "events event-bus": ["bus", (name) => href(["buses", name])],
+  "events rule": ["filter", (path) => href(["buses", ...["default", ...path.split("/")].slice(-2)])],
+  cloudwatch: ["alarm", (name) => href(["alarms", name])],
 };
 
 export function endOf(address: string): End {
   const [start, , service = "", , , ...rest] = address.split(":");
   if (start !== "arn") return { name: address, icon: "link" };
-  const resource = rest.join(":").replace(/^[a-z-]+[:/]|\/consumer\/.*/g, "");
-  const [icon, page] = PAGES[service] ?? ["connector"];
+  const [, type, path = ""] = /^(?:([a-z-]+)[:/])?(.*)/s.exec(rest.join(":")) ?? [];
+  const resource = service === "kinesis" ? path.replace(/\/consumer\/.*/, "") : path;
+  const [icon, page] = PAGES[`${service} ${type}`] ?? PAGES[service] ?? ["connector"];
   return { name: service === "s3" ? `s3://${resource}` : resource, icon, href: page?.(resource) };
 }
 
 /** A type without a screen of its own has the general one. */
 export const resourceHref = (arn: string) => endOf(arn).href ?? href(["connectors", arn]);
+
+/** What an ARN calls its type, such as "rule" or "schedule group". */
+export const typeOf = (arn: string) => arn.split(/[:/]/)[5]?.replaceAll("-", " ");
+
+/** Where an alert about a resource leads. */
+export const troubleHref = (arn: string) =>
+  resourceHref(arn) + (arn.includes(":schedule-group/") ? "?view=failing" : "");

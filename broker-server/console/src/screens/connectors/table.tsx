@@ -1,7 +1,8 @@
 // Connectors of any type as a table, and those that read one queue or stream.
+import type { ComponentChildren } from "preact";
 import type { ResourceSummary } from "../../api";
 import { count, duration } from "../../format";
-import { Card, type Column, Count, Status, Table, Text, Time } from "../../parts";
+import { Badge, Card, type Column, Count, Status, Table, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
 import { endOf, resourceHref } from "./model";
 
@@ -13,33 +14,70 @@ export function named(address: string) {
   return <p key={address}>{href ? <a href={href}>{text}</a> : text}</p>;
 }
 
-const COLUMNS: Column<ResourceSummary>[] = [
+export function ErrorLine({ text, millis }: { text: string; millis: number }) {
+  return (
+    <>
+      <Text>{text}</Text>{" "}
+      {millis > 0 && (
+        <>
+          (<Time millis={millis} />)
+        </>
+      )}
+    </>
+  );
+}
+
+export function State({ resource: { status, details } }: { resource: ResourceSummary }) {
+  if (!status) return null;
+  const { severity, state } = status;
+  const idle = details.State === "Disabled" ? "Paused" : state === "INSUFFICIENT_DATA" && state;
+  return (
+    <>
+      {idle && severity === "WELL" ? <span class="muted">{idle}</span> : <Status severity={severity}>{state}</Status>}
+      {details.Actions === "Disabled" && <Badge>Actions paused</Badge>}
+    </>
+  );
+}
+
+function noteOf({ status }: ResourceSummary) {
+  const fails = status?.severity === "BAD";
+  const text = status?.reason || (fails && status.lastError);
+  return text && <ErrorLine text={text} millis={fails ? status.lastErrorMillis : 0} />;
+}
+
+export const NAME: Column<ResourceSummary> = {
+  label: "Name",
+  kind: "wrap",
+  cell: (resource) => (
+    <div class="topic-named">
+      <a class="name" href={resourceHref(resource.arn)}>
+        <Text>{resource.name}</Text>
+      </a>
+      <State resource={resource} />
+    </div>
+  ),
+};
+export const WAITING: Column<ResourceSummary> = {
+  label: "Waiting",
+  kind: "number",
+  cell: ({ status }) => (status?.backlog === undefined ? "–" : <Count value={status.backlog} />),
+};
+export const ALARM_COLUMNS: Column<ResourceSummary>[] = [
+  NAME,
+  { label: "Watches", kind: "wrap", hide: "medium", cell: ({ source }) => named(source) },
   {
-    label: "Name",
+    label: "Condition",
     kind: "wrap",
-    cell: ({ arn, name, status }) => (
-      <>
-        <div class="topic-named">
-          <a class="name" href={resourceHref(arn)}>
-            <Text>{name}</Text>
-          </a>
-          {status && <Status severity={status.severity}>{status.state}</Status>}
-        </div>
-        {(status?.reason || status?.severity === "BAD") && (
-          <p class="muted">
-            <Text>{status.reason || status.lastError}</Text>
-          </p>
-        )}
-      </>
-    ),
+    hide: "narrow",
+    cell: ({ routes, details }) => <Text>{routes[0]?.condition ?? details.Condition ?? ""}</Text>,
   },
+  { label: "Notifies", kind: "wrap", hide: "narrow", cell: ({ targets }) => targets.map(named) },
+];
+const COLUMNS: Column<ResourceSummary>[] = [
+  NAME,
   { label: "Source", kind: "wrap", hide: "medium", cell: ({ source }) => named(source) },
   { label: "Destination", kind: "wrap", hide: "narrow", cell: ({ targets }) => targets.map(named) },
-  {
-    label: "Waiting",
-    kind: "number",
-    cell: ({ status }) => (status?.backlog === undefined ? "–" : <Count value={status.backlog} />),
-  },
+  WAITING,
   {
     label: "Lag",
     kind: "number",
@@ -54,12 +92,23 @@ const COLUMNS: Column<ResourceSummary>[] = [
   },
 ];
 
-export function ConnectorTable({ title, rows, total }: { title: string; rows: ResourceSummary[]; total?: number }) {
-  if (rows.length === 0) return null;
+interface TableProps {
+  title: string;
+  hideTitle?: boolean;
+  rows: ResourceSummary[];
+  total?: number;
+  columns?: Column<ResourceSummary>[];
+  footer?: ComponentChildren;
+  /** Without it, a table that has no rows is left out. */
+  empty?: ComponentChildren;
+}
+
+export function ConnectorTable({ title, hideTitle, rows, total, columns = COLUMNS, footer, empty }: TableProps) {
+  if (rows.length === 0 && !empty) return null;
   return (
-    <Card flush title={title} about={total && count(total)}>
+    <Card flush title={hideTitle ? undefined : title} about={!!total && count(total)} footer={footer}>
       <div class="topic-subscriptions">
-        <Table label={title} columns={COLUMNS} rows={rows} rowKey={(each) => each.arn} />
+        <Table label={title} columns={columns} note={noteOf} empty={empty} rows={rows} rowKey={(each) => each.arn} />
       </div>
     </Card>
   );
@@ -71,7 +120,7 @@ export function Readers({ source }: { source: string }) {
   const alarms = all.filter(({ noun }) => noun === "alarm");
   return (
     <>
-      <ConnectorTable title="Alarms" rows={alarms} />
+      <ConnectorTable title="Alarms" columns={ALARM_COLUMNS} rows={alarms} />
       <ConnectorTable
         title="Consuming connectors"
         rows={all.filter((each) => !alarms.includes(each))}

@@ -1,4 +1,5 @@
-// Explains a dead letter: the subscription or the mapping that failed, and its last error.
+// Explains a dead letter: the subscription, rule, schedule or mapping that failed, and its last error.
+
 import type { SqsMessage } from "../../api";
 import { envelopeOf } from "../../decode";
 import { sentence } from "../../format";
@@ -6,20 +7,46 @@ import { Fact, Facts, Notice, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
 import { topicHref } from "../../route";
 import { useMay } from "../../session";
+import { named } from "../connectors/table";
 import { type Feeder, useFeeders } from "../queue/facts";
 
 export const SNS_SENDER = "AIDATERNNOTIFICATIONS";
 const MOST_SHOWN = 3;
 
+/** The ARN of the rule or schedule that a dead letter names. */
+export const senderOf = ({ MessageAttributes: { RULE_ARN, SCHEDULE_ARN } }: SqsMessage) =>
+  (RULE_ARN ?? SCHEDULE_ARN)?.StringValue;
+
+function FailedTarget({ message }: { message: SqsMessage }) {
+  const text = (name: string) => message.MessageAttributes[name]?.StringValue ?? "";
+  const [sender, item] = text("RULE_ARN") ? ["Rule", "event"] : ["Schedule", "occurrence"];
+  return (
+    <Notice tone="warn">
+      <div class="stack tight">
+        <strong>
+          A {sender.toLowerCase()} could not deliver this {item}.
+        </strong>
+        <Facts>
+          <Fact label={sender}>{named(senderOf(message) ?? "")}</Fact>
+          <Fact label="Target">{named(text("TARGET_ARN"))}</Fact>
+          <Fact label="Error">
+            <Text>{text("ERROR_MESSAGE")}</Text>
+          </Fact>
+        </Facts>
+      </div>
+    </Notice>
+  );
+}
+
 export function FailedDelivery({ queue, message }: { queue: string; message: SqsMessage }) {
   const { SenderId, DeadLetterQueueSourceArn } = message.Attributes;
   const feeders = useFeeders(queue);
+  if (senderOf(message) && !DeadLetterQueueSourceArn) return <FailedTarget message={message} />;
   if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
   // An envelope names its subscription. A raw message does not, so it may come from any that uses this queue.
   const unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL;
-  const named =
-    typeof unsubscribe === "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn");
-  const possible = feeders.filter((each) => each.subscriptionArn && (!named || each.subscriptionArn === named));
+  const own = typeof unsubscribe === "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn");
+  const possible = feeders.filter((each) => each.subscriptionArn && (!own || each.subscriptionArn === own));
   const failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
   if (possible.length === 0) return <FailedMember messageId={message.MessageId ?? ""} />;
   if (failed.length === 0) return null;

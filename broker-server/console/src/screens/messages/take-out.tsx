@@ -4,14 +4,14 @@ import { call, type SkippedMessage } from "../../api";
 import { plural } from "../../format";
 import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
 import { nameOf, queueUrl } from "../../session";
-import { SNS_SENDER } from "./failed-delivery";
+import { SNS_SENDER, senderOf } from "./failed-delivery";
 import type { Row } from "./scan";
 import type { View } from "./view";
 
 interface Selected {
   view: View;
   rows: Row[];
-  /** Subscriptions send their dead letters to this queue. */
+  /** Subscriptions, rules or schedules send their dead letters to this queue. */
   forSubscriptions?: boolean;
   onTaken(skipped: SkippedMessage[]): void;
 }
@@ -21,15 +21,17 @@ const DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog
 const AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.";
 
 const SUBSCRIPTION = "the subscription";
+const TARGET = "the failed target";
+const isQueue = (source: string) => source !== SUBSCRIPTION && source !== TARGET;
 
-/** For each row that has one: the name of its source queue, or a word for its subscription. */
+/** For each row that has one: the name of its source queue, or a word for its subscription or target. */
 const sourcesOf = ({ rows, forSubscriptions }: Selected) =>
   rows
-    .map(
-      ({ message: { Attributes } }) =>
-        nameOf(Attributes.DeadLetterQueueSourceArn ?? "") ||
-        (forSubscriptions && Attributes.SenderId === SNS_SENDER ? SUBSCRIPTION : ""),
-    )
+    .map(({ message }) => {
+      const { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
+      if (DeadLetterQueueSourceArn || !forSubscriptions) return nameOf(DeadLetterQueueSourceArn);
+      return SenderId === SNS_SENDER ? SUBSCRIPTION : senderOf(message) ? TARGET : "";
+    })
     .filter(Boolean);
 
 export function TakeOutButtons({ what, ...selected }: Selected & { what: "selected" | "this message" }) {
@@ -69,13 +71,9 @@ async function takeOut({ view, rows, onTaken }: Selected, to: string): Promise<s
 function RedriveDialog(props: DialogProps) {
   const sources = [...new Set(sourcesOf(props))];
   const to =
-    sources.length === 1
-      ? sources[0]
-      : sources.includes(SUBSCRIPTION)
-        ? "their sources"
-        : plural(sources.length, "queue");
+    sources.length === 1 ? sources[0] : !sources.every(isQueue) ? "their sources" : plural(sources.length, "queue");
   const many = plural(sourcesOf(props).length, "message");
-  const queues = sources.filter((each) => each !== SUBSCRIPTION).join(", ");
+  const queues = sources.filter(isQueue).join(", ");
   return (
     <ActDialog
       title="Redrive messages"
@@ -83,7 +81,7 @@ function RedriveDialog(props: DialogProps) {
       onClose={props.onClose}
       act={async () => `Moved ${await takeOut(props, "source")} back to ${to}.`}
     >
-      {to !== SUBSCRIPTION && <p class="muted">{AS_NEW}</p>}
+      {queues && <p class="muted">{AS_NEW}</p>}
       {queues && (
         <p>
           Each message returns to its source queue: <b>{queues}</b>.
@@ -91,6 +89,9 @@ function RedriveDialog(props: DialogProps) {
       )}
       {sources.includes(SUBSCRIPTION) && (
         <p>A message that a subscription could not deliver goes to that subscription again, and to no other.</p>
+      )}
+      {sources.includes(TARGET) && (
+        <p>An event or occurrence goes to the target at which it failed, and to no other.</p>
       )}
     </ActDialog>
   );

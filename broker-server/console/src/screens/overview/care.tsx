@@ -9,7 +9,7 @@ import { Button, Card, type Column, Count, Menu, MenuItem, Sparkline, Status, Ta
 import { usePoll } from "../../poll";
 import { queueHref, streamHref, topologyHref } from "../../route";
 import { queueArn, session } from "../../session";
-import { resourceHref } from "../connectors/model";
+import { troubleHref } from "../connectors/model";
 import { canRedrive, RedriveDialog } from "../queue/redrive";
 import { useQueueRights } from "../queue/rights";
 import { FIGURES } from "../queues/columns";
@@ -21,7 +21,7 @@ const STREAMS_SHOWN = 10;
 type Problem = Place & { key: string; queue?: QueueFigures };
 
 export const problemHref = ({ kind, gone, arn, name }: Place) =>
-  gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : resourceHref(arn);
+  gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn);
 
 /** Until when each trouble is kept out of the list. A new reason, or a worse one, is another trouble. */
 const quietUntil = remembered<Record<string, number>>("quiet", {});
@@ -95,7 +95,13 @@ export function Care({ overview }: { overview: GetOverviewResult }) {
         >
           {loud.length > 0 && (
             <div class="overview-list">
-              <Table label="Needs attention" rows={loud} rowKey={(problem) => problem.key} columns={columns} />
+              <Table
+                label="Needs attention"
+                rows={loud}
+                rowKey={(problem) => problem.key}
+                columns={loud.some(({ queue }) => queue) ? columns : columns.slice(0, 1)}
+                spans={({ queue }) => !queue}
+              />
             </div>
           )}
         </Card>

@@ -1,7 +1,7 @@
 // The first screen: one sentence about the cluster, then the queues that need care.
 
 import type { Condition, GetOverviewResult, Totals } from "../../api";
-import { count, plural } from "../../format";
+import { count, plural, visible } from "../../format";
 import {
   Button,
   Card,
@@ -21,12 +21,17 @@ import {
 import type { Poll } from "../../poll";
 import { session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
+import { endOf, troubleHref, typeOf } from "../connectors/model";
 import { RunningRedrive } from "../queue/redrive";
 import { NewQueueForm } from "../queues/new-queue";
 import { NoListing } from "../queues/no-listing";
 import { Busiest, Care, problemHref, Streams } from "./care";
 
 const LOSS_PAGES: Record<string, string> = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
+
+/** The console shows one account and region, but alerts cover all. */
+const hrefOf = ({ resourceArn }: Condition) =>
+  resourceArn.includes(`:${session.region}:${session.account}:`) ? troubleHref(resourceArn) : undefined;
 
 export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
   if (poll.error?.status === 403) return <NoListing title="Overview" />;
@@ -69,7 +74,9 @@ function Verdict({
 }: {
   overview: GetOverviewResult;
 }) {
-  const page = LOSS_PAGES[conditions.find((each) => each.sentence === sentence)?.name ?? ""] ?? "cluster";
+  const told = conditions.find((each) => each.sentence === sentence);
+  const resource = told && hrefOf(told);
+  const page = LOSS_PAGES[told?.name ?? ""] ?? "cluster";
   const first = aboutFirstProblem && problems[0];
   // Many partitions without a leader are one trouble, with one advice.
   const names = [...new Set(conditions.map((condition) => condition.name))];
@@ -91,8 +98,8 @@ function Verdict({
           </Button>
         )}
         {!first && names.length > 0 && (
-          <Button small href={`#/${page}`}>
-            View {page}
+          <Button small href={resource ?? `#/${page}`}>
+            View <Text>{resource ? endOf(told.resourceArn).name : page}</Text>
           </Button>
         )}
       </div>
@@ -103,6 +110,12 @@ function Verdict({
   );
 }
 
+function Linked({ condition, text }: { condition: Condition; text: string }) {
+  const href = hrefOf(condition);
+  const words = visible(href && text.startsWith("arn:") ? `${typeOf(text)} ${endOf(text).name}` : text);
+  return href ? <a href={href}>{words}</a> : words;
+}
+
 function Trouble({ told, alike: [first, ...others] }: { told: string; alike: Condition[] }) {
   if (!first) return null;
   return (
@@ -111,11 +124,16 @@ function Trouble({ told, alike: [first, ...others] }: { told: string; alike: Con
         <p>
           <Status severity={first.severity} />
           <strong>
-            <Text>{first.sentence}</Text>
+            <Linked condition={first} text={first.sentence} />
           </strong>
         </p>
       )}
-      {others.length > 0 && <p>Also affected: {others.map((other) => other.about).join(", ")}.</p>}
+      {others.length > 0 && (
+        <p>
+          Also affected:{" "}
+          {others.flatMap((other, at) => [at > 0 && ", ", <Linked key={at} condition={other} text={other.about} />])}.
+        </p>
+      )}
       <p>
         <span class="muted">What to do:</span> <Text>{first.advice}</Text>
       </p>

@@ -1,9 +1,11 @@
 // The two acts on a queue that cannot be undone.
+
 import { call } from "../../api";
-import { Notice, TypeNameDialog } from "../../parts";
+import { TypeNameDialog } from "../../parts";
 import { go, useRoute } from "../../route";
-import { queueUrl } from "../../session";
-import { namesOf, useAmount, useFeeders } from "./facts";
+import { queueArn, queueUrl } from "../../session";
+import { SendersWarning } from "../connectors/senders";
+import { useAmount } from "./facts";
 
 export function PurgeDialog({ name, onClose }: { name: string; onClose(): void }) {
   const amount = useAmount(name, "all");
@@ -26,8 +28,6 @@ export function PurgeDialog({ name, onClose }: { name: string; onClose(): void }
 
 export function DeleteDialog({ name, onClose }: { name: string; onClose(): void }) {
   const amount = useAmount(name, "all");
-  const feeders = useFeeders(name);
-  const [topics, sources] = [namesOf(feeders, "SUBSCRIPTION"), namesOf(feeders, "DEAD_LETTERS")];
   const onItsScreen = useRoute().path[1] === name;
   async function act() {
     await call("DeleteQueue", { QueueUrl: queueUrl(name) });
@@ -46,16 +46,7 @@ export function DeleteDialog({ name, onClose }: { name: string; onClose(): void 
         This deletes the queue with its settings and <strong>{amount}</strong>, and cannot be undone. You can reuse the
         name after 60 seconds.
       </p>
-      {topics && (
-        <Notice tone="warn">
-          This queue is subscribed to <strong>{topics}</strong>. Those messages can no longer be delivered.
-        </Notice>
-      )}
-      {sources && (
-        <Notice tone="warn">
-          This is the dead-letter queue for <strong>{sources}</strong>.
-        </Notice>
-      )}
+      <SendersWarning arn={queueArn(name)} />
     </TypeNameDialog>
   );
 }

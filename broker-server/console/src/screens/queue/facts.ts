@@ -1,4 +1,5 @@
 // What several parts of a queue's screen ask the node.
+import type { ResourceSummary } from "../../api";
 import { plural } from "../../format";
 import { usePoll } from "../../poll";
 import { queueArn, queueUrl, useMay } from "../../session";
@@ -34,7 +35,7 @@ export type Feeder = NonNullable<ReturnType<typeof useFeeders>>[number];
 const NAMED = 5;
 
 /** "a, b, c, d, e and 7 more". */
-export function namesOf(feeders: Feeder[] = [], kind: Feeder["kind"]): string {
-  const names = [...new Set(feeders.filter((each) => each.kind === kind).map((each) => each.place.name))];
+export function namesOf(senders: ResourceSummary[]): string {
+  const names = senders.map(({ noun, name }) => (noun === "queue" ? name : `${noun} ${name}`));
   return names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
 }

@@ -2,15 +2,17 @@
 
 import type { CareReason, QueueClient, QueueFigures, Series } from "../../api";
 import { clock, duration, plural, sentence } from "../../format";
-import { Button, Card, Count, Fact, Facts, Notice, Stat, Stats, Status, Text, TONES } from "../../parts";
+import { Button, Card, Count, Fact, Facts, lazy, Notice, Stat, Stats, Status, Text, TONES } from "../../parts";
 import { queueHref, topicHref, topologyHref } from "../../route";
 import { queueArn } from "../../session";
 import { AGE, Charts, LEVELS, millisAt, RATES } from "../charts/charts";
-import { Readers } from "../connectors/table";
+import { SenderList, useSenders } from "../connectors/senders";
 import { held, known, Oldest } from "../queues/columns";
 import { Clients } from "./clients";
 import { type Feeder, useFeeders } from "./facts";
 import type { QueueRights } from "./rights";
+
+const Readers = lazy(async () => (await import("../connectors/connectors.lazy")).Readers);
 
 const ADVICE: Record<string, string> = {
   retention: "Start or add consumers, or increase the message retention period in Settings.",
@@ -105,10 +107,11 @@ function Reason({ reason, look }: { reason: CareReason; look?: string }) {
 function Neighbours({ queue }: { queue: QueueFigures }) {
   const feeders = useFeeders(queue.name);
   const topics = feeders?.filter((each) => each.kind === "SUBSCRIPTION") ?? [];
-  const sources = feeders?.filter((each) => each.kind === "DEAD_LETTERS") ?? [];
+  const { direct, deadLetters } = useSenders(queueArn(queue.name));
+  const others = direct.filter(({ noun }) => noun !== "topic");
   return (
     <Card
-      title="Related topics and queues"
+      title="Related resources"
       actions={
         feeders && (
           <Button small kind="quiet" icon="topology" href={topologyHref(queueArn(queue.name))}>
@@ -119,10 +122,14 @@ function Neighbours({ queue }: { queue: QueueFigures }) {
     >
       <Facts>
         {feeders && <Fact label="Subscribed to">{topics.length ? <Links feeders={topics} /> : "No topics"}</Fact>}
-        {sources.length > 0 && (
-          <Fact label="Dead-letter queue for">
-            <Links feeders={sources} />
-          </Fact>
+        {Object.entries({ "Target of": others, "Dead-letter queue for": deadLetters }).map(
+          ([label, senders]) =>
+            senders.length > 0 && (
+              <Fact key={label} label={label}>
+                <SenderList senders={senders.slice(0, NEIGHBOURS_SHOWN)} />
+                <More total={senders.length} />
+              </Fact>
+            ),
         )}
         <Fact label="Dead-letter queue">
           {queue.deadLetterQueue ? (
@@ -143,18 +150,21 @@ function Neighbours({ queue }: { queue: QueueFigures }) {
   );
 }
 
+const More = ({ total }: { total: number }) =>
+  total > NEIGHBOURS_SHOWN && <p class="muted">and {total - NEIGHBOURS_SHOWN} more</p>;
+
 function Links({ feeders }: { feeders: Feeder[] }) {
   return (
     <>
       {feeders.slice(0, NEIGHBOURS_SHOWN).map(({ place, label, subscriptionArn }) => (
         <p key={place.arn + subscriptionArn}>
-          <a href={place.kind === "TOPIC" ? topicHref(place.name) : queueHref(place.name)}>{place.name}</a>{" "}
+          <a href={topicHref(place.name)}>{place.name}</a>{" "}
           <span class="muted">
             <Text>{label}</Text>
           </span>
         </p>
       ))}
-      {feeders.length > NEIGHBOURS_SHOWN && <p class="muted">and {feeders.length - NEIGHBOURS_SHOWN} more</p>}
+      <More total={feeders.length} />
     </>
   );
 }

@@ -15,7 +15,7 @@ const Settings = lazy(async () => (await import("./setup.lazy")).Settings);
 const Access = lazy(async () => (await import("./setup.lazy")).Access);
 
 const Connect = lazy(async () => (await import("./setup.lazy")).Connect);
-const NotifyDialog = lazy(async () => (await import("./setup.lazy")).NotifyDialog);
+const NotifyDialog = lazy(async () => (await import("../events/events.lazy")).NotifyDialog);
 const PARENT = { label: "Queues", href: "#/queues" };
 const PUT_ALARM = "cloudwatch:PutMetricAlarm";
 const TABS = [
@@ -60,7 +60,7 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
       {shown === "settings" && <Settings name={name} encrypted={poll.data?.encrypted} />}
       {shown === "access" && <Access name={name} />}
       {shown === "connect" && <Connect name={name} />}
-      {act === "notify" && <NotifyDialog name={name} onClose={() => ask()} />}
+      {act === "notify" && <NotifyDialog name={name} />}
       {isAct(act) && may(act) && <QueueActDialog name={name} act={act} onClose={() => ask()} />}
     </Page>
   );

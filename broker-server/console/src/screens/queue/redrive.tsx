@@ -1,4 +1,5 @@
 // Moving all dead letters back: the dialog that starts it, and its progress with "Stop".
+
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type QueueFigures, type RunningMove } from "../../api";
@@ -19,9 +20,10 @@ import {
 import { refreshAll, useLoad, usePoll } from "../../poll";
 import { queueHref } from "../../route";
 import { nameOf, queueArn, queueUrl } from "../../session";
+import { useSenders } from "../connectors/senders";
 import { isFifo } from "./attributes";
 import { type BatchProgress, redriveInBatches } from "./batches";
-import { namesOf, useAmount, useFeeders } from "./facts";
+import { namesOf, useAmount } from "./facts";
 import { useQueueRights } from "./rights";
 
 const TARGETS = [
@@ -56,12 +58,14 @@ export function RedriveDialog({ name, onClose }: { name: string; onClose(): void
   const [other, setOther] = useState("");
   const [perSecond, setPerSecond] = useState("");
   const amount = useAmount(name, "ready");
-  const sources = namesOf(useFeeders(name), "DEAD_LETTERS");
+  const senders = useSenders(queueArn(name)).deadLetters;
+  const sources = namesOf(senders);
   const { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 });
   const queue = data?.queue;
   const inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions;
   const batches = useBatches(name);
-  const kind = queue?.onlyForSubscriptions ? "subscription" : inBatches ? "source" : "source queue";
+  const failed = senders.every(({ noun }) => noun === "topic") ? "subscription" : "failed target";
+  const kind = queue?.onlyForSubscriptions ? failed : inBatches ? "source" : "source queue";
   // Each message names its own source, which need not be a queue that sends its dead letters here today.
   const target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
   async function act() {

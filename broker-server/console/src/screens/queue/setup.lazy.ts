@@ -1,5 +1,4 @@
 // The tabs that configure a queue or a topic are fetched together.
 export { TopicAccess, TopicSettings } from "../topics/topic-settings";
 export { Access, Connect } from "./access";
-export { NotifyDialog } from "./notify";
 export { Settings } from "./settings";

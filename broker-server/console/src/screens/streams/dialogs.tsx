@@ -1,9 +1,11 @@
 // The dialogs that create, change and delete a stream, and the one that writes a record.
+
 import { useState } from "preact/hooks";
 import { call, type StreamStats } from "../../api";
 import { bytes, plural } from "../../format";
 import { ActDialog, Checkbox, Notice, TextField, TypeNameDialog } from "../../parts";
 import { go, setParams, streamHref } from "../../route";
+import { SendersWarning } from "../connectors/senders";
 import { shardNumber, stepsTo, toBase64 } from "./values";
 
 const MOST_SHARDS = 1000;
@@ -154,7 +156,7 @@ export function RetentionDialog({ stream: { name, retentionHours } }: Props) {
   );
 }
 
-export function DeleteDialog({ stream: { name, consumers, storedBytes } }: Props) {
+export function DeleteDialog({ stream: { name, arn, consumers, storedBytes } }: Props) {
   async function remove() {
     await call("kinesis.DeleteStream", { StreamName: name, EnforceConsumerDeletion: consumers > 0 });
     go("#/streams", "replace");
@@ -172,6 +174,7 @@ export function DeleteDialog({ stream: { name, consumers, storedBytes } }: Props
         All its records{storedBytes ? ` (${bytes(storedBytes)})` : ""} are deleted, and producers and consumers will get
         an error. This cannot be undone.
       </p>
+      <SendersWarning arn={arn} />
     </TypeNameDialog>
   );
 }

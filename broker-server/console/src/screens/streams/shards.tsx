@@ -1,9 +1,8 @@
 // The shards of a stream: which keys each covers, where it comes from, and what it stores.
 import type { ShardStats } from "../../api";
 import { bytes, count } from "../../format";
-import { Badge, Card, Choice, type Column, Count, PAGE_ROWS, Table, Time } from "../../parts";
+import { Badge, Card, Choice, type Column, Count, PAGE_ROWS, pager, Table, Time } from "../../parts";
 import { pageOf, setParams, streamHref, useRoute } from "../../route";
-import { pager } from "./streams";
 import { hashPercent, shardNumber } from "./values";
 
 const SHOWN = [

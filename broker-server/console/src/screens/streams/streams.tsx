@@ -1,20 +1,7 @@
 // All streams, a page at a time.
 import type { StreamStats } from "../../api";
 import { bytes, count, duration } from "../../format";
-import {
-  Button,
-  Card,
-  type Column,
-  Count,
-  Empty,
-  Loaded,
-  PAGE_ROWS,
-  Page,
-  Pager,
-  SearchField,
-  Status,
-  Table,
-} from "../../parts";
+import { Button, Card, type Column, Count, Empty, Loaded, Page, pager, SearchField, Status, Table } from "../../parts";
 import { usePoll } from "../../poll";
 import { pageOf, setParams, streamHref, useRoute } from "../../route";
 import { streamArn, useMay } from "../../session";
@@ -100,7 +87,3 @@ export function Streams() {
     </Page>
   );
 }
-
-/** The footer of a table, if it has several pages. */
-export const pager = (page: number, total: number) =>
-  (total > PAGE_ROWS || page > 0) && <Pager page={page} total={total} onChange={(next) => setParams({ page: next })} />;

@@ -2,8 +2,8 @@
 import { useState } from "preact/hooks";
 import { call, type SubscriptionFigures } from "../../api";
 import { visible } from "../../format";
-import { ActDialog, Checkbox, QueueField, SelectField, TextField } from "../../parts";
-import { queueArn, topicArn } from "../../session";
+import { ActDialog, Checkbox, Notice, QueueField, SelectField, TextField } from "../../parts";
+import { queueArn, session, topicArn } from "../../session";
 import { FilterFields, NO_FILTER } from "./filter";
 
 /** What each kind is called, and what its endpoint is. */
@@ -81,6 +81,9 @@ export function SubscribeDialog({ name, tries, onClose }: { name: string; tries:
         <SelectField label="Protocol" options={OPTIONS} disabled={fifo} {...bound("kind")} />
         {form.kind === "sqs" ? <QueueField {...endpoint} fits={fits} /> : <TextField {...endpoint} />}
       </div>
+      {form.kind.startsWith("email") && session.lacksMailServer && (
+        <Notice tone="warn">No mail server is configured, so the address gets no confirmation request.</Notice>
+      )}
       {form.kind === "firehose" && <TextField label="Subscription role ARN" required {...bound("role")} />}
       {mayBeRaw(form.kind) && <Checkbox {...RAW} {...bound("raw")} />}
       <FilterFields topicArn={topicArn(name)} filter={form.filter} tries={tries} onChange={bound("filter").onChange} />

@@ -28,6 +28,7 @@ import { usePoll } from "../../poll";
 import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
 import { topicArn, useMay } from "../../session";
 import { type Chart, Charts, RATES } from "../charts/charts";
+import { SendersWarning } from "../connectors/senders";
 import { RecordDialog } from "../trace/record";
 import { Broadcasts } from "./broadcasts";
 import { PublishDialog } from "./publish";
@@ -222,6 +223,7 @@ function DeleteDialog({ topic: { name, arn, subscriptions }, archived }: { topic
         This cannot be undone.
       </p>
       {archived && <Notice tone="warn">The topic's archive and all messages in it are also deleted.</Notice>}
+      <SendersWarning arn={arn} />
     </TypeNameDialog>
   );
 }

@@ -5,6 +5,8 @@ import type { GetTopologyResult, Link, Place } from "../../api";
 /** Where messages go on to: as dead letters, or through a connector. */
 export interface Exit {
   via?: Place;
+  /** What the connector passes on, or when it acts. */
+  condition?: string;
   label: string;
   place: Place;
 }
@@ -40,6 +42,9 @@ export const placesOf = (way: Way) =>
     (place) => place !== undefined,
   );
 
+/** No client sends to these directly. */
+const isSource = ({ noun }: Place) => ["schedule group", "rule", "alarm"].includes(noun);
+
 export function waysOf({ places, links }: GetTopologyResult): Way[] {
   const placeAt = (at: number) => places[at] as Place;
   const leaving = (at: number) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at);
@@ -49,7 +54,7 @@ export function waysOf({ places, links }: GetTopologyResult): Way[] {
     kind === "SUBSCRIPTION" ||
     (kind === "CONNECTOR" &&
       (placeAt(from).kind === "CONNECTOR"
-        ? !fed.has(from) && placeAt(to).kind !== "EXTERNAL"
+        ? !fed.has(from) && (isSource(placeAt(from)) || placeAt(to).kind !== "EXTERNAL")
         : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)));
   const exits = new Map<string | number, Exit[]>();
   for (const { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
@@ -57,6 +62,7 @@ export function waysOf({ places, links }: GetTopologyResult): Way[] {
     const through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
       label: next.label,
       via: place,
+      condition: label,
       place: placeAt(next.to),
     }));
     exits.set(key, [...(exits.get(key) ?? []), ...(through.length ? through : [{ label, place }])]);
@@ -73,8 +79,8 @@ export function waysOf({ places, links }: GetTopologyResult): Way[] {
     ...[...exits.values()].flat().map((exit) => exit.via),
   ]);
   for (const [at, place] of places.entries()) {
-    if (drawn.has(place)) continue;
-    if (place.kind === "TOPIC") ways.push({ topic: place, exits: [] });
+    if (drawn.has(place) || (place.gone && fed.has(at) && !exits.has(at))) continue;
+    if (place.kind === "TOPIC" || (isSource(place) && !fed.has(at))) ways.push({ topic: place, exits: [] });
     else if (exits.has(at) || !fed.has(at)) ways.push({ target: place, exits: exitsOf(at) });
   }
   return ways;

@@ -9,7 +9,7 @@ import { topologyHref } from "../../route";
 import { queueArn } from "../../session";
 import { Why } from "../overview/care";
 import type { Way } from "./layout";
-import { Figure, hrefOf, wordsOf } from "./place";
+import { Figure, hrefOf, nothingAfter, wordsOf } from "./place";
 
 const FEW = 6;
 
@@ -32,11 +32,11 @@ function edgesOf(ways: Way[]): Edge[] {
   const edges: Edge[] = [];
   for (const way of ways) {
     if (way.topic)
-      edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : "No subscriptions", to: way.target });
+      edges.push({ from: way.topic, words: way.link ? wordsOf(way.link) : nothingAfter(way.topic), to: way.target });
     for (const exit of way.exits) {
       const { via, label, place } = exit;
       if (!way.target || exits.has(exit)) continue;
-      if (via && !exits.has(via)) edges.push({ from: way.target, words: via.noun, to: via });
+      if (via && !exits.has(via)) edges.push({ from: way.target, words: exit.condition || via.noun, to: via });
       edges.push({ from: via ?? way.target, words: label, to: place });
       exits.add(exit).add(via ?? exit);
     }

@@ -5,7 +5,7 @@ import { plural, visible } from "../../format";
 import { classes, Icon, Status, Text } from "../../parts";
 import { session } from "../../session";
 import { type Group, type Joins, rank, rowsOf, type Way } from "./layout";
-import { Box, hrefOf, wordsOf } from "./place";
+import { Box, hrefOf, nothingAfter, wordsOf } from "./place";
 
 interface Scene {
   feeders: Map<Place | undefined, number>;
@@ -43,8 +43,18 @@ function Wire({
 function Filter({ way, scene }: { way: Way; scene: Scene }) {
   const { link } = way;
   if (!link) return null;
+  if (link.label && way.target?.kind === "CONNECTOR")
+    return (
+      <a class="topo-label topo-filter" href={hrefOf(way.target)} title={visible(link.label)}>
+        <Text>{link.label}</Text>
+      </a>
+    );
   if (link.kind === "CONNECTOR")
-    return <span class="topo-label">{link.label || way.target?.noun || way.topic?.noun}</span>;
+    return (
+      <span class="topo-label">
+        <Text>{link.label || way.target?.noun || way.topic?.noun || ""}</Text>
+      </span>
+    );
   if (link.denied || session.mode === "figures" || !link.subscriptionArn)
     return (
       <span class="topo-label">
@@ -86,11 +96,11 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
           <Filter way={way} scene={scene} />
         </Wire>
       ) : (
-        <span class="topo-note">No subscriptions</span>
+        <span class="topo-note">{nothingAfter(topic)}</span>
       )}
       <div class="topo-target">{target && box(target, up.target)}</div>
       <div class={classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through")}>
-        {exits.map(({ label, via, place }, at) => (
+        {exits.map(({ label, via, condition, place }, at) => (
           <div class="topo-exit" key={at}>
             <Wire
               from={[at > 0, at < exits.length - 1]}
@@ -98,7 +108,11 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
               looks={(place.gone || via?.severity === "BAD") && "topo-broken"}
             >
               {via ? (
-                <a class="topo-label topo-filter" href={hrefOf(via)} title={visible(via.note || via.name)}>
+                <a
+                  class="topo-label topo-filter"
+                  href={hrefOf(via)}
+                  title={visible([via.name, condition, via.note].filter(Boolean).join(": "))}
+                >
                   {via.severity !== "WELL" && <Status severity={via.severity} />} {label || via.noun.split(" ").at(-1)}
                 </a>
               ) : (

@@ -13,6 +13,8 @@ const BREAKS = /(?<=\w[/_@])|(?<=[a-z])(?=[A-Z])/;
 
 export const wordsOf = (link: Link) => (link.denied ? "filter hidden" : link.label || "all messages");
 
+export const nothingAfter = (source?: Place) => (source?.kind === "TOPIC" ? "No subscriptions" : "No targets");
+
 /** An endpoint has no neighbourhood; the page of its topic tells how its deliveries stand. */
 export function hrefOf({ kind, arn }: Place, topic?: Place) {
   if (kind === "ENDPOINT") return topicHref(topic?.name ?? "");
@@ -50,7 +52,8 @@ export function Box({ place, topic, feeders = 0, current, joined }: BoxProps) {
       title={visible([place.name, place.note || place.noun].filter(Boolean).join(": "))}
       aria-current={current || undefined}
     >
-      {well ? <Icon name={iconOf(place)} /> : <Status severity={place.severity} />}
+      {!well && <Status severity={place.severity} />}
+      {(well || place.kind === "CONNECTOR") && <Icon name={iconOf(place)} />}
       <span class="topo-name">
         <bdi>
           {visible(place.name)

@@ -47,9 +47,7 @@ export function Topology({ overview }: { overview?: GetOverviewResult }) {
 const nounOf = ({ kind, noun }: Place) => noun || (kind === "EXTERNAL" ? "endpoint" : kind.toLowerCase());
 
 function sizes({ places }: GetTopologyResult): string {
-  const nouns = places
-    .filter((place) => !place.gone)
-    .map((place) => (place.kind === "CONNECTOR" ? "connector" : nounOf(place)));
+  const nouns = places.filter((place) => !place.gone).map(nounOf);
   return [...new Set(["topic", "queue", ...nouns])]
     .flatMap((noun) => {
       const { length } = nouns.filter((each) => each === noun);

@@ -1,4 +1,5 @@
 // Where each copy of a message is, and what was recorded of it. Every answer has all that was found so far.
+
 import { useEffect, useState } from "preact/hooks";
 import {
   type ApiError,
@@ -11,8 +12,9 @@ import {
 } from "../../api";
 import { count, moment, plural, sentence } from "../../format";
 import { Badge, Button, Card, Empty, Loaded, Notice, Page, Progress, Table, Text, type Tone } from "../../parts";
-import { queueHref, topicHref } from "../../route";
-import { nameOf, queueArn, topicArn } from "../../session";
+import { href, queueHref } from "../../route";
+import { nameOf, queueArn, session } from "../../session";
+import { endOf, typeOf } from "../connectors/model";
 
 const TONES: Partial<Record<TraceState, Tone>> = {
   DELETED: "ok",
@@ -26,18 +28,49 @@ const TONES: Partial<Record<TraceState, Tone>> = {
   EXPIRED: "bad",
 };
 
-type Row = Pick<TracedCopy, "location" | "state" | "reason">;
+type Row = Pick<TracedCopy, "location" | "state" | "reason"> | TracedCopy;
 
 function Location({ location, part, number }: { location: string; part?: number; number?: number }) {
   const name = nameOf(location);
-  if (location === topicArn(name)) return <a href={topicHref(name)}>{name}</a>;
-  if (location !== queueArn(name)) return <Text>{location}</Text>;
-  return <a href={number ? queueHref(name, "messages", { part, message: number }) : queueHref(name)}>{name}</a>;
+  const isOwn = location.includes(`:${session.region}:${session.account}:`) && location.startsWith("arn:");
+  const end = endOf(location);
+  if (!isOwn || !end.href) return <Text>{location}</Text>;
+  const isMessage = number && location === queueArn(name);
+  return (
+    <a href={isMessage ? queueHref(name, "messages", { part, message: number }) : end.href}>
+      <Text>{end.name}</Text>
+    </a>
+  );
+}
+
+/** The rule, schedule or alarm that sent a copy, and the topic that it passed. */
+function Route({ senderArn, topicArn }: TracedCopy) {
+  if (!senderArn) return null;
+  return (
+    <p class="muted">
+      from {typeOf(senderArn)} <Location location={senderArn} />
+      {topicArn && (
+        <>
+          {" "}
+          via topic <Location location={topicArn} />
+        </>
+      )}
+    </p>
+  );
 }
 
 const columns = (label: string) =>
   [
-    { label: "Where", kind: "wrap", cell: (row: Row) => <Location {...row} /> },
+    {
+      label: "Where",
+      kind: "wrap",
+      cell: (row: Row) => (
+        <>
+          <Location {...row} />
+          {"senderArn" in row && <Route {...row} />}
+        </>
+      ),
+    },
     {
       label,
       cell: ({ state }: Row) => (
@@ -102,7 +135,13 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
           columns={[...columns("State")]}
           rows={copies}
           rowKey={(copy) => copies.indexOf(copy)}
-          empty={<Empty icon="search" title={nextToken ? "No copy found yet" : "No copy found"} />}
+          empty={
+            <Empty icon="search" title={nextToken ? "No copy found yet" : "No copy found"}>
+              {
+                "A trace takes the ID from SendMessage, Publish, ReceiveMessage, PutEvents or a webhook, or a schedule's execution ID."
+              }
+            </Empty>
+          }
         />
       </Card>
       {events.length > 0 && (
@@ -127,6 +166,7 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
 
 export function Trace({ id = "" }: { id?: string }) {
   const poll = useTrace(id);
+  const eventId = poll.data?.eventId;
   return (
     <Page
       title="Message trace"
@@ -137,6 +177,17 @@ export function Trace({ id = "" }: { id?: string }) {
         </Button>
       }
     >
+      {eventId && eventId !== id && (
+        <Notice
+          actions={
+            <Button small href={href(["trace", eventId])}>
+              Trace all copies
+            </Button>
+          }
+        >
+          This message is a copy of the event <Text>{eventId}</Text>.
+        </Notice>
+      )}
       <Loaded poll={poll}>{(result) => <Found {...result} />}</Loaded>
     </Page>
   );

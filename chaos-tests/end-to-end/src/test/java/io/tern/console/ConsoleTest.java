@@ -17,8 +17,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes.
- * By hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN
- * -Dconsole.slow=true}. Its nginx is that of docs/security/console-access.md.
+ * By hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN -Dconsole.slow=true
+ * -Dconsole.schedules=300}. Its nginx is that of docs/security/console-access.md.
  */
 class ConsoleTest {
   private static final Path CASES = Path.of("clients", "console");
@@ -32,7 +32,8 @@ class ConsoleTest {
   private static final Set<String> ON_THREE = Set.of("cluster");
 
   /** These run in the console suite, or when they are named. */
-  private static final Set<String> SLOWEST = Set.of("door", "messages", "topics", "tour");
+  private static final Set<String> SLOWEST =
+      Set.of("door", "failures", "messages", "topics", "tour");
 
   @TestFactory
   Stream<DynamicTest> eachOnOneDeployment() throws IOException {
@@ -99,6 +100,9 @@ class ConsoleTest {
     command.environment().put("CONSOLE_CONTROL", control.url());
     command.environment().put("CONSOLE_NODES", Integer.toString(nodes));
     command.environment().put("CONSOLE_SLOW", slow ? "1" : "");
+    command
+        .environment()
+        .put("CONSOLE_SCHEDULES", System.getProperty("console.schedules", "100000"));
     Process process = command.start();
     try {
       boolean passed = process.waitFor(MOST_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;

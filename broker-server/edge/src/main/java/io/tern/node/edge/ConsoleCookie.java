@@ -127,6 +127,7 @@ final class ConsoleCookie {
           .setRegion(config.identity().region())
           .setNode(config.nodeId())
           .setVersion(Version.NUMBER)
+          .setLacksMailServer(config.delivery().mail() == null)
           .setAwsUrl(awsUrl());
     }
     if (who != null) {

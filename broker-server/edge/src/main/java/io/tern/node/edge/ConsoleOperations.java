@@ -31,30 +31,36 @@ final class ConsoleOperations {
       Map.of(
           ConsoleMode.FIGURES,
               """
-              GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
-              GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
-              GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
-              ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
-              ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
+                  GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
+                  GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
+                  GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
+                  ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
+                  ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
+              ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData
               """,
           ConsoleMode.LOOK,
               """
-                  BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
-                  ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
-                  DescribeAccess CheckAccess ListDeniedRequests
-                  GetShardIterator GetRecords ListTagsForStream
-              ListLinks ListRemotes TraceMessage ListRecordings ListOccurrences ExplainEvent
+                      BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
+                      ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
+                      DescribeAccess CheckAccess ListDeniedRequests
+                      GetShardIterator GetRecords ListTagsForStream
+                  ListLinks ListRemotes TraceMessage ListRecordings ExplainEvent
+              GetSchedule DescribeEventBus ListTargetsByRule DescribeAlarmHistory
               """,
           ConsoleMode.CHANGE,
               """
-                      CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
-                      SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
-                      SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
-                      SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
-                      ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
-                      IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
-                  UpdateLink
-              RecordQueue RecordTopic PutMetricAlarm
+                          CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
+                          SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
+                          SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
+                          SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
+                          ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
+                          IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
+                      UpdateLink
+                  RecordQueue RecordTopic
+              CreateSchedule UpdateSchedule DeleteSchedule CreateScheduleGroup DeleteScheduleGroup
+              CreateEventBus UpdateEventBus DeleteEventBus PutEvents
+              PutRule EnableRule DisableRule DeleteRule PutTargets RemoveTargets
+              PutMetricAlarm EnableAlarmActions DisableAlarmActions DeleteAlarms
               """);
 
   private static final List<Offered> ALL = all();

@@ -1,6 +1,8 @@
 package io.tern.node.edge;
 
 import com.google.protobuf.Message;
+import io.tern.proto.cloudwatch.DescribeAlarmsResult;
+import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.DeliveryStreamStats;
 import io.tern.proto.console.GetOverviewResult;
@@ -16,6 +18,7 @@ import io.tern.proto.console.Place;
 import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.SubscriptionFigures;
+import io.tern.proto.events.DescribeRuleResult;
 import io.tern.proto.scheduler.ListOccurrencesResult;
 import io.tern.proto.scheduler.Occurrences;
 import io.tern.proto.sqs.GetQueueAttributesResult;
@@ -47,6 +50,8 @@ final class MetricsModeFilter {
       case ListRoutesResult list -> routes(list.toBuilder());
       case ListOccurrencesResult list -> schedules(list.toBuilder());
       case GetOverviewResult overview -> problems(overview.toBuilder());
+      case DescribeRuleResult rule -> rule.toBuilder().clearDescription().clearRoleArn().build();
+      case DescribeAlarmsResult list -> alarms(list.toBuilder());
       default -> answer;
     };
   }
@@ -110,6 +115,13 @@ final class MetricsModeFilter {
 
   private static Message resources(ListResourcesResult.Builder list) {
     list.getResourcesBuilderList().forEach(MetricsModeFilter::hide);
+    return list.build();
+  }
+
+  private static Message alarms(DescribeAlarmsResult.Builder list) {
+    for (MetricAlarm.Builder each : list.getMetricAlarmsBuilderList()) {
+      each.clearAlarmDescription().clearStateReasonData();
+    }
     return list.build();
   }
 
