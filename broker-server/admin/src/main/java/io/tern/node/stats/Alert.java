@@ -93,7 +93,7 @@ enum Alert {
               AlertRule.ON_INCREASE,
               "{kind} {connector}",
               "The {kind} {connector} has lost {item}s.",
-              "Its page in the console shows why. The node's log has the numbers under its name."),
+              "Open its page in the console, or search the node's log for its name, to see what was lost and why."),
           new AlertRule(
               "TernConnectorBehind",
               MeterName.CONNECTOR_RETENTION_RATIO,

@@ -141,7 +141,7 @@ final class CatalogueSummary {
         sender != null && !mirror.isDeadLetterQueue(queue.name()),
         sender == null
             ? ""
-            : sender.text() + (shared.contains(queue.name()) ? " or other senders" : ""),
+            : shared.contains(queue.name()) ? "senders that share it" : sender.text(),
         target == null || mirror.find(target).isPresent() ? "" : target.name());
   }
 
