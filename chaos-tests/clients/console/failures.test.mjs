@@ -1,7 +1,9 @@
 // Cases of schedules, rules and alarms that need a node of their own: failures raise alerts, and access is restricted.
+
 import assert from "node:assert/strict";
 import { Agent, request } from "node:http";
 import { arnOf, backlogAlarm, dialog, edit, fill, finish, MARKUP, scheduleTo } from "./event-steps.mjs";
+import { site } from "./fronts.mjs";
 import { axe, test, until } from "./harness.mjs";
 import { button, link, refreshedUntil, title } from "./steps.mjs";
 
@@ -84,7 +86,7 @@ test(
 test(
   "a rule's dead letters are explained and redriven, and restricted modes hide inputs and buttons",
   OWN_NODE,
-  async ({ page, open, startCluster }) => {
+  async ({ t, page, open, startCluster }) => {
     const node = await nodeWithQueues(startCluster);
     const Input = '"sesame"';
     await node.api("PutRule", {
@@ -120,7 +122,13 @@ test(
 
     await page.goto("about:blank");
     await node.stop();
-    await node.start("--console=metrics");
+    await node.start(
+      "--console=metrics",
+      "--smtp-host=127.0.0.1",
+      `--smtp-port=${await site(t)}`,
+      "--smtp-from=tern@shop.example",
+    );
+    assert.equal((await node.api("GetSession")).lacksMailServer, undefined);
     const answers = [];
     page.on("response", (answer) => answers.push(answer.text().catch(() => "")));
     for (const [route, sign] of [

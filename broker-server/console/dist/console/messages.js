@@ -62,7 +62,7 @@ import {
   y
 } from "./console.js";
 
-var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3, senderOf = ({ MessageAttributes: { RULE_ARN, SCHEDULE_ARN } }) => (RULE_ARN ?? SCHEDULE_ARN)?.StringValue;
+var SNS_SENDER = "AIDATERNNOTIFICATIONS", MOST_SHOWN = 3, isOfTarget = ({ Attributes: Attributes2 }) => /^(events|scheduler)\.amazonaws\.com$/.test(Attributes2.SenderId ?? "");
 function FailedTarget({ message }) {
   let text = (name) => message.MessageAttributes[name]?.StringValue ?? "", [sender, item] = text("RULE_ARN") ? ["Rule", "event"] : ["Schedule", "occurrence"];
   return a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
@@ -74,7 +74,7 @@ function FailedTarget({ message }) {
       "."
     ] }),
     a(Facts, { children: [
-      a(Fact, { label: sender, children: named(senderOf(message) ?? "") }),
+      a(Fact, { label: sender, children: named(text("RULE_ARN") || text("SCHEDULE_ARN")) }),
       a(Fact, { label: "Target", children: named(text("TARGET_ARN")) }),
       a(Fact, { label: "Error", children: a(Text, { children: text("ERROR_MESSAGE") }) })
     ] })
@@ -82,7 +82,8 @@ function FailedTarget({ message }) {
 }
 function FailedDelivery({ queue, message }) {
   let { SenderId, DeadLetterQueueSourceArn } = message.Attributes, feeders = useFeeders(queue);
-  if (senderOf(message) && !DeadLetterQueueSourceArn) return a(FailedTarget, { message });
+  if (isOfTarget(message) && message.MessageAttributes.TARGET_ARN && !DeadLetterQueueSourceArn)
+    return a(FailedTarget, { message });
   if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
   let unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL, own = typeof unsubscribe == "string" && new URLSearchParams(unsubscribe.split("?")[1]).get("SubscriptionArn"), possible = feeders.filter((each) => each.subscriptionArn && (!own || each.subscriptionArn === own)), failed = possible.filter((each) => each.kind === "DEAD_LETTERS");
   return possible.length === 0 ? a(FailedMember, { messageId: message.MessageId ?? "" }) : failed.length === 0 ? null : a(Notice, { tone: "warn", children: a("div", { class: "stack tight", children: [
@@ -232,7 +233,7 @@ function State({ row }) {
 
 var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", TARGET = "the failed target", isQueue = (source) => source !== SUBSCRIPTION && source !== TARGET, sourcesOf = ({ rows, forSubscriptions }) => rows.map(({ message }) => {
   let { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
-  return DeadLetterQueueSourceArn || !forSubscriptions ? nameOf(DeadLetterQueueSourceArn) : SenderId === SNS_SENDER ? SUBSCRIPTION : senderOf(message) ? TARGET : "";
+  return DeadLetterQueueSourceArn || !forSubscriptions ? nameOf(DeadLetterQueueSourceArn) : SenderId === SNS_SENDER ? SUBSCRIPTION : isOfTarget(message) ? TARGET : "";
 }).filter(Boolean);
 function TakeOutButtons({ what, ...selected }) {
   let [act, setAct] = s(), Asking = act && DIALOGS[act];

@@ -278,7 +278,14 @@ function Row({ way, up, down, scene }) {
                 label || via.noun.split(" ").at(-1)
               ]
             }
-          ) : label && a("span", { class: "topo-label", title: `Dead letters: ${label}`, children: label.replace("after ", "") })
+          ) : label && a(
+            "span",
+            {
+              class: "topo-label",
+              title: place.kind === "CONNECTOR" ? visible(label) : `Dead letters: ${label}`,
+              children: place.kind === "CONNECTOR" ? place.noun.split(" ").at(-1) : label.replace("after ", "")
+            }
+          )
         }
       ),
       a("div", { children: box(place, up.exit) })

@@ -13,9 +13,9 @@ import { type Feeder, useFeeders } from "../queue/facts";
 export const SNS_SENDER = "AIDATERNNOTIFICATIONS";
 const MOST_SHOWN = 3;
 
-/** The ARN of the rule or schedule that a dead letter names. */
-export const senderOf = ({ MessageAttributes: { RULE_ARN, SCHEDULE_ARN } }: SqsMessage) =>
-  (RULE_ARN ?? SCHEDULE_ARN)?.StringValue;
+/** A rule or a schedule has sent it. The rows of a list have no message attributes to tell by. */
+export const isOfTarget = ({ Attributes }: SqsMessage) =>
+  /^(events|scheduler)\.amazonaws\.com$/.test(Attributes.SenderId ?? "");
 
 function FailedTarget({ message }: { message: SqsMessage }) {
   const text = (name: string) => message.MessageAttributes[name]?.StringValue ?? "";
@@ -27,7 +27,7 @@ function FailedTarget({ message }: { message: SqsMessage }) {
           A {sender.toLowerCase()} could not deliver this {item}.
         </strong>
         <Facts>
-          <Fact label={sender}>{named(senderOf(message) ?? "")}</Fact>
+          <Fact label={sender}>{named(text("RULE_ARN") || text("SCHEDULE_ARN"))}</Fact>
           <Fact label="Target">{named(text("TARGET_ARN"))}</Fact>
           <Fact label="Error">
             <Text>{text("ERROR_MESSAGE")}</Text>
@@ -41,7 +41,8 @@ function FailedTarget({ message }: { message: SqsMessage }) {
 export function FailedDelivery({ queue, message }: { queue: string; message: SqsMessage }) {
   const { SenderId, DeadLetterQueueSourceArn } = message.Attributes;
   const feeders = useFeeders(queue);
-  if (senderOf(message) && !DeadLetterQueueSourceArn) return <FailedTarget message={message} />;
+  if (isOfTarget(message) && message.MessageAttributes.TARGET_ARN && !DeadLetterQueueSourceArn)
+    return <FailedTarget message={message} />;
   if (!feeders || SenderId !== SNS_SENDER || DeadLetterQueueSourceArn) return null;
   // An envelope names its subscription. A raw message does not, so it may come from any that uses this queue.
   const unsubscribe = envelopeOf(message.Body ?? "")?.UnsubscribeURL;

@@ -4,7 +4,7 @@ import { call, type SkippedMessage } from "../../api";
 import { plural } from "../../format";
 import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
 import { nameOf, queueUrl } from "../../session";
-import { SNS_SENDER, senderOf } from "./failed-delivery";
+import { isOfTarget, SNS_SENDER } from "./failed-delivery";
 import type { Row } from "./scan";
 import type { View } from "./view";
 
@@ -30,7 +30,7 @@ const sourcesOf = ({ rows, forSubscriptions }: Selected) =>
     .map(({ message }) => {
       const { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
       if (DeadLetterQueueSourceArn || !forSubscriptions) return nameOf(DeadLetterQueueSourceArn);
-      return SenderId === SNS_SENDER ? SUBSCRIPTION : senderOf(message) ? TARGET : "";
+      return SenderId === SNS_SENDER ? SUBSCRIPTION : isOfTarget(message) ? TARGET : "";
     })
     .filter(Boolean);
 

@@ -117,8 +117,11 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
                 </a>
               ) : (
                 label && (
-                  <span class="topo-label" title={`Dead letters: ${label}`}>
-                    {label.replace("after ", "")}
+                  <span
+                    class="topo-label"
+                    title={place.kind === "CONNECTOR" ? visible(label) : `Dead letters: ${label}`}
+                  >
+                    {place.kind === "CONNECTOR" ? place.noun.split(" ").at(-1) : label.replace("after ", "")}
                   </span>
                 )
               )}
