@@ -27,6 +27,12 @@ export const queueArn = (name: string) => `arn:aws:sqs:${session.region}:${sessi
 export const topicArn = (name: string) => `arn:aws:sns:${session.region}:${session.account}:${name}`;
 export const streamArn = (name: string) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`;
 
+/** The console shows one account and region. Queues are the same in all regions. */
+export function isOwn(arn: string): boolean {
+  const [, , service, region, account] = arn.split(":");
+  return account === session.account && (service === "sqs" || !region || region === session.region);
+}
+
 /** The name at the end of an ARN or of a queue's URL. */
 export const nameOf = (arnOrUrl: string) => arnOrUrl.replace(/.*[:/]/, "");
 

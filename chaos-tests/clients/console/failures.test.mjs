@@ -120,6 +120,24 @@ test(
     await finish(page, "Redrive 1 message to its failed target");
     assert.equal((await node.sqs.receiveMessage({ QueueUrl, MaxNumberOfMessages: 10 })).Messages.length, 2);
 
+    const orphans = await node.sqs.createQueue({ QueueName: "orphans" });
+    await node.api(
+      "CreateSchedule",
+      scheduleTo("once", "late", {
+        ScheduleExpression: "at(2020-01-01T00:00:00)",
+        ActionAfterCompletion: "DELETE",
+        Target: { DeadLetterConfig: { Arn: arnOf("sqs", "orphans") } },
+      }),
+    );
+    await until(async () => (await node.api("BrowseMessages", { queueUrl: orphans.QueueUrl })).messages);
+    const late = await node.sqs.createQueue({ QueueName: "late" });
+    await open("#/queues/orphans/messages", node);
+    await title(page, "orphans").waitFor();
+    await page.getByLabel("Select 1", { exact: true }).check();
+    await button(page, "Redrive selected").click();
+    await finish(page, "Redrive 1 message to the failed target");
+    assert.equal((await node.sqs.receiveMessage({ QueueUrl: late.QueueUrl })).Messages.length, 1);
+
     await page.goto("about:blank");
     await node.stop();
     await node.start(

@@ -804,7 +804,12 @@ var NO_SESSION = {
   ready: !1,
   reason: "",
   lacksMailServer: !1
-}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`, nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
+}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`;
+function isOwn(arn) {
+  let [, , service, region, account] = arn.split(":");
+  return account === session.account && (service === "sqs" || !region || region === session.region);
+}
+var nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
 function useMay(resource, actions) {
   let everything = !session.closed && session.mode === "change", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
   return Object.assign((...asked) => everything || asked.every((action) => data?.allowed?.includes(action)), { known: everything || data !== void 0 });
@@ -1748,7 +1753,7 @@ function SenderList({ senders }) {
     return a3("p", { children: [
       capitalized(noun),
       " ",
-      a3("a", { href: resourceHref(arn), children: a3(Text, { children: name }) }),
+      isOwn(arn) ? a3("a", { href: resourceHref(arn), children: a3(Text, { children: name }) }) : a3(Text, { children: `${name} in ${arn.split(":")[3]}` }),
       " ",
       words && a3("span", { class: "muted", children: [
         "· ",
@@ -2484,7 +2489,7 @@ function Streams() {
   );
 }
 
-var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" }, hrefOf = ({ resourceArn }) => resourceArn.includes(`:${session.region}:${session.account}:`) ? troubleHref(resourceArn) : void 0;
+var LOSS_PAGES = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" }, hrefOf = ({ resourceArn }) => isOwn(resourceArn) ? troubleHref(resourceArn) : void 0;
 function Overview({ poll }) {
   return poll.error?.status === 403 ? a3(NoListing, { title: "Overview" }) : a3(Page, { title: "Overview", children: a3(Loaded, { poll, children: (overview) => a3($, { children: [
     a3(Verdict, { overview }),
@@ -3740,6 +3745,7 @@ export {
   queueArn,
   topicArn,
   streamArn,
+  isOwn,
   nameOf,
   useMay,
   TextField,

@@ -235,8 +235,12 @@ var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }
   let { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
   return DeadLetterQueueSourceArn || !forSubscriptions ? nameOf(DeadLetterQueueSourceArn) : SenderId === SNS_SENDER ? SUBSCRIPTION : isOfTarget(message) ? TARGET : "";
 }).filter(Boolean);
-function TakeOutButtons({ what, ...selected }) {
-  let [act, setAct] = s(), Asking = act && DIALOGS[act];
+function useHasFailedTarget({ view, rows, forSubscriptions }) {
+  let row = forSubscriptions ? void 0 : rows.find(({ message }) => isOfTarget(message)), request = row && { queueUrl: queueUrl(view.name), part: view.part, numbers: [row.number] }, { data } = usePoll("BrowseMessages", request, { everyMillis: 0 });
+  return rowsOf(data?.messages ?? []).some(({ message }) => message.MessageAttributes.TARGET_ARN);
+}
+function TakeOutButtons({ what, ...given }) {
+  let hasFailedTarget = useHasFailedTarget(given), selected = { ...given, forSubscriptions: given.forSubscriptions || hasFailedTarget }, [act, setAct] = s(), Asking = act && DIALOGS[act];
   return a($, { children: [
     sourcesOf(selected).length > 0 && a(Button, { small: !0, icon: "redrive", label: `Redrive ${what}`, onClick: () => setAct("redrive"), children: "Redrive" }),
     a(Button, { small: !0, icon: "arrow", label: `Move ${what}`, onClick: () => setAct("move"), children: "Move" }),
@@ -409,7 +413,7 @@ function Detail({
     a(Card, { title: `Message ${open}`, actions, children: [
       skipped.length > 0 && a(Skipped, { messages: skipped, onClose: () => setSkipped([]) }),
       a(Loaded, { poll, children: () => row ? a($, { children: [
-        figures?.takesDeadLetters && a(FailedDelivery, { queue: name, message: row.message }),
+        (figures?.takesDeadLetters || row.message.MessageAttributes.TARGET_ARN) && a(FailedDelivery, { queue: name, message: row.message }),
         row.message.Attributes.DeadLetterQueueSourceArn && a(FailedFunction, { messageId: row.message.MessageId }),
         a(Body, { body: row.message.Body, fileName: `message-${open}.txt` }, row.message.MessageId),
         a(Attributes, { row }),

@@ -11,14 +11,15 @@ import {
   count,
   duration,
   endOf,
+  isOwn,
   resourceHref,
   usePoll
 } from "./console.js";
 
 var age = (millis) => duration(millis / 1e3);
 function named(address) {
-  let { name, href } = endOf(address), text = a(Text, { children: name });
-  return a("p", { children: href ? a("a", { href, children: text }) : text }, address);
+  let { name, href } = endOf(address), isForeign = href && !isOwn(address), text = a(Text, { children: isForeign ? address : name });
+  return a("p", { children: href && !isForeign ? a("a", { href, children: text }) : text }, address);
 }
 function ErrorLine({ text, millis }) {
   return a($, { children: [

@@ -16,6 +16,7 @@ import {
   count,
   endOf,
   href,
+  isOwn,
   moment,
   nameOf,
   plural,
@@ -23,7 +24,6 @@ import {
   queueHref,
   s,
   sentence,
-  session,
   typeOf,
   y
 } from "./console.js";
@@ -40,8 +40,8 @@ var TONES = {
   EXPIRED: "bad"
 };
 function Location({ location, part, number }) {
-  let name = nameOf(location), isOwn = location.includes(`:${session.region}:${session.account}:`) && location.startsWith("arn:"), end = endOf(location);
-  if (!isOwn || !end.href) return a(Text, { children: location });
+  let name = nameOf(location), end = endOf(location);
+  if (!isOwn(location) || !end.href) return a(Text, { children: location });
   let isMessage = number && location === queueArn(name);
   return a("a", { href: isMessage ? queueHref(name, "messages", { part, message: number }) : end.href, children: a(Text, { children: end.name }) });
 }

@@ -1,8 +1,10 @@
 // Everything that sends to a resource, or has it as its dead-letter queue.
+
 import type { ResourceSummary } from "../../api";
 import { capitalized, plural } from "../../format";
 import { Notice, Text } from "../../parts";
 import { usePoll } from "../../poll";
+import { isOwn } from "../../session";
 import { endOf, resourceHref } from "./model";
 
 export function useSenders(to: string) {
@@ -24,9 +26,13 @@ export function SenderList({ senders }: { senders: ResourceSummary[] }) {
     return (
       <p key={arn}>
         {capitalized(noun)}{" "}
-        <a href={resourceHref(arn)}>
-          <Text>{name}</Text>
-        </a>{" "}
+        {isOwn(arn) ? (
+          <a href={resourceHref(arn)}>
+            <Text>{name}</Text>
+          </a>
+        ) : (
+          <Text>{`${name} in ${arn.split(":")[3]}`}</Text>
+        )}{" "}
         {words && (
           <span class="muted">
             · <Text>{words}</Text>

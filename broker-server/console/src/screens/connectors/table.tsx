@@ -1,17 +1,20 @@
 // Connectors of any type as a table, and those that read one queue or stream.
+
 import type { ComponentChildren } from "preact";
 import type { ResourceSummary } from "../../api";
 import { count, duration } from "../../format";
 import { Badge, Card, type Column, Count, Status, Table, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
+import { isOwn } from "../../session";
 import { endOf, resourceHref } from "./model";
 
 export const age = (millis: number) => duration(millis / 1000);
 
 export function named(address: string) {
   const { name, href } = endOf(address);
-  const text = <Text>{name}</Text>;
-  return <p key={address}>{href ? <a href={href}>{text}</a> : text}</p>;
+  const isForeign = href && !isOwn(address);
+  const text = <Text>{isForeign ? address : name}</Text>;
+  return <p key={address}>{href && !isForeign ? <a href={href}>{text}</a> : text}</p>;
 }
 
 export function ErrorLine({ text, millis }: { text: string; millis: number }) {

@@ -103,7 +103,9 @@ export function Detail({
           {() =>
             row ? (
               <>
-                {figures?.takesDeadLetters && <FailedDelivery queue={name} message={row.message} />}
+                {(figures?.takesDeadLetters || row.message.MessageAttributes.TARGET_ARN) && (
+                  <FailedDelivery queue={name} message={row.message} />
+                )}
                 {row.message.Attributes.DeadLetterQueueSourceArn && (
                   <FailedFunction messageId={row.message.MessageId} />
                 )}

@@ -1,11 +1,13 @@
 // What can be done with selected messages. Each dialog says count and target in its last sentence and in its button.
+
 import { useState } from "preact/hooks";
 import { call, type SkippedMessage } from "../../api";
 import { plural } from "../../format";
 import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
+import { usePoll } from "../../poll";
 import { nameOf, queueUrl } from "../../session";
 import { isOfTarget, SNS_SENDER } from "./failed-delivery";
-import type { Row } from "./scan";
+import { type Row, rowsOf } from "./scan";
 import type { View } from "./view";
 
 interface Selected {
@@ -34,7 +36,17 @@ const sourcesOf = ({ rows, forSubscriptions }: Selected) =>
     })
     .filter(Boolean);
 
-export function TakeOutButtons({ what, ...selected }: Selected & { what: "selected" | "this message" }) {
+/** No route leads to the dead letters of a schedule that has deleted itself, so one of the rows is read in full. */
+function useHasFailedTarget({ view, rows, forSubscriptions }: Selected): boolean {
+  const row = forSubscriptions ? undefined : rows.find(({ message }) => isOfTarget(message));
+  const request = row && { queueUrl: queueUrl(view.name), part: view.part, numbers: [row.number] };
+  const { data } = usePoll("BrowseMessages", request, { everyMillis: 0 });
+  return rowsOf(data?.messages ?? []).some(({ message }) => message.MessageAttributes.TARGET_ARN);
+}
+
+export function TakeOutButtons({ what, ...given }: Selected & { what: "selected" | "this message" }) {
+  const hasFailedTarget = useHasFailedTarget(given);
+  const selected = { ...given, forSubscriptions: given.forSubscriptions || hasFailedTarget };
   const [act, setAct] = useState<keyof typeof DIALOGS>();
   const Asking = act && DIALOGS[act];
   return (

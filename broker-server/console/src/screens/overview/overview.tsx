@@ -19,7 +19,7 @@ import {
   TONES,
 } from "../../parts";
 import type { Poll } from "../../poll";
-import { session, useMay } from "../../session";
+import { isOwn, session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
 import { endOf, troubleHref, typeOf } from "../connectors/model";
 import { RunningRedrive } from "../queue/redrive";
@@ -30,8 +30,7 @@ import { Busiest, Care, problemHref, Streams } from "./care";
 const LOSS_PAGES: Record<string, string> = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
 
 /** The console shows one account and region, but alerts cover all. */
-const hrefOf = ({ resourceArn }: Condition) =>
-  resourceArn.includes(`:${session.region}:${session.account}:`) ? troubleHref(resourceArn) : undefined;
+const hrefOf = ({ resourceArn }: Condition) => (isOwn(resourceArn) ? troubleHref(resourceArn) : undefined);
 
 export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
   if (poll.error?.status === 403) return <NoListing title="Overview" />;

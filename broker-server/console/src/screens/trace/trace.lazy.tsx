@@ -13,7 +13,7 @@ import {
 import { count, moment, plural, sentence } from "../../format";
 import { Badge, Button, Card, Empty, Loaded, Notice, Page, Progress, Table, Text, type Tone } from "../../parts";
 import { href, queueHref } from "../../route";
-import { nameOf, queueArn, session } from "../../session";
+import { isOwn, nameOf, queueArn } from "../../session";
 import { endOf, typeOf } from "../connectors/model";
 
 const TONES: Partial<Record<TraceState, Tone>> = {
@@ -32,9 +32,8 @@ type Row = Pick<TracedCopy, "location" | "state" | "reason"> | TracedCopy;
 
 function Location({ location, part, number }: { location: string; part?: number; number?: number }) {
   const name = nameOf(location);
-  const isOwn = location.includes(`:${session.region}:${session.account}:`) && location.startsWith("arn:");
   const end = endOf(location);
-  if (!isOwn || !end.href) return <Text>{location}</Text>;
+  if (!isOwn(location) || !end.href) return <Text>{location}</Text>;
   const isMessage = number && location === queueArn(name);
   return (
     <a href={isMessage ? queueHref(name, "messages", { part, message: number }) : end.href}>
