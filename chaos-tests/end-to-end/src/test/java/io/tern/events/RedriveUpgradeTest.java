@@ -9,32 +9,35 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.commandline.Tern;
 import io.tern.setup.Release;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Dead letters of an earlier release are redriven, and that release still reads a repaired rule.
+ * Dead letters of an earlier release are redriven, and that release still reads a repaired rule and
+ * opens a store with saved failures.
  */
 @Tag("upgrade")
 class RedriveUpgradeTest {
   private static final String RULE =
       "bus put-rule till {\"source\":[\"till\"]} --dead-letter-queue=letters ";
 
+  private final List<String> usual = new ArrayList<>();
+
   @Test
   void oldLettersReachRepairedTargets() {
-    List<String> usual = new ArrayList<>();
     try (TernCluster cluster =
         TernCluster.startAfter(
             ClusterSpec.ofNodes("redrive-upgrade", 1).partitions(1).leavesAtOnce(),
-            all ->
-                all.node(0)
-                    .reconfigure(line -> {
-                      usual.addAll(line);
-                      return Release.FOURTH.insteadOfTheBuild(line);
-                    }))) {
+            this::useRelease)) {
       run(cluster, "queue create letters");
       run(cluster, RULE + "queue:typo");
       run(cluster, "bus send default {} --source=till --type=Before");
@@ -56,6 +59,65 @@ class RedriveUpgradeTest {
       awaitIn(cluster, "jobs", "Before", "reminder", "After");
       assertThat(run(cluster, "queue delete jobs")).contains("is deleted");
     }
+  }
+
+  @Test
+  void failuresSurviveARestartAndARollback() {
+    try (TernCluster cluster =
+        TernCluster.startAfter(
+            ClusterSpec.ofNodes("failure-upgrade", 1).partitions(1).leavesAtOnce(),
+            this::useRelease)) {
+      List<String> upgraded =
+          Stream.concat(usual.stream(), Stream.of("--manual-finalize")).toList();
+      restart(cluster.node(0), upgraded);
+      run(cluster, RULE + "queue:typo");
+      run(cluster, "bus send default {} --source=till --type=Sold");
+      for (String name : List.of("broken", "deleted")) {
+        run(cluster, "schedule put " + name + " " + EventClients.AT_ONCE + " queue:typo");
+      }
+      for (String sender : List.of("1", "broken", "deleted")) {
+        await()
+            .atMost(EventClients.WITHIN)
+            .ignoreExceptions()
+            .until(() -> hasSavedFailure(cluster, sender));
+      }
+
+      restart(cluster.node(0), Release.FOURTH.insteadOfTheBuild(usual));
+      run(cluster, "schedule delete deleted");
+
+      restart(cluster.node(0), upgraded);
+      await()
+          .atMost(EventClients.WITHIN)
+          .untilAsserted(() ->
+              assertThat(Tern.inProcess(cluster.grpcTargets().getFirst()).run("overview").out())
+                  .contains(
+                      "The schedule broken of the group default is failing", "rule is failing"));
+      run(cluster, "queue create typo");
+      assertThat(run(cluster, "schedule list --failing")).contains("no failing schedules");
+    }
+  }
+
+  /** No operation says when a failure is saved, so this looks for its bytes in the log. */
+  private static boolean hasSavedFailure(TernCluster cluster, String sender) throws IOException {
+    Pattern failure =
+        Pattern.compile("(?s)" + sender + "..arn:[\\w:-]+typo.{2,3}The specified queue");
+    try (Stream<Path> files = Files.walk(cluster.dataOf(cluster.node(0)))) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith("log_"))
+          .anyMatch(file ->
+              failure
+                  .matcher(Assertions.contentOf(file.toFile(), StandardCharsets.ISO_8859_1))
+                  .find());
+    }
+  }
+
+  private void useRelease(TernCluster cluster) {
+    cluster
+        .node(0)
+        .reconfigure(line -> {
+          usual.addAll(line);
+          return Release.FOURTH.insteadOfTheBuild(line);
+        });
   }
 
   private static void awaitIn(TernCluster cluster, String queue, String... texts) {

@@ -10,6 +10,7 @@ import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.PendingRow;
+import io.tern.proto.timers.SavedFailures;
 import io.tern.proto.timers.Sealed;
 import io.tern.proto.timers.Timer;
 import io.tern.state.Bytes;
@@ -30,6 +31,11 @@ public record RowCipher(Keyring keyring) {
   public Timer timer(Bytes key, Bytes row) {
     return open(
         TimerKeys.owner(key), MessageCodec.parse(Sealed.parser(), row.array()), Timer.parser());
+  }
+
+  /** They are sealed for the owner 0. */
+  public SavedFailures failures(Bytes row) {
+    return open(0, MessageCodec.parse(Sealed.parser(), row.array()), SavedFailures.parser());
   }
 
   /** The delivery of a pending row, with its body. */

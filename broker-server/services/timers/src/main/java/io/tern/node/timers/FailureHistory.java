@@ -3,6 +3,7 @@ package io.tern.node.timers;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.timers.Route;
+import io.tern.proto.timers.SavedFailures;
 import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,15 @@ final class FailureHistory {
         && !isBlocked
         && latest().getDueMillis() == 0
         && latest().getOutcome() != DeliveryFailure.Outcome.RETRYING;
+  }
+
+  SavedFailures.Entry toSaved(long owner) {
+    return SavedFailures.Entry.newBuilder()
+        .setOwner(owner)
+        .setFailure(latest())
+        .setRoute(route)
+        .setBlocked(isBlocked)
+        .build();
   }
 
   void resolve() {

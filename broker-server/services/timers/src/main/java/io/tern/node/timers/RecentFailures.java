@@ -13,6 +13,7 @@ import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.OwnerAnswer;
 import io.tern.proto.timers.Route;
+import io.tern.proto.timers.SavedFailures;
 import io.tern.proto.timers.Timer;
 import io.tern.state.limits.StatsLimits;
 import java.time.Instant;
@@ -292,6 +293,26 @@ public final class RecentFailures {
 
   private boolean isForbidden(Route route) {
     return new TargetAccess(timers.node()).refusal(route, route.getTarget()).isPresent();
+  }
+
+  /** The owners with the fewest come first, so that a limit cuts off those with many. */
+  synchronized List<SavedFailures.Entry> unresolved() {
+    return histories.keySet().stream()
+        .map(owner ->
+            of(owner).filter(FailureHistory::isFailing).map(each -> each.toSaved(owner)).toList())
+        .sorted(Comparator.comparingInt(List::size))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Takes over a failure from an earlier leader. */
+  synchronized void restore(SavedFailures.Entry saved) {
+    FailureHistory history = new FailureHistory();
+    var _ = history.add(saved.getFailure(), saved.getRoute(), saved.getBlocked());
+    histories
+        .computeIfAbsent(saved.getOwner(), _ -> new LinkedHashMap<>())
+        .putIfAbsent(
+            new Key(saved.getFailure().getSender(), saved.getFailure().getTarget()), history);
   }
 
   synchronized List<Long> ownersWith(Predicate<FailureHistory> wanted) {

@@ -60,6 +60,7 @@ final class TimerTask implements LeaderTask {
   private final DueTimers due;
   private final ClockRepair clock;
   private final TimerUpkeep upkeep;
+  private final FailureRow failureRow;
   private final TimerMachine counters;
   final RouteCounts routes;
   final RecentFailures recentFailures;
@@ -78,6 +79,7 @@ final class TimerTask implements LeaderTask {
     this.due = new DueTimers(timers, this, lanes);
     this.clock = new ClockRepair(timers, term, this);
     this.upkeep = new TimerUpkeep(timers, term.partition(), this);
+    this.failureRow = new FailureRow(timers, this);
     this.routes = new RouteCounts(timers, this);
     this.recentFailures = new RecentFailures(timers);
   }
@@ -88,6 +90,9 @@ final class TimerTask implements LeaderTask {
     Usage total = read(TimerMachine::total);
     if (total.getTimers() + total.getRecords() + total.getPending() > 0) {
       due.add(TimerKeys.due(0));
+      wake();
+    } else if (total.getDeadLetters() + total.getDiscarded() > 0) {
+      // It may have saved failures.
       wake();
     }
   }
@@ -190,6 +195,7 @@ final class TimerTask implements LeaderTask {
     boolean succeeded = true;
     for (Runnable step :
         List.<Runnable>of(
+            failureRow::step,
             this::serveCalls,
             clock::step,
             lanes::startDue,

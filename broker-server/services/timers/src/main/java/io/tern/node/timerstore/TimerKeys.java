@@ -23,7 +23,10 @@ public final class TimerKeys {
 
   public static final Bytes AFTER_PENDING = after(FIRST_PENDING);
 
-  /** The key of the only other row, a ClockHistory. */
+  /** The key of the SavedFailures, which earlier releases never read. */
+  public static final Bytes FAILURES = Bytes.of(new byte[] {'f'});
+
+  /** The key of the ClockHistory. */
   public static final Bytes CLOCK = Bytes.of(new byte[] {'c'});
 
   /** The pending deliveries of one owner to one target. */

@@ -68,6 +68,11 @@ public final class TimerLimits {
   /** The copies of one event normally enter their queues within this time. */
   public static final long FAN_OUT_MILLIS = 1_000;
 
+  /** How often at most a leader saves its unresolved failures, and how many bytes of them. */
+  public static final long SAVE_FAILURES_MILLIS = 5_000;
+
+  public static final int SAVED_FAILURE_BYTES = 128 << 10;
+
   /** The failures in the status of one owner. */
   public static final int SHOWN_FAILURES = 20;
 
