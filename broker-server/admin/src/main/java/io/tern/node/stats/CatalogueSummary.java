@@ -126,9 +126,9 @@ final class CatalogueSummary {
     return topics.getOrDefault(new Home(region, account), 0L);
   }
 
-  /** One of the resources whose failed deliveries go to this queue. */
+  /** The resource whose failed deliveries go to this queue, if there is only one. */
   Optional<Sender<?>> deadLetterSender(QueueName queue) {
-    return Optional.ofNullable(deadLetterSenders.get(queue));
+    return Optional.ofNullable(shared.contains(queue) ? null : deadLetterSenders.get(queue));
   }
 
   QueueFacts facts(QueueDefinition queue) {
@@ -139,9 +139,7 @@ final class CatalogueSummary {
         QueueAttributes.number(queue.attributes(), QueueAttributes.MESSAGE_RETENTION_PERIOD),
         takesDeadLetters(queue.name()),
         sender != null && !mirror.isDeadLetterQueue(queue.name()),
-        sender == null
-            ? ""
-            : shared.contains(queue.name()) ? "senders that share it" : sender.text(),
+        sender == null ? "" : sender.text(),
         target == null || mirror.find(target).isPresent() ? "" : target.name());
   }
 
