@@ -1,6 +1,6 @@
 package io.tern.definitions;
 
-import io.tern.definitions.AwsEndpoint.Refusal;
+import io.tern.definitions.AwsClient.Refusal;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.RpcLimits;
@@ -23,8 +23,8 @@ public final class AwsInventory implements Inventory {
   private static final String NAME_CHARACTERS =
       "-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz";
 
-  private final AwsEndpoint sqs;
-  private final @Nullable AwsEndpoint sns;
+  private final AwsClient sqs;
+  private final @Nullable AwsClient sns;
 
   /** Set by {@link #queueUrls}, before other threads begin. */
   private boolean speaksJson = true;
@@ -34,7 +34,7 @@ public final class AwsInventory implements Inventory {
   /**
    * @param sns null to leave the topics out
    */
-  public AwsInventory(AwsEndpoint sqs, @Nullable AwsEndpoint sns) {
+  public AwsInventory(AwsClient sqs, @Nullable AwsClient sns) {
     this.sqs = sqs;
     this.sns = sns;
   }

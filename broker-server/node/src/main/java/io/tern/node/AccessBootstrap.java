@@ -10,7 +10,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.users.SecretKeys;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -66,7 +66,7 @@ final class AccessBootstrap {
   void round() {
     roots.refresh();
     // Before the sealing key is known, nobody knows whether secrets are to be sealed.
-    if (!Logic.ACCESS.in(mirror.cluster().logic()) || !mirror.sealingKey().isDone()) {
+    if (!FeatureLevel.ACCESS.in(mirror.cluster().logic()) || !mirror.sealingKey().isDone()) {
       return;
     }
     rememberMode();

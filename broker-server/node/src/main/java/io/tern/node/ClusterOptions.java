@@ -75,7 +75,7 @@ final class ClusterOptions {
   @CommandLine.Option(
       names = "--manual-finalize",
       description =
-          "Keeps an upgraded cluster at its logic level, so that you can roll back, until you run"
+          "Keeps an upgraded cluster at its feature level, so that you can roll back, until you run"
               + " 'tern cluster finalize'. Set it on all nodes.")
   private boolean manualFinalize;
 

@@ -1,7 +1,7 @@
 package io.tern.node;
 
 import io.tern.definitions.Account;
-import io.tern.definitions.Definitions;
+import io.tern.definitions.DefinitionsFile;
 import io.tern.definitions.ReadOptions;
 import io.tern.node.config.TernConfig;
 import io.tern.support.CommandFailure;
@@ -56,12 +56,12 @@ final class DefinitionOptions {
    *
    * @throws CommandFailure with the line and the cause
    */
-  @Nullable Definitions read(TernConfig.Identity node) {
+  @Nullable DefinitionsFile read(TernConfig.Identity node) {
     if (files.isEmpty()) {
       return null;
     }
     try {
-      return Definitions.read(
+      return DefinitionsFile.read(
           files,
           new ReadOptions(environment, stackName, parameters),
           new Account(node.account(), node.region()));

@@ -5,7 +5,7 @@ import io.tern.node.cluster.NodeRefused;
 import io.tern.node.connections.FileDescriptorBudget;
 import io.tern.node.health.NodeStuck;
 import io.tern.node.raft.replica.ReplicaFailure;
-import io.tern.state.LogicUnknown;
+import io.tern.state.UnknownFeatureLevel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -45,7 +45,9 @@ final class FatalErrors {
   /** Empty when it is neither the disk nor the cluster. */
   static Optional<String> of(Throwable failure, Path data) {
     Throwable root = root(failure);
-    if (root instanceof NodeRefused || root instanceof NodeStuck || root instanceof LogicUnknown) {
+    if (root instanceof NodeRefused
+        || root instanceof NodeStuck
+        || root instanceof UnknownFeatureLevel) {
       return Optional.of(String.valueOf(root.getMessage()));
     }
     Optional<DiskFault> fault =

@@ -2,7 +2,7 @@ package io.tern.node;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import io.tern.definitions.Definitions;
+import io.tern.definitions.DefinitionsFile;
 import io.tern.definitions.setup.Changes;
 import io.tern.definitions.setup.Setup;
 import io.tern.node.catalogue.CatalogueMirror;
@@ -10,7 +10,7 @@ import io.tern.node.config.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.grpc.LocalChannel;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import io.tern.support.Pause;
@@ -41,24 +41,24 @@ final class NodeDefinitions {
   private static final long LEVEL_SECONDS = 10;
 
   /** The kinds that a release has skipped in templates, and the levels that they need. */
-  private static final Map<Setup.Kind, Logic> LEVELS =
+  private static final Map<Setup.Kind, FeatureLevel> LEVELS =
       Map.of(
           Setup.Kind.DELIVERY_STREAM,
-          Logic.FIREHOSE,
+          FeatureLevel.FIREHOSE,
           Setup.Kind.MAPPING,
-          Logic.MAPPINGS,
+          FeatureLevel.MAPPINGS,
           Setup.Kind.BUS,
-          Logic.TIMERS,
+          FeatureLevel.TIMERS,
           Setup.Kind.RULE,
-          Logic.TIMERS,
+          FeatureLevel.TIMERS,
           Setup.Kind.SCHEDULE_GROUP,
-          Logic.TIMERS,
+          FeatureLevel.TIMERS,
           Setup.Kind.SCHEDULE,
-          Logic.TIMERS,
+          FeatureLevel.TIMERS,
           Setup.Kind.ALARM,
-          Logic.METRICS);
+          FeatureLevel.METRICS);
 
-  private final @Nullable Definitions definitions;
+  private final @Nullable DefinitionsFile definitions;
   private final CatalogueMirror mirror;
   private final Channel node;
   private final BooleanSupplier isClosed;
@@ -69,7 +69,7 @@ final class NodeDefinitions {
    * @param barrier ends when the node knows everything that was created or deleted before
    */
   NodeDefinitions(
-      @Nullable Definitions definitions,
+      @Nullable DefinitionsFile definitions,
       GrpcEndpoint.Apis apis,
       Supplier<CompletableFuture<Void>> barrier,
       CatalogueMirror mirror,
@@ -125,7 +125,7 @@ final class NodeDefinitions {
   /**
    * A node that waited for the end of a rolling upgrade would prevent it. Level 0 is a new cluster.
    */
-  private Set<Setup.Kind> postponed(Definitions file) {
+  private Set<Setup.Kind> postponed(DefinitionsFile file) {
     Set<Setup.Kind> kinds = new HashSet<>(LEVELS.keySet());
     kinds.removeIf(kind -> !file.hasOptional(kind));
     long deadline = clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(LEVEL_SECONDS);

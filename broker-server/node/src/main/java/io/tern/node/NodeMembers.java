@@ -40,7 +40,7 @@ import io.tern.node.raft.segments.SegmentMaintenance;
 import io.tern.node.raft.segments.SegmentQuota;
 import io.tern.proto.peer.KnownPeer;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
@@ -154,7 +154,7 @@ final class NodeMembers {
   }
 
   private static RegisterNode request(String peer, TernConfig config) {
-    return Registration.of(new PeerId(peer), config.self(), Logic.newest());
+    return Registration.of(new PeerId(peer), config.self(), FeatureLevel.newest());
   }
 
   /** A single node needs no ID before its first backup. */

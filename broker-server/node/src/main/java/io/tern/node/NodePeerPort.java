@@ -7,8 +7,8 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.health.Watchdog;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.CheckpointSender;
+import io.tern.node.partition.LeaderComponents;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.partition.Tenants;
 import io.tern.node.peers.PeerServers;
 import io.tern.node.raft.RaftNode;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class NodePeerPort {
       TernConfig config,
       RaftNode raft,
       PartitionRouter router,
-      Tenants tenants,
+      LeaderComponents components,
       NodeThreads threads,
       NodeMembers members,
       NodeStats readings,
@@ -35,7 +35,7 @@ final class NodePeerPort {
             members.gate(),
             new PeerService(
                 router,
-                tenants.calls(),
+                components.calls(),
                 new CheckpointSender(raft::pinCheckpoint, raft::reader, threads.checkpointSends()),
                 new CheckpointPreparer(router, raft),
                 members.orders()),

@@ -12,8 +12,8 @@ import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.NodeMetrics;
+import io.tern.node.partition.LeaderComponents;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.partition.Tenants;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the metrics of tenants and replicas every few seconds, on a thread of its own; a page of
+ * Reads the metrics of components and replicas every few seconds, on a thread of its own; a page of
  * metrics then only prints them, and the console shows figures made of them. The node starts and
  * closes it.
  */
@@ -161,7 +161,7 @@ public final class NodeStats implements AutoCloseable {
   }
 
   /** Begins to read what these parts of the node know. */
-  void start(RaftNode raft, Tenants tenants, Services services) {
+  void start(RaftNode raft, LeaderComponents components, Services services) {
     FailingResources failing = new FailingResources(services.resourceTypes(), metrics);
     Set<MetricName> watched =
         signs.watch(
@@ -174,7 +174,7 @@ public final class NodeStats implements AutoCloseable {
     metrics.gauge(MeterName.PARTITIONS_LED, () -> router.leading().size());
     metrics.gauge(MeterName.DISK_FREE, () -> data.toFile().getUsableSpace());
     metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());
-    tenants.show(metrics);
+    components.show(metrics);
     ReplicaStateReader ofPartitions = new ReplicaStateReader(raft, router::term, metrics);
     thread.execute(() -> days.load(daysFile));
     PeriodicTask.start(
@@ -185,7 +185,7 @@ public final class NodeStats implements AutoCloseable {
         Limits.METERS_MILLIS,
         () -> {
           metrics.connectors().begin();
-          tenants.read();
+          components.read();
           metrics.connectors().show();
           failing.read();
           ofPartitions.read();

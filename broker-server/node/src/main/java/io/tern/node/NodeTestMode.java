@@ -6,14 +6,14 @@ import io.tern.node.config.WallClock;
 import io.tern.node.edge.ControlPages;
 import io.tern.node.edge.HealthPages;
 import io.tern.node.grpc.GrpcEndpoint;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.partition.Tenant;
 import io.tern.node.testmode.StaysOpen;
 import io.tern.node.testmode.TestClock;
 import io.tern.node.testmode.TestControl;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Wires the test mode into a {@link TernNode}. Without {@code --test-mode} it adds nothing. */
-final class NodeTestMode implements Tenant {
+final class NodeTestMode implements LeaderComponent {
   private final TernConfig config;
   private final WallClock real;
   private final @Nullable TestClock clock;
@@ -55,7 +55,7 @@ final class NodeTestMode implements Tenant {
     if (clock == null) {
       return;
     }
-    while (!health.get().ready() || mirror.cluster().logic() < Logic.newest()) {
+    while (!health.get().ready() || mirror.cluster().logic() < FeatureLevel.newest()) {
       TimeUnit.MILLISECONDS.sleep(2);
     }
     // The controller would raise the data partitions only in its next round.
@@ -63,7 +63,8 @@ final class NodeTestMode implements Tenant {
         CompletableFuture.allOf(
             mirror.cluster().partitions().stream()
                 .filter(partition -> !partition.isCatalogue())
-                .map(partition -> router.send(partition, new Command.AdvanceLogic(Logic.newest())))
+                .map(partition ->
+                    router.send(partition, new Command.AdvanceLogic(FeatureLevel.newest())))
                 .toArray(CompletableFuture<?>[]::new)));
   }
 

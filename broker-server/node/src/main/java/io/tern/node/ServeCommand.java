@@ -1,7 +1,7 @@
 package io.tern.node;
 
 import io.tern.command.ServeWord;
-import io.tern.definitions.Definitions;
+import io.tern.definitions.DefinitionsFile;
 import io.tern.disk.DiskFault;
 import io.tern.disk.StorageFailure;
 import io.tern.node.backup.RestoreOptions;
@@ -15,7 +15,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.raft.recovery.PartitionDamaged;
 import io.tern.node.service.Service;
-import io.tern.state.LogicUnknown;
+import io.tern.state.UnknownFeatureLevel;
 import io.tern.state.catalogue.SigningKey;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.support.CommandFailure;
@@ -189,7 +189,7 @@ final class ServeCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     try {
       return serve();
-    } catch (IOException | PartitionDamaged | LogicUnknown failure) {
+    } catch (IOException | PartitionDamaged | UnknownFeatureLevel failure) {
       // A start that cannot be is told in one line.
       throw new CommandFailure(Exit.FAILED, FatalErrors.ofStart(failure), failure);
     }
@@ -208,7 +208,7 @@ final class ServeCommand implements Callable<Integer> {
       }
       TernConfig config = config();
       tellWhatIsUnknown();
-      Definitions defined = definitions.read(config.identity());
+      DefinitionsFile defined = definitions.read(config.identity());
       testMode.watchInput();
       TernNode node = node(config);
       hook.start(node, defined);

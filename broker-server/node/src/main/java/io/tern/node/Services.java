@@ -22,9 +22,9 @@ import io.tern.node.lambda.LambdaService;
 import io.tern.node.links.Links;
 import io.tern.node.mappings.StreamMappings;
 import io.tern.node.metricstore.MetricMachine;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.ServiceGate;
-import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.OldestMessages;
 import io.tern.node.queues.QueueObserver;
@@ -54,7 +54,7 @@ import io.tern.protocols.ServiceWire;
 import io.tern.protocols.WireCodec;
 import io.tern.state.Arn;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.SigningKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -274,7 +274,7 @@ final class Services implements AutoCloseable {
 
   /** Keeps what services store out of a log until every node can read it. */
   ServiceGate gate() {
-    Map<Integer, Logic> levels = new TreeMap<>();
+    Map<Integer, FeatureLevel> levels = new TreeMap<>();
     all.forEach(service -> levels.putAll(service.definitionLevels()));
     return new ServiceGate(storages(), levels);
   }
@@ -283,8 +283,8 @@ final class Services implements AutoCloseable {
     return all.stream().flatMap(service -> service.routes(operations).stream()).toList();
   }
 
-  List<Tenant> tenants() {
-    return all.stream().flatMap(service -> service.tenants().stream()).toList();
+  List<LeaderComponent> components() {
+    return all.stream().flatMap(service -> service.components().stream()).toList();
   }
 
   /** The handlers of all services, behind the permission check. */

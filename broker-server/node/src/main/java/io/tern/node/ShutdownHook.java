@@ -1,6 +1,6 @@
 package io.tern.node;
 
-import io.tern.definitions.Definitions;
+import io.tern.definitions.DefinitionsFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +30,7 @@ final class ShutdownHook {
     return hook;
   }
 
-  void start(TernNode node, @Nullable Definitions definitions)
+  void start(TernNode node, @Nullable DefinitionsFile definitions)
       throws IOException, InterruptedException {
     isStarting = true;
     try {

@@ -1,14 +1,14 @@
 package io.tern.node;
 
-import io.tern.definitions.Definitions;
+import io.tern.definitions.DefinitionsFile;
 import io.tern.disk.MessageReader;
 import io.tern.disk.RocksSettings;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolvers;
+import io.tern.node.catalogue.CatalogueComponent;
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.catalogue.CatalogueTenant;
 import io.tern.node.cluster.ClusterReport;
 import io.tern.node.cluster.Departures;
 import io.tern.node.cluster.PeerDepartures;
@@ -33,13 +33,13 @@ import io.tern.node.joining.Joining;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CheckpointPreparer;
 import io.tern.node.partition.LeaderCache;
+import io.tern.node.partition.LeaderComponent;
+import io.tern.node.partition.LeaderComponents;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.partition.PeerCheckpoints;
 import io.tern.node.partition.RetryingBarrier;
-import io.tern.node.partition.Tenant;
-import io.tern.node.partition.Tenants;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.MirrorRoutes;
 import io.tern.node.queues.OldestMessages;
@@ -68,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node, wired by hand: disk and replication, then partitions and tenants, then ports. */
+/** The node, wired by hand: disk and replication, then partitions and components, then ports. */
 public final class TernNode {
   private static final Logger LOG = LoggerFactory.getLogger(TernNode.class);
 
@@ -81,7 +81,7 @@ public final class TernNode {
   private final Connections connections = Connections.ofProcess();
   private final Vertx vertx;
   private final NodeMetrics metrics;
-  private final Tenants tenants;
+  private final LeaderComponents components;
   private final NodeStats readings;
   private final CatalogueMirror mirror = new CatalogueMirror(SnsService::subscriptionIds);
   private final KeyringUpdater keeper;
@@ -149,7 +149,7 @@ public final class TernNode {
     mirror.recipients().onFailure(cause -> raft.replica(PartitionId.CATALOGUE).fail(cause));
     this.members =
         new NodeMembers(config, folder, self, raft, mirror, peers, router, clock, this::fail);
-    this.tenants = tenants(keys);
+    this.components = components(keys);
     this.keeper = keeper(keys);
     this.stop = new NodeStop(stopTimes, clock);
     this.catchUp = members.catchUp(List.of(access::caughtUp, readings::caughtUp), timer);
@@ -175,7 +175,7 @@ public final class TernNode {
         config,
         raft,
         router,
-        tenants,
+        components,
         threads,
         members,
         readings,
@@ -240,7 +240,7 @@ public final class TernNode {
   }
 
   /** Starts everything; returns when the definitions exist and the ports of clients answer. */
-  public void start(@Nullable Definitions file) throws IOException, InterruptedException {
+  public void start(@Nullable DefinitionsFile file) throws IOException, InterruptedException {
     ports.openAdmin(connections);
     peerPort.open();
     raft.start();
@@ -255,7 +255,7 @@ public final class TernNode {
     access.tellUses(timer, router);
     GrpcEndpoint.Apis apis = apis(sealingKey);
     apis.operations().and(NodeConsole.operations(services, members, readings, apis));
-    readings.start(raft, tenants, services);
+    readings.start(raft, components, services);
     nodeHealth.joined();
     NodeDefinitions definitions = new NodeDefinitions(file, apis, this::caughtUp, mirror, clock);
     definitions.applyAtStart();
@@ -324,18 +324,18 @@ public final class TernNode {
   }
 
   private LeaderTerm beginTerm(PartitionId partition, EntryTime last) {
-    return tenants.newTerm(partition, last);
+    return components.newTerm(partition, last);
   }
 
   /** All that lives in partitions. */
-  private Tenants tenants(NodeKeys keys) {
-    List<Tenant> all = new ArrayList<>();
+  private LeaderComponents components(NodeKeys keys) {
+    List<LeaderComponent> all = new ArrayList<>();
     all.add(services.gate());
-    all.add(new CatalogueTenant(() -> keys.founding(enrolment.dataPartitions())));
+    all.add(new CatalogueComponent(() -> keys.founding(enrolment.dataPartitions())));
     all.add(members::join);
     all.add(testMode);
-    all.addAll(services.tenants());
-    return new Tenants(
+    all.addAll(services.components());
+    return new LeaderComponents(
         raft,
         new LeaderPorts(router, threads.diskReads(), timer, testMode.clock(), memory, this::fail),
         all);

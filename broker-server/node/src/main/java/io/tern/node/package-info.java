@@ -1,4 +1,4 @@
-/** The shell: HTTP, gRPC, Ratis, partitions, their tenants and all wiring. */
+/** The shell: HTTP, gRPC, Ratis, partitions, their components and all wiring. */
 @NullMarked
 package io.tern.node;
 

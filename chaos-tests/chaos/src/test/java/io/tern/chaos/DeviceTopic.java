@@ -15,7 +15,7 @@ import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +68,10 @@ public final class DeviceTopic {
     return application;
   }
 
-  /** A new cluster starts at a logic level that has no subscriber lists. */
+  /** A new cluster starts at a feature level that has no subscriber lists. */
   public void awaitNewestLogic() {
     try (TernClient client = connect.get()) {
-      await("the cluster is at the newest logic level")
+      await("the cluster is at the newest feature level")
           .atMost(Duration.ofMinutes(2))
           .until(() ->
               client
@@ -79,7 +79,7 @@ public final class DeviceTopic {
                           ClusterGrpc.getDescribeClusterMethod(),
                           DescribeClusterRequest.getDefaultInstance())
                       .getLogic()
-                  >= Logic.newest());
+                  >= FeatureLevel.newest());
     }
   }
 

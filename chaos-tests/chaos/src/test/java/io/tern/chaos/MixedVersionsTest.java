@@ -10,7 +10,7 @@ import io.tern.chaos.mutation.Mutation;
 import io.tern.proto.cluster.ClusterGrpc;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes are restarted one by one with a version that knows one more gate: real processes. */
 class MixedVersionsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int NOW = Logic.newest();
+  private static final int NOW = FeatureLevel.newest();
 
   @TempDir private Path folder = Path.of("");
 

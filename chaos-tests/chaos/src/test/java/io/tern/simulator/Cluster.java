@@ -2,7 +2,7 @@ package io.tern.simulator;
 
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -52,7 +52,7 @@ final class Cluster implements Door {
         new Mover(this::someCatalogue, partition, agenda, random, pace).start();
         agenda.after(
             (long) pace * random.nextInt(UPGRADE_MILLIS),
-            () -> partition.ask(new Command.AdvanceLogic(Logic.newest()), _ -> {}));
+            () -> partition.ask(new Command.AdvanceLogic(FeatureLevel.newest()), _ -> {}));
       }
     }
     initialize();

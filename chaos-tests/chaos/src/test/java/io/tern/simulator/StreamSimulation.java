@@ -12,7 +12,7 @@ import io.tern.proto.streams.StreamDefinition;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.Decision;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeAddresses;
@@ -191,7 +191,7 @@ final class StreamSimulation implements RaftGroup.Witness {
   /** Each leader repeats the setup, which changes nothing once it is done. */
   @Override
   public void begun(Leadership leadership) {
-    Command advance = new Command.AdvanceLogic(Logic.newest());
+    Command advance = new Command.AdvanceLogic(FeatureLevel.newest());
     if (!leadership.id().isCatalogue()) {
       leadership.ask(advance, _ -> {});
       return;
@@ -200,7 +200,11 @@ final class StreamSimulation implements RaftGroup.Witness {
         new Command.InitializeCluster(Bytes.of(new byte[] {7}), DATA_PARTITIONS), _ -> {});
     leadership.ask(
         new RegisterNode(
-            new PeerId("n1"), "n1", "a", new NodeAddresses("peer", "raft", ""), Logic.newest()),
+            new PeerId("n1"),
+            "n1",
+            "a",
+            new NodeAddresses("peer", "raft", ""),
+            FeatureLevel.newest()),
         _ -> {});
     leadership.ask(advance, _ -> {});
     StreamDefinition.Builder stream =

@@ -10,7 +10,7 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.chaos.TlsFiles;
 import io.tern.chaos.container.ShiftedClock;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ class ClusterCheckTest {
           .atMost(WITHIN)
           .untilAsserted(() ->
               assertThat(tern.run("cluster", "finalize").out())
-                  .contains("nothing to finalize", "level " + Logic.newest()));
+                  .contains("nothing to finalize", "level " + FeatureLevel.newest()));
     }
   }
 

@@ -11,7 +11,7 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.events.AlarmClients;
 import io.tern.setup.Release;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ class FinalizeTest {
       awaitPending(tern);
       assertThat(tern.run("cluster", "finalize").done().out()).contains("rose from " + OLD_LEVEL);
       assertThat(status(tern).get("pendingFeatures")).isEmpty();
-      assertThat(status(tern).get("logic").asInt()).isEqualTo(Logic.newest());
+      assertThat(status(tern).get("logic").asInt()).isEqualTo(FeatureLevel.newest());
     }
   }
 

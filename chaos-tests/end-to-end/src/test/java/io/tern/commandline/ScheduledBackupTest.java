@@ -10,7 +10,7 @@ import io.tern.chaos.GrpcStream.Stored;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.kinesis.Minio;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ class ScheduledBackupTest {
     TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes(name, 1).leavesAtOnce());
     await()
         .atMost(Duration.ofMinutes(3))
-        .until(() -> Logic.BACKUP_RECORD.in(status(cluster).get("logic").asInt()));
+        .until(() -> FeatureLevel.BACKUP_RECORD.in(status(cluster).get("logic").asInt()));
     return cluster;
   }
 

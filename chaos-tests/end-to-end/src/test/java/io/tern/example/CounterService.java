@@ -12,8 +12,8 @@ import io.tern.node.metrics.MetricName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
@@ -28,7 +28,7 @@ import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.List;
@@ -38,14 +38,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Replicated counters over AWS JSON 1.1 and gRPC. {@link ExampleNode} adds it to a node. */
-class CounterService implements Service, Tenant {
+class CounterService implements Service, LeaderComponent {
   private static final String NAME = "counter";
 
   /** Every cluster has this partition. A real service spreads its resources over all. */
   static final PartitionId HOME = new PartitionId(1);
 
   static final ServiceStorage<Add, Counted, OptionalLong, Counted> STORAGE =
-      new ServiceStorage<>(100, Logic.SERVICES, _ -> new CounterMachine(), new CounterCodec());
+      new ServiceStorage<>(
+          100, FeatureLevel.SERVICES, _ -> new CounterMachine(), new CounterCodec());
 
   private static final Definitions.Storage SCHEDULES =
       new Definitions.Storage(
@@ -103,7 +104,7 @@ class CounterService implements Service, Tenant {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(this, runs);
   }
 

@@ -72,7 +72,7 @@ class CounterServiceTest {
     }
   }
 
-  /** A service takes commands once all nodes have said that they know its logic level. */
+  /** A service takes commands once all nodes have said that they know its feature level. */
   static void awaitCommands(CounterClient client) {
     await().atMost(WITHIN).until(() -> client.add("first", 0), total("first", 0)::equals);
   }

@@ -5,8 +5,8 @@ import io.tern.node.api.Replies;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.BackgroundWork;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs the schedules at the leader of the counters, and reports how they are doing. */
-final class ScheduleRuns implements Tenant, BackgroundWork<Schedule> {
+final class ScheduleRuns implements LeaderComponent, BackgroundWork<Schedule> {
   private static final long PAUSE_MILLIS = 1_000;
 
   private final NodeContext node;

@@ -95,7 +95,7 @@ class LayersTest {
   }
 
   @Test
-  void theRuntimeKnowsNoTenantsStateEither() {
+  void theRuntimeKnowsNoComponentsStateEither() {
     for (String runtime : List.of("io.tern.node.partition..", "io.tern.node.peers..")) {
       mustNotUse(
               runtime,
@@ -109,7 +109,7 @@ class LayersTest {
   }
 
   @Test
-  void theRuntimeAndItsTenantsSeeRaftThroughItsPort() {
+  void theRuntimeAndItsComponentsSeeRaftThroughItsPort() {
     assertThat(shipped.get("io.tern.node.raft.RaftNode").getDirectDependenciesToSelf())
         .extracting(use -> use.getOriginClass().getPackageName())
         .filteredOn(name -> !name.startsWith(NODE + ".raft"))

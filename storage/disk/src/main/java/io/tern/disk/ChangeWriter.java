@@ -2,7 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.Bytes;
 import io.tern.state.Change;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipChange;
 import io.tern.state.QueueId;
 import io.tern.state.RecipientChange;
@@ -304,7 +304,7 @@ final class ChangeWriter implements AutoCloseable {
     if (logic < 0) {
       logic = ImageReader.partitionLogic(database);
     }
-    return Logic.INDEX_ROWS.in(logic);
+    return FeatureLevel.INDEX_ROWS.in(logic);
   }
 
   private static byte[] outboxRow(Crossing crossing) {

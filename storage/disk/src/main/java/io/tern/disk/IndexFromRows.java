@@ -5,7 +5,7 @@ import io.tern.state.Arrival;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
@@ -107,7 +107,7 @@ public final class IndexFromRows {
       case PartitionImage partition -> {
         compare("clock", partition.clock(), clock, different);
         Map<QueueId, List<RememberedSend>> publishes = new TreeMap<>(sends);
-        if (Logic.INDEX_ROWS.in(partition.logic())) {
+        if (FeatureLevel.INDEX_ROWS.in(partition.logic())) {
           takeSendsFrom(partition, publishes);
         }
         compareQueues(partition.queues(), publishes, different);

@@ -4,7 +4,7 @@ import io.tern.proto.rows.CatalogueHead;
 import io.tern.proto.rows.ImageHead;
 import io.tern.proto.rows.MembershipHead;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.Secret;
 import java.io.IOException;
@@ -100,8 +100,8 @@ public final class RestoredCheckpoint {
   }
 
   private static int level(int ofBackup) {
-    Logic.require(ofBackup);
-    return Math.max(ofBackup, Logic.RESTORED_NUMBERS.level());
+    FeatureLevel.require(ofBackup);
+    return Math.max(ofBackup, FeatureLevel.RESTORED_NUMBERS.level());
   }
 
   /**

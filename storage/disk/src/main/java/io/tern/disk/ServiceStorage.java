@@ -3,7 +3,7 @@ package io.tern.disk;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Change;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
@@ -24,12 +24,12 @@ import java.util.function.Function;
  */
 public record ServiceStorage<C, E, R, I>(
     int number,
-    Logic level,
+    FeatureLevel level,
     Function<PartitionId, ServiceMachine<C, E, R, I>> machines,
     ServiceCodec<C, E, R, I> codec) {
 
   public ServiceStorage {
-    if (number < 1 || !Logic.SERVICES.in(level.level())) {
+    if (number < 1 || !FeatureLevel.SERVICES.in(level.level())) {
       throw new IllegalArgumentException(
           "A service needs a positive number and at least the level SERVICES, not "
               + number

@@ -4,8 +4,8 @@ import static io.tern.disk.Samples.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.tern.state.Bytes;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Listing;
-import io.tern.state.Logic;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -32,7 +32,7 @@ final class Notes implements ServiceMachine<String, Notes.Edit, String, Notes.Ed
   private final TreeMap<String, String> texts = new TreeMap<>();
 
   static ServiceStorage<String, Edit, String, Edit> storage(int number) {
-    return new ServiceStorage<>(number, Logic.SERVICES, _ -> new Notes(), new Codec());
+    return new ServiceStorage<>(number, FeatureLevel.SERVICES, _ -> new Notes(), new Codec());
   }
 
   @Override

@@ -12,7 +12,7 @@ import io.tern.state.Delivery;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MachineImage;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
@@ -86,7 +86,7 @@ class PairTest {
         new Entry(
             new EntryTime(1, 1),
             List.of(
-                new Command.AdvanceLogic(Logic.newest()),
+                new Command.AdvanceLogic(FeatureLevel.newest()),
                 new Command.AcceptDeliveries(PartitionId.CATALOGUE, 0, queues)));
     run(new Random(seed), PartitionMachine.empty(), installs);
 

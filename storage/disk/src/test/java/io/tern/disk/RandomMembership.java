@@ -1,7 +1,7 @@
 package io.tern.disk;
 
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -38,7 +38,7 @@ final class RandomMembership {
       case 5 ->
           new MembershipCommand.ChangeSettings(
               new ClusterSettings(1 + random.nextInt(4), random.nextBoolean() ? "" : "a"));
-      case 6 -> new Command.AdvanceLogic(random.nextInt(Logic.newest() + 1));
+      case 6 -> new Command.AdvanceLogic(random.nextInt(FeatureLevel.newest() + 1));
       default -> place(random, machine);
     };
   }
@@ -51,7 +51,7 @@ final class RandomMembership {
         peer.text().substring(0, 1),
         "z" + random.nextInt(3),
         new NodeAddresses("host:1", "host:2", ""),
-        Logic.newest());
+        FeatureLevel.newest());
   }
 
   private static PeerId peer(Random random) {

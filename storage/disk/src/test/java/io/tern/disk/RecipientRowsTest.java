@@ -7,7 +7,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
@@ -132,7 +132,7 @@ class RecipientRowsTest {
   }
 
   private void raiseLevel() {
-    machine.evolve(new Change.LogicAdvanced(Logic.newest()));
+    machine.evolve(new Change.LogicAdvanced(FeatureLevel.newest()));
   }
 
   private int ticks() {

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tern.state.Bytes;
 import io.tern.state.CatalogueImage;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
@@ -69,7 +69,7 @@ class RestoredCheckpointTest {
     assertThat(after.restored()).isTrue();
     assertThat(after.logic())
         .as("refused by older versions")
-        .isEqualTo(Logic.RESTORED_NUMBERS.level());
+        .isEqualTo(FeatureLevel.RESTORED_NUMBERS.level());
     assertThat(after.queues()).isEqualTo(before.queues());
     assertThat(after.hash()).isEqualTo(before.hash());
   }

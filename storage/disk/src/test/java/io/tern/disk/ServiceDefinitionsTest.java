@@ -11,7 +11,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -48,10 +48,10 @@ class ServiceDefinitionsTest {
 
   @Test
   void theKindHasItsOwnLevel() {
-    catalogue.evolve(new Change.LogicAdvanced(Logic.SERVICES.level() - 1));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.SERVICES.level() - 1));
 
     assertThat(ask(new PutResource(A, 0, text("x"))))
-        .isEqualTo(Rejections.belowLevel(Logic.SERVICES));
+        .isEqualTo(Rejections.belowLevel(FeatureLevel.SERVICES));
     assertThat(ask(new PutResource(new ResourceKey(ResourceKind.USER, "", "1", "u"), 0, text("x"))))
         .isEqualTo(new Reply.Done());
     assertThat(A.kind().isOfAccess()).isFalse();
@@ -91,7 +91,7 @@ class ServiceDefinitionsTest {
 
   @Test
   void aLateCommandDoesNotHitTheSuccessorOfAnIdentifiedDefinition() {
-    catalogue.evolve(new Change.LogicAdvanced(Logic.STREAMS.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.STREAMS.level()));
     Command lateChange = new PutResource(A, 1, ServiceDefinitions.identified(text("late"), 1));
     Command lateRemoval = new PutResource(A, 1, ServiceDefinitions.removal(1));
     ask(new PutResource(A, 0, ServiceDefinitions.identified(text("first"), 1)));
@@ -156,7 +156,7 @@ class ServiceDefinitionsTest {
   }
 
   private void reachLevel() {
-    catalogue.evolve(new Change.LogicAdvanced(Logic.SERVICES.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.SERVICES.level()));
   }
 
   private void deliver(ServiceReplica replica) {

@@ -7,7 +7,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.Reply;
@@ -61,7 +61,7 @@ final class ServiceReplica implements AutoCloseable {
   }
 
   void reachLevel() {
-    apply(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    apply(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
   }
 
   ServiceRows rows() {

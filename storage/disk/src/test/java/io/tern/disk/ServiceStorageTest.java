@@ -14,10 +14,10 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
-import io.tern.state.LogicUnknown;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionImage;
 import io.tern.state.Reply;
+import io.tern.state.UnknownFeatureLevel;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.ServiceCrossing;
@@ -56,10 +56,10 @@ class ServiceStorageTest {
         .run(
             new Entry(
                 new EntryTime(1_000, 1_000),
-                List.of(new Command.AdvanceLogic(Logic.SERVICES.level()))));
+                List.of(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()))));
 
     replica.apply(
-        new Command.AdvanceLogic(Logic.SERVICES.level()),
+        new Command.AdvanceLogic(FeatureLevel.SERVICES.level()),
         FIRST.command("get a"),
         new Command.Tick());
 
@@ -171,13 +171,13 @@ class ServiceStorageTest {
     replica.ask("put a 1");
 
     assertThatThrownBy(() -> replica.apply(Notes.storage(3).command("get a")))
-        .isInstanceOf(LogicUnknown.class)
+        .isInstanceOf(UnknownFeatureLevel.class)
         .hasMessageContaining("service 3");
     assertThatThrownBy(
             () -> replica.apply(fromElsewhere(new ServiceCrossing.Sent(3, text("get a")))))
-        .isInstanceOf(LogicUnknown.class);
+        .isInstanceOf(UnknownFeatureLevel.class);
     assertThatThrownBy(() -> PartitionMachine.of(replica.machine.image()))
-        .isInstanceOf(LogicUnknown.class)
+        .isInstanceOf(UnknownFeatureLevel.class)
         .hasMessageContaining("service 1");
   }
 

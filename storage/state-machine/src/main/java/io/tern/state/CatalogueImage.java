@@ -19,7 +19,7 @@ import java.util.List;
  * @param subscriptions by number, of every state
  * @param resources by key
  * @param signingKeys in the order in which they were added
- * @param logic the level of {@link Logic}
+ * @param logic the level of {@link FeatureLevel}
  * @param restored whether it comes from a backup and no entry has been applied since
  */
 public record CatalogueImage(

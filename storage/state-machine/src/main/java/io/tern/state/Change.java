@@ -202,7 +202,7 @@ public sealed interface Change {
   /** Everything up to this number was taken from that source. */
   record InboxAdvanced(PartitionId source, long number) implements CommonChange {}
 
-  /** Rules that ask for this level of {@link Logic} hold from the next command on. */
+  /** Rules that ask for this level of {@link FeatureLevel} hold from the next command on. */
   record LogicAdvanced(int level) implements CommonChange {}
 
   /**

@@ -104,7 +104,7 @@ public sealed interface Command {
 
   /**
    * Moves or deletes messages without receiving them, in this order. To be proposed only when the
-   * catalogue has reached {@link Logic#TAKE_OUT}.
+   * catalogue has reached {@link FeatureLevel#TAKE_OUT}.
    */
   record TakeOut(QueueId queue, List<ChosenMessage> messages) implements QueueCommand {}
 
@@ -158,8 +158,8 @@ public sealed interface Command {
   record Tick() implements CommonCommand {}
 
   /**
-   * Raises the level of {@link Logic}, never lowers it. To be proposed only when every node knows
-   * the level.
+   * Raises the level of {@link FeatureLevel}, never lowers it. To be proposed only when every node
+   * knows the level.
    */
   record AdvanceLogic(int level) implements CommonCommand {}
 

@@ -72,7 +72,7 @@ public final class EntryRunner {
   }
 
   private Decision failed(Command command, RuntimeException failure) {
-    if (failure instanceof LogicUnknown || failure instanceof IndexFailure) {
+    if (failure instanceof UnknownFeatureLevel || failure instanceof IndexFailure) {
       // Other replicas can decide the command, so this one must stop rather than reject it.
       throw failure;
     }

@@ -13,7 +13,7 @@ public sealed interface MembershipCommand extends Command.CatalogueCommand {
    * A node is there, or is so now; the same again changes nothing. Another peer under a known name
    * is the node with an empty disk: the peer before it is lost.
    *
-   * @param knownLogic the highest level of {@link Logic} that the node's version knows
+   * @param knownLogic the highest level of {@link FeatureLevel} that the node's version knows
    */
   record RegisterNode(
       PeerId peer, String name, String zone, NodeAddresses addresses, int knownLogic)

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param retentionMillis the retention clock: queue time slewed towards the wall clock
  * @param hash the running hash of all changes
- * @param logic the level of {@link Logic}
+ * @param logic the level of {@link FeatureLevel}
  * @param firstNumber the number of a new queue's first message; 1 unless there was a restore
  * @param restored whether it comes from a backup and no entry has been applied since
  * @param services those that have been used here, by number

@@ -20,10 +20,10 @@ public final class Rejections {
   }
 
   /** The partition has not reached the level that a command needs. The caller may try again. */
-  public static Rejected belowLevel(Logic needed) {
+  public static Rejected belowLevel(FeatureLevel needed) {
     return new Rejected(
         ErrorCode.SERVICE_UNAVAILABLE,
-        "This needs logic level "
+        "This needs feature level "
             + needed.level()
             + ", which the cluster reaches when every node supports it."
             + " With --manual-finalize, also run \"tern cluster finalize\".");

@@ -35,7 +35,7 @@ public interface ReplicatedMachine {
   /** The running hash of all changes; equal on all replicas at the same index. */
   long hash();
 
-  /** The level of {@link Logic} that commands are decided with. */
+  /** The level of {@link FeatureLevel} that commands are decided with. */
   int logic();
 
   /** Queue time when a tick would do something, or {@link Long#MAX_VALUE}. */

@@ -16,6 +16,6 @@ public final class Newest {
             empty.queues(),
             empty.topics(),
             empty.crossing(),
-            Logic.newest()));
+            FeatureLevel.newest()));
   }
 }

@@ -41,8 +41,8 @@ public final class FinalizeUpgrade implements Callable<Integer> {
     int before = result.getPreviousLogic();
     return Answer.of(
         before == result.getLogic()
-            ? "there is nothing to finalize: the cluster has logic level " + before
-            : "the logic level rose from %d to %d".formatted(before, result.getLogic()),
+            ? "there is nothing to finalize: the cluster has feature level " + before
+            : "the feature level rose from %d to %d".formatted(before, result.getLogic()),
         Value.fields().with("previousLogic", before).with("logic", result.getLogic()));
   }
 }

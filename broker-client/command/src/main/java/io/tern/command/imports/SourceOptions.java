@@ -3,7 +3,7 @@ package io.tern.command.imports;
 import io.tern.client.ClusterTrust;
 import io.tern.client.RequestSigner;
 import io.tern.command.output.ProgressBar;
-import io.tern.definitions.AwsEndpoint;
+import io.tern.definitions.AwsClient;
 import io.tern.definitions.AwsInventory;
 import io.tern.definitions.Export;
 import io.tern.definitions.ExportedFile;
@@ -145,10 +145,10 @@ final class SourceOptions {
     try {
       Inventory inventory =
           new AwsInventory(
-              new AwsEndpoint(http, sqsUrl, "sqs", signer, timeoutSeconds),
-              snsUrl == null ? null : new AwsEndpoint(http, snsUrl, "sns", signer, timeoutSeconds));
+              new AwsClient(http, sqsUrl, "sqs", signer, timeoutSeconds),
+              snsUrl == null ? null : new AwsClient(http, snsUrl, "sns", signer, timeoutSeconds));
       return Export.read(inventory, prefix, progress);
-    } catch (AwsEndpoint.Refusal refusal) {
+    } catch (AwsClient.Refusal refusal) {
       String advice = key.isThere() ? "" : "; no access key was given, see --from-credentials";
       throw new CommandFailure(Exit.FAILED, refusal.getMessage() + advice, refusal);
     } finally {

@@ -2,7 +2,7 @@ package io.tern.node.access;
 
 import io.tern.node.partition.CommandSender;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.limits.ErrorCode;
@@ -19,7 +19,7 @@ public record AccessCommandSender(IntSupplier logic, CommandSender sender)
     implements CommandSender {
   @Override
   public CompletableFuture<Reply> send(PartitionId partition, Command command) {
-    return Logic.ACCESS.in(logic.getAsInt())
+    return FeatureLevel.ACCESS.in(logic.getAsInt())
         ? sender.send(partition, command)
         : CompletableFuture.completedFuture(
             new Reply.Rejected(

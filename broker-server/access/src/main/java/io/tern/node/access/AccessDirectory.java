@@ -4,7 +4,7 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -91,7 +91,7 @@ public final class AccessDirectory {
    */
   public AccessMode modeAtStart() {
     int level = mirror.cluster().logic();
-    if (level > 0 && !Logic.ACCESS.in(level)) {
+    if (level > 0 && !FeatureLevel.ACCESS.in(level)) {
       isOlder = true;
     }
     return isOlder ? AccessMode.OPEN : start;

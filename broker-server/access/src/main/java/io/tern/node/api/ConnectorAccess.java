@@ -12,7 +12,7 @@ import io.tern.protocols.TernException;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ApiError;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class ConnectorAccess {
       Caller caller, Message request, ConnectorNeeds connector, ApiError invalid) {
     // Older nodes would not keep to a role. A cluster at level 0 is new.
     int level = queues.mirror().cluster().logic();
-    boolean isStored = level == 0 || Logic.CONNECTOR_ACCESS.in(level);
+    boolean isStored = level == 0 || FeatureLevel.CONNECTOR_ACCESS.in(level);
     List<String> roles = isStored ? passedRoles(caller, request, connector, invalid) : List.of();
     for (Permission permission : connector.permissions()) {
       List<AccessRequest> names = resolve(connector, permission);

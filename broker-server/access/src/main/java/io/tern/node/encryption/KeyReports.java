@@ -3,7 +3,7 @@ package io.tern.node.encryption;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.TopicDefinitionCommand.RemoveResource;
@@ -51,7 +51,7 @@ final class KeyReports {
   boolean arePossible() {
     KnownCluster cluster = mirror.cluster();
     Placement catalogue = cluster.membership().placement(PartitionId.CATALOGUE);
-    return Logic.ACCESS.in(cluster.logic())
+    return FeatureLevel.ACCESS.in(cluster.logic())
         && catalogue.version() > 0
         && catalogue.replicas().stream().allMatch(peer -> cluster.membership().node(peer) != null);
   }

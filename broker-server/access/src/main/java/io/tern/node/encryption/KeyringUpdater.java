@@ -15,7 +15,7 @@ import io.tern.proto.keys.StoredKeyring;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.PeerId;
@@ -229,7 +229,7 @@ public final class KeyringUpdater implements AutoCloseable {
     String error = fileTrouble.isEmpty() ? check.error() : fileTrouble;
     isUsable = error.isEmpty();
     String first = keys.masters().first().map(MasterKey::name).orElse("");
-    return Logic.ACCESS.in(mirror.cluster().logic())
+    return FeatureLevel.ACCESS.in(mirror.cluster().logic())
         ? reports.correction(self, first, keys.version(), error, check.needsRewrap())
         : Optional.empty();
   }

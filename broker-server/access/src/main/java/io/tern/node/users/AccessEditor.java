@@ -9,7 +9,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.RetryingBarrier;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -67,8 +67,8 @@ public final class AccessEditor {
 
   /** An older node can neither decode a transaction nor enforce an inline policy. */
   static void requireLevel(CatalogueMirror mirror) {
-    if (!Logic.IAM.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.IAM));
+    if (!FeatureLevel.IAM.in(mirror.cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.IAM));
     }
   }
 

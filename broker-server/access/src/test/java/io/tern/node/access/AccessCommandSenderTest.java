@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.partition.CommandSender;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -20,9 +20,9 @@ class AccessCommandSenderTest {
 
   @Test
   void nothingIsSentBelowTheGate() {
-    assertThat(sendAt(Logic.ACCESS.level() - 1)).isInstanceOf(Reply.Rejected.class);
+    assertThat(sendAt(FeatureLevel.ACCESS.level() - 1)).isInstanceOf(Reply.Rejected.class);
     assertThat(log).isEmpty();
-    assertThat(sendAt(Logic.ACCESS.level())).isEqualTo(new Reply.Done());
+    assertThat(sendAt(FeatureLevel.ACCESS.level())).isEqualTo(new Reply.Done());
     assertThat(log).hasSize(1);
   }
 

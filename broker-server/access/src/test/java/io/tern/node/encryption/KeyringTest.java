@@ -18,7 +18,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.TopicDefinitionCommand.SealSecret;
@@ -165,7 +165,7 @@ class KeyringTest {
 
     List<Command> sealing = UnencryptedSecrets.next(mirror);
     assertThat(run(machine, sealing.getFirst())).isInstanceOf(Reply.Rejected.class);
-    machine.evolve(new Change.LogicAdvanced(Logic.ACCESS.level()));
+    machine.evolve(new Change.LogicAdvanced(FeatureLevel.ACCESS.level()));
     assertThat(sealing.reversed())
         .map(command -> run(machine, command))
         .hasSize(3)
@@ -179,7 +179,7 @@ class KeyringTest {
   void ofTwoWhoChangeTheKeyringAtOnceOneIsOutdated() throws IOException {
     CatalogueMachine machine = CatalogueMachine.empty();
     run(machine, new Command.InitializeCluster(SEALING_KEY, 1));
-    machine.evolve(new Change.LogicAdvanced(Logic.ACCESS.level()));
+    machine.evolve(new Change.LogicAdvanced(FeatureLevel.ACCESS.level()));
     Bytes before = Bytes.EMPTY;
     for (int i = 0; i < 2; i++) {
       Secret read = new Secret.OfCluster(before);

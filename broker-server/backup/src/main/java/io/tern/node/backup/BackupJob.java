@@ -12,7 +12,7 @@ import io.tern.proto.cluster.CompletedBackup;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.RecordBackupRequest;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
@@ -75,7 +75,7 @@ final class BackupJob implements BackupSource {
       cluster = describe();
     }
     if (cluster.getBackups().getClusterId().isEmpty()
-        && Logic.CLUSTER_IDENTITY.in(cluster.getLogic())) {
+        && FeatureLevel.CLUSTER_IDENTITY.in(cluster.getLogic())) {
       record(RecordBackupRequest.getDefaultInstance(), "its ID");
       return describe();
     }
@@ -86,13 +86,13 @@ final class BackupJob implements BackupSource {
    * A new cluster raises its level a moment after its start. A node that has not registered has 0.
    */
   private static boolean isAboutToRise(DescribeClusterResult cluster) {
-    return !Logic.CLUSTER_IDENTITY.in(cluster.getLogic())
+    return !FeatureLevel.CLUSTER_IDENTITY.in(cluster.getLogic())
         && cluster.getPendingLogic() == 0
         && cluster.getNodesList().stream()
             .allMatch(node ->
                 node.getReachable()
                     && (node.getKnownLogic() == 0
-                        || Logic.CLUSTER_IDENTITY.in(node.getKnownLogic())));
+                        || FeatureLevel.CLUSTER_IDENTITY.in(node.getKnownLogic())));
   }
 
   private DescribeClusterResult describe() throws IOException {
@@ -177,7 +177,8 @@ final class BackupJob implements BackupSource {
       var _ =
           client.run(session -> {
             DescribeClusterRequest describe = DescribeClusterRequest.getDefaultInstance();
-            if (Logic.BACKUP_RECORD.in(session.cluster().describeCluster(describe).getLogic())) {
+            if (FeatureLevel.BACKUP_RECORD.in(
+                session.cluster().describeCluster(describe).getLogic())) {
               var _ = session.cluster().recordBackup(request);
             }
             return 0;

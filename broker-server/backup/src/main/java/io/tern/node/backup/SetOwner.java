@@ -2,7 +2,7 @@ package io.tern.node.backup;
 
 import io.tern.node.config.RandomIds;
 import io.tern.proto.cluster.BackupStatus;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.Locale;
@@ -65,8 +65,8 @@ final class SetOwner {
     String cluster = source.identify().getBackups().getClusterId();
     if (cluster.isEmpty()) {
       throw CommandFailure.refused(
-          "the cluster has no ID yet; it needs logic level "
-              + Logic.CLUSTER_IDENTITY.level()
+          "the cluster has no ID yet; it needs feature level "
+              + FeatureLevel.CLUSTER_IDENTITY.level()
               + ", so upgrade all nodes and run \"tern cluster finalize\"");
     }
     Claim last = last();

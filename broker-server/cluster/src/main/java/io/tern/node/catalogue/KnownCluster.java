@@ -1,7 +1,7 @@
 package io.tern.node.catalogue;
 
 import io.tern.state.PartitionId;
-import io.tern.state.catalogue.LogicGate;
+import io.tern.state.catalogue.FeatureGate;
 import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -40,11 +40,13 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
     return all;
   }
 
-  /** The highest logic level that all nodes support, given the voters that no placement records. */
+  /**
+   * The highest feature level that all nodes support, given the voters that no placement records.
+   */
   public int supportedLogic(Set<PeerId> unrecorded) {
     Set<PeerId> voters = new TreeSet<>(unrecorded);
     membership.placements().forEach(placement -> voters.addAll(placement.replicas()));
-    return LogicGate.proposable(membership, voters);
+    return FeatureGate.proposable(membership, voters);
   }
 
   /** If there are several zones, those that hold a majority of a replicated partition. */

@@ -2,7 +2,7 @@ package io.tern.node.catalogue;
 
 import io.tern.disk.StoreClosed;
 import io.tern.node.raft.RaftFailure;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.ListMember;
@@ -68,7 +68,8 @@ public final class StoredRecipients {
 
   /** Runs work that reads the disk. If it cannot, the error is one that callers may retry. */
   public <T> CompletableFuture<T> read(Supplier<T> work) {
-    Executor executor = Logic.SUBSCRIBER_LISTS.in(cluster.now().logic()) ? threads : Runnable::run;
+    Executor executor =
+        FeatureLevel.SUBSCRIBER_LISTS.in(cluster.now().logic()) ? threads : Runnable::run;
     try {
       return CompletableFuture.supplyAsync(() -> watched(work), executor);
     } catch (RejectedExecutionException full) {

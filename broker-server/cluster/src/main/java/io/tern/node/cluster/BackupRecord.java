@@ -9,7 +9,7 @@ import io.tern.proto.cluster.CompletedBackup;
 import io.tern.proto.cluster.RecordBackupRequest;
 import io.tern.proto.cluster.RecordBackupResult;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -94,7 +94,8 @@ public final class BackupRecord {
 
   /** Of several nodes that propose an ID at once, the first one wins. */
   CompletableFuture<?> identify() {
-    if (!Logic.CLUSTER_IDENTITY.in(logic.getAsInt()) || resources.apply(IDENTITY).isPresent()) {
+    if (!FeatureLevel.CLUSTER_IDENTITY.in(logic.getAsInt())
+        || resources.apply(IDENTITY).isPresent()) {
       return CompletableFuture.completedFuture(null);
     }
     Map<String, String> id = Map.of(ID, RandomIds.next().toString());

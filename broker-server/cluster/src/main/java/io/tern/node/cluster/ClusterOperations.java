@@ -171,7 +171,7 @@ public final class ClusterOperations {
             .toList();
     if (!older.isEmpty()) {
       throw refused(
-          "These nodes do not support logic level %d yet: %s. Upgrade or remove them first."
+          "These nodes do not support feature level %d yet: %s. Upgrade or remove them first."
               .formatted(newest, String.join(", ", older)));
     }
   }

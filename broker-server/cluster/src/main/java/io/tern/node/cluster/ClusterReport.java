@@ -8,7 +8,7 @@ import io.tern.proto.cluster.BackupStatus;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.LogReader;
 import io.tern.proto.messaging.LocateResult;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -142,10 +142,10 @@ public final class ClusterReport {
             .addAllMajorityZones(cluster.majorityZones())
             .addAllPartitions(partitions.all());
     int supported = cluster.supportedLogic(Set.of());
-    if (LogicLevels.isHeld(cluster, config.lifecycle().manualFinalize())
+    if (FeatureLevels.isHeld(cluster, config.lifecycle().manualFinalize())
         && supported > cluster.logic()) {
       result.setPendingLogic(supported);
-      Stream.of(Logic.values())
+      Stream.of(FeatureLevel.values())
           .filter(gate -> gate.in(supported) && !gate.in(cluster.logic()))
           .forEach(gate ->
               result.addPendingFeatures(gate.name().toLowerCase(Locale.ROOT).replace('_', ' ')));

@@ -5,7 +5,7 @@ import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -35,7 +35,7 @@ final class Controller {
   private final Supplier<KnownCluster> cluster;
   private final NodeMonitor watch;
   private final FirstMembers firstMembers;
-  private final LogicLevels levels;
+  private final FeatureLevels levels;
   private final MemberRepairs repairs;
   private final RemovedNodeCleanup leftovers;
   private final MoveSteps steps;
@@ -71,7 +71,7 @@ final class Controller {
     this.loads = new LoadMonitor(ports);
     this.watch = new NodeMonitor(ports.work(), ports.clock());
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
-    this.levels = new LogicLevels(ports.sender(), ports.manualFinalize());
+    this.levels = new FeatureLevels(ports.sender(), ports.manualFinalize());
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
     this.leftovers = new RemovedNodeCleanup(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);
@@ -87,7 +87,7 @@ final class Controller {
     watch.look(watched(known));
     firstMembers.round(known, watch);
     FirstMembers.voters(known, watch).ifPresent(voters -> levels.round(known, voters));
-    if (!Logic.MOVING_REPLICAS.in(known.logic())
+    if (!FeatureLevel.MOVING_REPLICAS.in(known.logic())
         || !FirstMembers.areRecorded(known)
         || !watch.hasWholeView()) {
       return;

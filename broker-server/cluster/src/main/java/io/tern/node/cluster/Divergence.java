@@ -4,7 +4,7 @@ import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.recovery.DivergedReplica;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class Divergence {
   /** If versions disagree, a healed replica would differ again, and the node would keep ending. */
   private Stream<ReplicaStatus> replicasOf(PeerId voter) {
     NodeDefinition node = cluster.get().membership().node(voter);
-    return node == null || node.knownLogic() != Logic.newest()
+    return node == null || node.knownLogic() != FeatureLevel.newest()
         ? Stream.empty()
         : others.replicas(voter).stream().flatMap(List::stream);
   }

@@ -3,7 +3,7 @@ package io.tern.node.cluster;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.partition.CommandSender;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RecordPlacement;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.MembershipCommand.SetNodeState;
@@ -92,7 +92,7 @@ final class FirstMembers {
         told.add(onBehalf(peer, member, cluster.logic(), cluster.named(member.id()).isPresent()));
       }
     }
-    if (told.isEmpty() && Logic.MOVING_REPLICAS.in(cluster.logic())) {
+    if (told.isEmpty() && FeatureLevel.MOVING_REPLICAS.in(cluster.logic())) {
       for (Placement placement : unrecorded(cluster)) {
         List<PeerId> members = watch.voters(placement.partition());
         LOG.info(

@@ -1,6 +1,6 @@
 package io.tern.node.cluster;
 
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -30,7 +30,7 @@ final class LoadMonitor {
   /** Takes the newest loads, and returns the weights to plan with. Never waits. */
   SortedMap<PartitionId, Long> round(SortedMap<PartitionId, Long> loads) {
     history.measured(loads, TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos()));
-    if (recording.isDone() && Logic.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
+    if (recording.isDone() && FeatureLevel.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
       record(BusyPartitions.attributes(history.busy()));
     }
     return history.weights();

@@ -8,7 +8,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MemoryPressure;
 import io.tern.state.QueueId;
 import io.tern.state.TopicDefinitionCommand;
@@ -35,7 +35,7 @@ class CatalogueAdmissionTest {
   @Test
   void growthIsBoundedAndKeysAndRetentionCanStillBeChanged() {
     run(new Command.InitializeCluster(Bytes.of(new byte[32]), 1));
-    machine.evolve(new Change.LogicAdvanced(Logic.newest()));
+    machine.evolve(new Change.LogicAdvanced(FeatureLevel.newest()));
     assertThat(fits(put(ResourceKind.SERVICE_DEFINITION, 0, 0))).isFalse();
     assertThat(fits(put(ResourceKind.SERVICE_DEFINITION, 0, 1))).isTrue();
     int policies = 0;

@@ -8,7 +8,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
@@ -64,7 +64,7 @@ class TopicMirrorTest {
   @Test
   void aDefinitionOfAServiceIsReadableAndIsNoAccessData() {
     ResourceKey key = ServiceDefinitions.key(1, REGION, ACCOUNT, "a");
-    machine.evolve(new Change.LogicAdvanced(Logic.SERVICES.level()));
+    machine.evolve(new Change.LogicAdvanced(FeatureLevel.SERVICES.level()));
 
     ask(new TopicDefinitionCommand.PutResource(key, 0, ServiceDefinitions.placed(none())));
 

@@ -13,7 +13,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ class BackupRecordTest {
   }
 
   private void upgrade() {
-    catalogue.evolve(new Change.LogicAdvanced(Logic.BACKUP_RECORD.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.BACKUP_RECORD.level()));
   }
 
   private void record(RecordBackupRequest.Builder request) {
@@ -99,7 +99,7 @@ class BackupRecordTest {
   @Test
   void nothingIsStoredBelowTheLevel() {
     assertThatThrownBy(() -> record(request().setBackup(BACKUP)))
-        .hasMessageContaining("logic level " + Logic.BACKUP_RECORD.level());
+        .hasMessageContaining("feature level " + FeatureLevel.BACKUP_RECORD.level());
     assertThat(backups.status().hasNewest()).isFalse();
   }
 
@@ -119,7 +119,7 @@ class BackupRecordTest {
     upgrade();
     record(request());
     assertThat(backups.status().getClusterId()).isEmpty();
-    catalogue.evolve(new Change.LogicAdvanced(Logic.CLUSTER_IDENTITY.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.CLUSTER_IDENTITY.level()));
     record(request());
     String id = backups.status().getClusterId();
     record(request());

@@ -8,7 +8,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
@@ -45,7 +45,7 @@ class BusyPartitionsTest {
   void newQueuesAvoidABusyPartitionAlsoAfterARestart() {
     apply(new Command.InitializeCluster(Bytes.of(new byte[32]), 3));
     assertThat(apply(FIRST_IS_BUSY)).isInstanceOf(Reply.Rejected.class);
-    catalogue.evolve(new Change.LogicAdvanced(Logic.PLACEMENT_BY_LOAD.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.PLACEMENT_BY_LOAD.level()));
     apply(FIRST_IS_BUSY);
     catalogue = CatalogueMachine.of(catalogue.image());
     assertThat(Stream.of("a", "b", "c", "d").map(this::partitionOfNew)).containsExactly(2, 3, 2, 3);

@@ -2,7 +2,7 @@ package io.tern.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.AddPartitions;
 import io.tern.state.MembershipCommand.ChangeSettings;
 import io.tern.state.MembershipCommand.SetNodeState;
@@ -31,8 +31,8 @@ class ControllerTest {
   @Test
   void aFirstStartIsRecordedAndItsLeadersSpread() {
     World world = started(1, 6, "a1", "b1", "c1");
-    assertThat(world.cluster().logic()).isEqualTo(Logic.newest());
-    world.await("levels", () -> world.level(1) == Logic.newest() && world.level(6) > 0);
+    assertThat(world.cluster().logic()).isEqualTo(FeatureLevel.newest());
+    world.await("levels", () -> world.level(1) == FeatureLevel.newest() && world.level(6) > 0);
     rest(world);
   }
 
@@ -103,7 +103,7 @@ class ControllerTest {
     world.register("c2", "c2");
     // Its configured replicas count until it is no longer placed, so the gate needs its version.
     world.pass(60_000);
-    assertThat(world.cluster().logic()).isEqualTo(Logic.newest());
+    assertThat(world.cluster().logic()).isEqualTo(FeatureLevel.newest());
     rest(world);
     assertThat(world.replicas.members(new PartitionId(1))).contains(peer("c2"));
   }
@@ -148,7 +148,7 @@ class ControllerTest {
     assertThat(world.apply(new AddPartitions(5))).isEqualTo(new Reply.Done());
     rest(world);
     assertThat(world.replicas.members(new PartitionId(5))).hasSize(3);
-    world.await("level", () -> world.level(5) == Logic.newest());
+    world.await("level", () -> world.level(5) == FeatureLevel.newest());
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -45,7 +45,7 @@ class LogReadersTest {
   }
 
   private void upgrade() {
-    catalogue.evolve(new Change.LogicAdvanced(Logic.LOG_READERS.level()));
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.LOG_READERS.level()));
   }
 
   private void begin(String name) {
@@ -104,7 +104,7 @@ class LogReadersTest {
   @Test
   void refusalsNameTheirCause() {
     assertThatThrownBy(() -> begin("a"))
-        .hasMessageContaining("logic level " + Logic.LOG_READERS.level());
+        .hasMessageContaining("feature level " + FeatureLevel.LOG_READERS.level());
     upgrade();
     assertThatThrownBy(() -> report(1)).hasMessageContaining("no log reader \"a\"");
     assertThatThrownBy(() -> begin("a\n")).hasMessageContaining("no control characters");

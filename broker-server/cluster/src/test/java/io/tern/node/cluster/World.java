@@ -14,7 +14,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -105,7 +105,7 @@ final class World implements WallClock, CommandSender {
 
   /** The node registers as a real one does; another peer under its name has an empty disk. */
   void register(String peer, String name) {
-    Reply reply = apply(registration(peer, name, Logic.newest()));
+    Reply reply = apply(registration(peer, name, FeatureLevel.newest()));
     assertThat(reply).isInstanceOf(Reply.Done.class);
   }
 

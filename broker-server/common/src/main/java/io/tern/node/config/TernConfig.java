@@ -43,7 +43,7 @@ public record TernConfig(
    * How the cluster begins, and how it is upgraded.
    *
    * @param restore fills a new cluster from a backup; null to begin empty
-   * @param manualFinalize whether a higher logic level waits for the operator
+   * @param manualFinalize whether a higher feature level waits for the operator
    */
   public record Lifecycle(NodeFolder.@Nullable Filling restore, boolean manualFinalize) {}
 

@@ -3,9 +3,9 @@ package io.tern.node.partition;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Something that the leader of a partition can be asked beside its log. A {@link Tenant} lists it,
- * and anybody asks it with {@link PartitionRouter#ask}; on the leader's own node nothing is
- * encoded.
+ * Something that the leader of a partition can be asked beside its log. A {@link LeaderComponent}
+ * lists it, and anybody asks it with {@link PartitionRouter#ask}; on the leader's own node nothing
+ * is encoded.
  *
  * @param name stays for ever, as the number of a field does
  * @param <Q> the question

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The table of all tenants' calls, in which {@link ServedStream} finds what another node asks. */
+/**
+ * The table of all components' calls, in which {@link ServedStream} finds what another node asks.
+ */
 public record LeaderCalls(List<LeaderCall<?, ?>> calls) {
 
   public LeaderCalls {

@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Tenant} does during one term. {@link LeaderTerm} calls it along the way of a
- * command, in the order of these methods. None of them may block. An exception on the apply thread
- * or the batcher's thread ends the process.
+ * What a {@link LeaderComponent} does during one term. {@link LeaderTerm} calls it along the way of
+ * a command, in the order of these methods. None of them may block. An exception on the apply
+ * thread or the batcher's thread ends the process.
  */
 public interface LeaderTask extends TimedWork {
 

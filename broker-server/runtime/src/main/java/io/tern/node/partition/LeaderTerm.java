@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that exists only while this node leads one partition: admission control, the batcher,
- * the relay, the tick, and the leader tasks that tenants add. Closed when the term ends.
+ * the relay, the tick, and the leader tasks that components add. Closed when the term ends.
  */
 public final class LeaderTerm implements TimedWork {
   private static final long TICK_MILLIS = 1_000;
@@ -125,7 +125,7 @@ public final class LeaderTerm implements TimedWork {
     leaderTasks.add(leaderTask);
   }
 
-  /** The leader task of that kind, which a tenant must have added. */
+  /** The leader task of that kind, which a component must have added. */
   public <D extends LeaderTask> D leaderTask(Class<D> kind) {
     for (LeaderTask leaderTask : leaderTasks) {
       if (kind.isInstance(leaderTask)) {

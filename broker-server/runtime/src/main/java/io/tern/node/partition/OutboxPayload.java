@@ -6,8 +6,8 @@ import io.tern.state.crossing.OutboxEntry;
 import java.util.Optional;
 
 /**
- * A kind of crossing that waits in the outbox without its content. The tenant that owns it makes it
- * whole for the {@link OutboxRelay}; crossings that nobody owns travel as they are.
+ * A kind of crossing that waits in the outbox without its content. The component that owns it makes
+ * it whole for the {@link OutboxRelay}; crossings that nobody owns travel as they are.
  */
 public interface OutboxPayload {
 

@@ -65,7 +65,7 @@ public final class OutboxRelay {
     loader.add(payload);
   }
 
-  /** For a tenant whose callers wait until the outbox is settled. */
+  /** For a component whose callers wait until the outbox is settled. */
   public void settleAtOnce() {
     settleMillis = 0;
   }

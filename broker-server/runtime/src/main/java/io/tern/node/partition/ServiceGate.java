@@ -3,7 +3,7 @@ package io.tern.node.partition;
 import io.tern.disk.ServiceStorage;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MemoryPressure;
 import io.tern.state.Rejections;
 import io.tern.state.ReplicatedMachine;
@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the commands and definitions of a service out of a log until the partition has the
  * service's level, because an older replica could not decode them, and while memory or disks are
- * full. The node adds it once, before every tenant that may take over commands.
+ * full. The node adds it once, before every component that may take over commands.
  */
-public final class ServiceGate implements Tenant {
+public final class ServiceGate implements LeaderComponent {
   private final Map<Integer, ServiceStorage<?, ?, ?, ?>> services;
-  private final Map<Integer, Logic> definitionLevels;
+  private final Map<Integer, FeatureLevel> definitionLevels;
 
   /**
    * @param definitionLevels of the services that have no storage, by their numbers
    */
   public ServiceGate(
-      List<ServiceStorage<?, ?, ?, ?>> services, Map<Integer, Logic> definitionLevels) {
+      List<ServiceStorage<?, ?, ?, ?>> services, Map<Integer, FeatureLevel> definitionLevels) {
     this.definitionLevels = definitionLevels;
     Map<Integer, ServiceStorage<?, ?, ?, ?>> byNumber = new TreeMap<>();
     services.forEach(service -> byNumber.put(service.number(), service));
@@ -115,13 +115,13 @@ public final class ServiceGate implements Tenant {
     private @Nullable Reply resourceRefusal(ResourceKey key) {
       if (key.kind() == ResourceKind.SERVICE_DEFINITION) {
         int service = ServiceDefinitions.service(key);
-        Logic level = definitionLevels.get(service);
+        FeatureLevel level = definitionLevels.get(service);
         return level == null ? serviceRefusal(service) : levelRefusal(level);
       }
       // The kinds up to those of access are checked by their senders.
       return key.kind()
           .level()
-          .filter(needed -> needed.level() > Logic.ACCESS.level())
+          .filter(needed -> needed.level() > FeatureLevel.ACCESS.level())
           .map(this::levelRefusal)
           .orElse(null);
     }
@@ -135,7 +135,7 @@ public final class ServiceGate implements Tenant {
           : levelRefusal(storage.level());
     }
 
-    private @Nullable Reply levelRefusal(Logic level) {
+    private @Nullable Reply levelRefusal(FeatureLevel level) {
       return level.in(logic) ? null : Rejections.belowLevel(level);
     }
   }

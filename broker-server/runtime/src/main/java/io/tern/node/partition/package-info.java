@@ -1,4 +1,4 @@
-/** The runtime of a partition: term, batcher, outbox, forwarding. It knows no tenant. */
+/** The runtime of a partition: term, batcher, outbox, forwarding. It knows no component. */
 @NullMarked
 package io.tern.node.partition;
 

@@ -14,7 +14,7 @@ import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.EntryRunner;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.ReplicatedMachine;
@@ -49,7 +49,7 @@ class ServiceGateTest {
   private static final PartitionId SELF = new PartitionId(1);
   private static final Bytes WRITE = Bytes.of(new byte[] {1});
   private static final ServiceStorage<Bytes, Bytes, Bytes, Bytes> ECHO =
-      new ServiceStorage<>(1, Logic.SERVICES, _ -> new Echo(), new Unchanged());
+      new ServiceStorage<>(1, FeatureLevel.SERVICES, _ -> new Echo(), new Unchanged());
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ReplicatedMachine machine =
@@ -98,7 +98,7 @@ class ServiceGateTest {
   @Test
   void nothingOfAServiceEntersTheLogBelowItsLevel() {
     ResourceKey key = ServiceDefinitions.key(1, "", "", "a");
-    ask(new Command.AdvanceLogic(Logic.SERVICES.level() - 1));
+    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level() - 1));
     logged.clear();
 
     for (Command command :
@@ -106,11 +106,11 @@ class ServiceGateTest {
             ECHO.command(WRITE),
             new TopicDefinitionCommand.PutResource(key, 0, new TreeMap<>()),
             new TopicDefinitionCommand.RemoveResource(key))) {
-      assertThat(ask(command)).isEqualTo(Rejections.belowLevel(Logic.SERVICES));
+      assertThat(ask(command)).isEqualTo(Rejections.belowLevel(FeatureLevel.SERVICES));
     }
     assertThat(logged).isEmpty();
 
-    ask(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
     assertThat(ask(ECHO.command(WRITE))).isEqualTo(new Reply.ServiceReply(1, WRITE));
     assertThat(ask(new Command.ServiceCommand(2, false, WRITE))).isInstanceOf(Reply.Rejected.class);
     assertThat(logged).hasSize(2);
@@ -118,7 +118,7 @@ class ServiceGateTest {
 
   @Test
   void withoutRoomOnlyCommandsThatFreeSpaceAreAdmitted() {
-    ask(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
 
     for (var state :
         List.of(AdmissionControl.State.DISK_FULL, AdmissionControl.State.MEMORY_FULL)) {
@@ -130,7 +130,7 @@ class ServiceGateTest {
 
   @Test
   void eachShareOfTheReserveIsBoundedAndRenewedByRoom() throws IOException {
-    ask(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
     Command large = ECHO.command(Bytes.of(new byte[(int) DiskLimits.ALARM_RESERVE_BYTES / 16]));
     for (var state :
         List.of(AdmissionControl.State.DISK_FULL, AdmissionControl.State.MEMORY_FULL)) {
@@ -155,7 +155,7 @@ class ServiceGateTest {
 
   @Test
   void atTheQuotaOnlyAppendsToSegmentsAreRefused() {
-    ask(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
     Bytes append = Bytes.of(new byte[2]);
 
     term.admission().is(AdmissionControl.State.SEGMENTS_FULL);

@@ -6,7 +6,7 @@ import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.Replies;
 import io.tern.node.partition.RetryingBarrier;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -32,7 +32,7 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
    * @param level from which all nodes know the type
    * @param subject what a busy catalogue's error calls a definition, such as "this table"
    */
-  public record Storage(String prefix, Logic level, String subject, Quota quota) {}
+  public record Storage(String prefix, FeatureLevel level, String subject, Quota quota) {}
 
   /**
    * How many may exist.

@@ -3,7 +3,7 @@ package io.tern.node.service;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.CommandSender;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends commands that need a logic level. A new cluster reaches it in a moment, and its data
+ * Sends commands that need a feature level. A new cluster reaches it in a moment, and its data
  * partitions after the catalogue, so this waits for that.
  */
-public record LevelSender(Logic level, CatalogueMirror mirror, CommandSender router) {
+public record LevelSender(FeatureLevel level, CatalogueMirror mirror, CommandSender router) {
   private static final long WAIT_MILLIS = 5_000;
   private static final long PAUSE_MILLIS = 50;
 

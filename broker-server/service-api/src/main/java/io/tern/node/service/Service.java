@@ -8,12 +8,12 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.Resources;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.TimedWork;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public interface Service extends TimedWork, AutoCloseable {
    * For a service that has definitions in the catalogue and no storage: the level that they need,
    * by the service's number.
    */
-  default Map<Integer, Logic> definitionLevels() {
+  default Map<Integer, FeatureLevel> definitionLevels() {
     return Map.of();
   }
 
@@ -68,7 +68,7 @@ public interface Service extends TimedWork, AutoCloseable {
   }
 
   /** What it does while this node leads a partition, and the calls that leaders answer. */
-  default List<Tenant> tenants() {
+  default List<LeaderComponent> components() {
     return List.of();
   }
 

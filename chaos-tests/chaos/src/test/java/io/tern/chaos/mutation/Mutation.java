@@ -117,11 +117,11 @@ public enum Mutation {
   NEXT_VERSION(
       List.of(
           new Edit(
-              "storage/state-machine/src/main/java/io/tern/state/Logic.java",
+              "storage/state-machine/src/main/java/io/tern/state/FeatureLevel.java",
               "private final int level;",
               "private static final int KNOWN_TO_COME = 1;\n  private final int level;"),
           new Edit(
-              "storage/state-machine/src/main/java/io/tern/state/Logic.java",
+              "storage/state-machine/src/main/java/io/tern/state/FeatureLevel.java",
               "    return newest;",
               "    return newest + KNOWN_TO_COME;"))),
 

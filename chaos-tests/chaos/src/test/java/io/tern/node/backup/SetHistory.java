@@ -10,7 +10,7 @@ import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.node.outbound.BucketFailure;
 import io.tern.node.raft.MachineFactory;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -67,7 +67,7 @@ final class SetHistory implements AutoCloseable {
     owner = new SmallCluster(nextFolder(), clock, rocks);
     clusters.add(owner);
     if (random.nextBoolean()) {
-      owner.upgrade(Logic.CLUSTER_IDENTITY);
+      owner.upgrade(FeatureLevel.CLUSTER_IDENTITY);
     }
     archive(owner);
     var _ = new ScheduledBackup(QUIET, owner, place, false).add();
@@ -83,9 +83,9 @@ final class SetHistory implements AutoCloseable {
       case 4, 5 -> addCluster();
       case 6 -> cluster.stopArchiver();
       case 7 -> cluster.forgetReader();
-      case 8 -> cluster.upgrade(Logic.CLUSTER_IDENTITY);
+      case 8 -> cluster.upgrade(FeatureLevel.CLUSTER_IDENTITY);
       case 9 -> {
-        cluster.upgrade(Logic.CLUSTER_IDENTITY);
+        cluster.upgrade(FeatureLevel.CLUSTER_IDENTITY);
         var _ = new SetOwner(place).takeOver(cluster);
         owner = cluster;
       }
@@ -178,7 +178,7 @@ final class SetHistory implements AutoCloseable {
       added.close();
       return;
     }
-    added.upgrade(Logic.CLUSTER_IDENTITY);
+    added.upgrade(FeatureLevel.CLUSTER_IDENTITY);
     // Its log is longer than the owner's.
     IntStream.range(0, 100).forEach(_ -> added.write());
     clusters.add(added);

@@ -25,7 +25,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -109,8 +109,8 @@ final class SmallCluster implements BackupSource, AutoCloseable {
                 "n1",
                 "a",
                 new NodeAddresses("n1:1", "n1:2", ""),
-                Logic.newest()));
-    upgrade(Logic.BACKUP_RECORD);
+                FeatureLevel.newest()));
+    upgrade(FeatureLevel.BACKUP_RECORD);
   }
 
   private Optional<ResourceDefinition> resource(ResourceKey key) {
@@ -131,7 +131,7 @@ final class SmallCluster implements BackupSource, AutoCloseable {
     return applied.replies().getFirst();
   }
 
-  void upgrade(Logic level) {
+  void upgrade(FeatureLevel level) {
     var _ = apply(new Command.AdvanceLogic(level.level()));
     stopArchiver();
   }

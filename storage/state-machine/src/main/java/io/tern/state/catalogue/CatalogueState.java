@@ -16,7 +16,7 @@ import io.tern.state.Change.QueueDefined;
 import io.tern.state.Change.QueueUndefined;
 import io.tern.state.ChangeHash;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipChange;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -67,7 +67,7 @@ final class CatalogueState implements CatalogueView {
     retentionMillis = image.retentionMillis();
     hash = new ChangeHash(image.hash());
     sealingKey = image.sealingKey();
-    Logic.require(image.logic());
+    FeatureLevel.require(image.logic());
     logic = image.logic();
     dataPartitions = image.dataPartitions();
     membership = new Membership(image.membership());
@@ -165,7 +165,7 @@ final class CatalogueState implements CatalogueView {
       case OutboxSettled c -> crossing.evolve(c);
       case InboxAdvanced c -> crossing.evolve(c);
       case Change.LogicAdvanced c -> {
-        Logic.require(c.level());
+        FeatureLevel.require(c.level());
         logic = c.level();
       }
       case Change.NumbersSkipped c -> {

@@ -2,7 +2,7 @@ package io.tern.state.catalogue;
 
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.RecipientChange;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
@@ -35,7 +35,7 @@ final class ListRules {
             ? BroadcastLimits.SMALL_TOPIC
             : 2;
     boolean joins =
-        Logic.SUBSCRIBER_LISTS.in(state.logic())
+        FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
             && SubscriberLists.takes(protocol)
             && !SubscriptionAttributes.hasFilterPolicy(attributes)
             && !TopicAttributes.isFifo(topic.attributes())
@@ -130,7 +130,7 @@ final class ListRules {
 
   /** Whether {@link #tick} has work. */
   static boolean hasWork(CatalogueView state) {
-    return Logic.SUBSCRIBER_LISTS.in(state.logic())
+    return FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
         && (state.topics().hasDeletedLists() || !state.topics().endpointsInMemory(1).isEmpty());
   }
 

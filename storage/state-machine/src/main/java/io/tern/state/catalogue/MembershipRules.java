@@ -3,8 +3,8 @@ package io.tern.state.catalogue;
 import io.tern.state.Change;
 import io.tern.state.Command.AdvanceLogic;
 import io.tern.state.Decision;
-import io.tern.state.Logic;
-import io.tern.state.LogicRules;
+import io.tern.state.FeatureLevel;
+import io.tern.state.FeatureLevelRules;
 import io.tern.state.MembershipChange.NodeDefined;
 import io.tern.state.MembershipChange.NodeForgotten;
 import io.tern.state.MembershipChange.PartitionsAdded;
@@ -40,9 +40,9 @@ final class MembershipRules {
 
   /** The catalogue's level bounds those of all partitions, so every node must know it. */
   static Decision advance(CatalogueView state, AdvanceLogic command) {
-    return command.level() > Math.max(state.logic(), LogicGate.knownToAll(state.membership()))
-        ? refused("A node of the cluster does not support logic level " + command.level() + ".")
-        : LogicRules.advance(state.logic(), command);
+    return command.level() > Math.max(state.logic(), FeatureGate.knownToAll(state.membership()))
+        ? refused("A node of the cluster does not support feature level " + command.level() + ".")
+        : FeatureLevelRules.advance(state.logic(), command);
   }
 
   private static Decision register(CatalogueView state, RegisterNode command) {
@@ -53,7 +53,8 @@ final class MembershipRules {
           "A node must have a name, a zone and addresses, each of at most 255 characters.");
     }
     if (command.knownLogic() < state.logic()) {
-      return refused("The cluster is at logic level " + state.logic() + ": start a newer version.");
+      return refused(
+          "The cluster is at feature level " + state.logic() + ": start a newer version.");
     }
     if (standing == NodeState.LOST || (known != null && !known.name().equals(command.name()))) {
       return refused(
@@ -134,7 +135,7 @@ final class MembershipRules {
   }
 
   private static Decision add(CatalogueView state, AddPartitions command) {
-    if (state.dataPartitions() == 0 || !Logic.MOVING_REPLICAS.in(state.logic())) {
+    if (state.dataPartitions() == 0 || !FeatureLevel.MOVING_REPLICAS.in(state.logic())) {
       return closed();
     }
     int partitions = state.dataPartitions() + state.membership().addedPartitions();
@@ -151,7 +152,7 @@ final class MembershipRules {
   }
 
   private static Decision record(CatalogueView state, Placement next) {
-    if (!Logic.MOVING_REPLICAS.in(state.logic())) {
+    if (!FeatureLevel.MOVING_REPLICAS.in(state.logic())) {
       return closed();
     }
     Placement now = state.membership().placement(next.partition());

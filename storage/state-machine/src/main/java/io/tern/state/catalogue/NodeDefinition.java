@@ -5,7 +5,7 @@ package io.tern.state.catalogue;
  *
  * @param name one peer at most of those that are not gone has it
  * @param zone the place that it fails with
- * @param knownLogic the highest level of {@code Logic} that its version knows
+ * @param knownLogic the highest level of {@code FeatureLevel} that its version knows
  * @param changedMillis queue time of its last change of state
  */
 public record NodeDefinition(

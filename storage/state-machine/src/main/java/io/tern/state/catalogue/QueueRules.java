@@ -55,7 +55,7 @@ final class QueueRules {
           "A queue already exists with the same name and a different value for attribute "
               + different.get());
     }
-    return Decision.reply(Definitions.confirmed(state, existing));
+    return Decision.reply(DefinitionChanges.confirmed(state, existing));
   }
 
   private static Decision createNew(
@@ -138,11 +138,11 @@ final class QueueRules {
       List<PartitionId> further,
       SortedMap<String, String> attributes) {
     if (further.isEmpty() && attributes.equals(queue.attributes())) {
-      return Decision.reply(Definitions.confirmed(state, queue));
+      return Decision.reply(DefinitionChanges.confirmed(state, queue));
     }
     QueueDefinition next =
         queue.over(further).with(attributes, queue.tags(), state.clock().wallMillis());
-    Definitions definitions = new Definitions(state);
+    DefinitionChanges definitions = new DefinitionChanges(state);
     definitions.define(next, RedriveRules.target(state, next));
     if (next.parts() != queue.parts()) {
       definitions.retarget(next.name(), next);
@@ -209,13 +209,13 @@ final class QueueRules {
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
-    Definitions definitions = new Definitions(state);
+    DefinitionChanges definitions = new DefinitionChanges(state);
     definitions.remove(queue);
     return definitions.decision(queue);
   }
 
   private static Decision defineNew(CatalogueView state, QueueDefinition queue) {
-    Definitions definitions = new Definitions(state);
+    DefinitionChanges definitions = new DefinitionChanges(state);
     definitions.define(queue, RedriveRules.target(state, queue));
     definitions.retarget(queue.name(), queue);
     return definitions.decision(queue);

@@ -20,7 +20,8 @@ public final class Reinstallation {
     for (QueueDefinition queue : image.queues()) {
       for (int part = 0; part < queue.partitions().size(); part++) {
         if (queue.partitions().get(part).equals(partition)) {
-          crossings.add(Definitions.installation(queue, part, RedriveRules.target(state, queue)));
+          crossings.add(
+              DefinitionChanges.installation(queue, part, RedriveRules.target(state, queue)));
         }
       }
     }

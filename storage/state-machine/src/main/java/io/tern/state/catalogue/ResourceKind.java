@@ -1,6 +1,6 @@
 package io.tern.state.catalogue;
 
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.Optional;
 
 /**
@@ -32,7 +32,7 @@ public enum ResourceKind {
   BUSY_PARTITIONS;
 
   /** The level of logic from which every node can decode it; empty if every version can. */
-  public Optional<Logic> level() {
+  public Optional<FeatureLevel> level() {
     return switch (this) {
       case PLATFORM_APPLICATION,
           PLATFORM_ENDPOINT,
@@ -49,11 +49,11 @@ public enum ResourceKind {
           IDENTITY_PROVIDER,
           ACCOUNT,
           CLUSTER_KEY ->
-          Optional.of(Logic.ACCESS);
-      case SERVICE_DEFINITION -> Optional.of(Logic.SERVICES);
-      case BACKUP_RECORD -> Optional.of(Logic.BACKUP_RECORD);
-      case BUSY_PARTITIONS -> Optional.of(Logic.PLACEMENT_BY_LOAD);
-      case LOG_READER -> Optional.of(Logic.LOG_READERS);
+          Optional.of(FeatureLevel.ACCESS);
+      case SERVICE_DEFINITION -> Optional.of(FeatureLevel.SERVICES);
+      case BACKUP_RECORD -> Optional.of(FeatureLevel.BACKUP_RECORD);
+      case BUSY_PARTITIONS -> Optional.of(FeatureLevel.PLACEMENT_BY_LOAD);
+      case LOG_READER -> Optional.of(FeatureLevel.LOG_READERS);
     };
   }
 

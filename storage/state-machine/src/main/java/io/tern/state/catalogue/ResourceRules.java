@@ -2,7 +2,7 @@ package io.tern.state.catalogue;
 
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.RecipientChange;
 import io.tern.state.Rejections;
@@ -32,9 +32,9 @@ final class ResourceRules {
   private ResourceRules() {}
 
   static Decision put(CatalogueView state, PutResource command) {
-    Logic level = command.key().kind().level().orElse(null);
+    FeatureLevel level = command.key().kind().level().orElse(null);
     if (level != null && !level.in(state.logic())) {
-      return level != Logic.ACCESS
+      return level != FeatureLevel.ACCESS
           ? Decision.reply(Rejections.belowLevel(level))
           : Rejections.of(
               ErrorCode.SERVICE_UNAVAILABLE,
@@ -54,7 +54,7 @@ final class ResourceRules {
             command.key(),
             revision + 1,
             Collections.unmodifiableSortedMap(new TreeMap<>(command.attributes())));
-    if (command.key().application() != null && Logic.SUBSCRIBER_LISTS.in(state.logic())) {
+    if (command.key().application() != null && FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())) {
       return Decision.done(ListRules.stored(next));
     }
     return command.key().kind() == ResourceKind.SERVICE_DEFINITION
@@ -77,7 +77,7 @@ final class ResourceRules {
         return ServiceDefinitionRules.remove(state, command.key(), home.get());
       }
       changes.add(new ResourceUndefined(command.key()));
-      if (Logic.SUBSCRIBER_LISTS.in(state.logic())
+      if (FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
           && (command.key().application() != null
               || command.key().kind() == ResourceKind.PLATFORM_APPLICATION)) {
         changes.add(new RecipientChange.EndpointsRemoved(command.key()));
@@ -93,8 +93,8 @@ final class ResourceRules {
 
   /** Decides every step against the same state, which is right because their keys differ. */
   static Decision change(CatalogueView state, ChangeResources command) {
-    if (!Logic.IAM.in(state.logic())) {
-      return Decision.reply(Rejections.belowLevel(Logic.IAM));
+    if (!FeatureLevel.IAM.in(state.logic())) {
+      return Decision.reply(Rejections.belowLevel(FeatureLevel.IAM));
     }
     Set<ResourceKey> keys = new TreeSet<>();
     List<Change> changes = new ArrayList<>();

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
@@ -21,7 +21,7 @@ final class SecretRules {
   private SecretRules() {}
 
   static Decision seal(CatalogueView state, Bytes sealingKey, SealSecret command) {
-    if (!Logic.ACCESS.in(state.logic())) {
+    if (!FeatureLevel.ACCESS.in(state.logic())) {
       return Rejections.of(
           ErrorCode.SERVICE_UNAVAILABLE,
           "A node runs an older version that does not support encryption.");

@@ -82,7 +82,7 @@ final class SpreadRules {
   }
 
   private static boolean isInstalled(CatalogueView state, QueueDefinition queue) {
-    DefinitionTaken standing = Definitions.confirmed(state, queue);
+    DefinitionTaken standing = DefinitionChanges.confirmed(state, queue);
     return standing.outboxNumber() == 0
         && standing.others().stream().mapToLong(HandedOver::outboxNumber).allMatch(n -> n == 0);
   }

@@ -1,7 +1,7 @@
 package io.tern.state.partition;
 
 import io.tern.state.Change;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange.BodiesChecked;
 import io.tern.state.TopicChange.BodiesForgotten;
@@ -60,7 +60,7 @@ final class BodyRules {
   private static long neededFrom(PartitionView state, TopicView topic) {
     long held = topic.heldFrom(queue -> oldestNumber(state, queue));
     long waiting =
-        Logic.KEPT_ON_THE_WAY.in(state.logic())
+        FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
             ? state.crossing().lowestBody(topic.topic())
             : state.crossing().oldestBody(topic.topic());
     return Math.min(Math.min(held, waiting), topic.archivedFrom(state.retentionMillis()));

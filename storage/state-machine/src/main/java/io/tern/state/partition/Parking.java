@@ -5,7 +5,7 @@ import io.tern.state.Change.MessageParked;
 import io.tern.state.Change.OutboxAppended;
 import io.tern.state.Effect;
 import io.tern.state.Effect.OutboxGrew;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -33,7 +33,7 @@ final class Parking {
 
   /** How old a message is that leaves its queue; without the gate the wall clock tells later. */
   long ageMillis(QueueView queue, long number) {
-    return Logic.KEPT_ON_THE_WAY.in(state.logic())
+    return FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
         ? Math.max(0, state.retentionMillis() - queue.sentAtMillis(number))
         : ParkedMessage.UNKNOWN_AGE;
   }
@@ -43,7 +43,7 @@ final class Parking {
    * waited for each other would wait for ever, and so would one from a partition to itself.
    */
   boolean takesOnward(PartitionId destination) {
-    return Logic.KEPT_ON_THE_WAY.in(state.logic())
+    return FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
         ? !state.crossing().isOverfull(destination)
         : !state.crossing().isFull(destination);
   }

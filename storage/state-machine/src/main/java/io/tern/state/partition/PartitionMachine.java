@@ -5,7 +5,7 @@ import io.tern.state.ClockRules;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
-import io.tern.state.LogicRules;
+import io.tern.state.FeatureLevelRules;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
@@ -61,7 +61,7 @@ public final class PartitionMachine implements ReplicatedMachine {
   /**
    * The same with services, whose machines must be new.
    *
-   * @throws io.tern.state.LogicUnknown if the image has a service that is not among them
+   * @throws io.tern.state.UnknownFeatureLevel if the image has a service that is not among them
    */
   public static PartitionMachine of(PartitionImage image, List<HostedService> services) {
     return of(image, services, IndexCache.inMemory());
@@ -116,7 +116,7 @@ public final class PartitionMachine implements ReplicatedMachine {
       case Command.AcceptDeliveries c -> CrossingRules.accept(state, services, c);
       case Command.SettleOutbox c -> OutboxRules.settle(state.crossing(), c);
       case Command.Tick _ -> TimeRules.tick(state).withSteps(services.ticks());
-      case Command.AdvanceLogic c -> LogicRules.advance(state.logic(), c);
+      case Command.AdvanceLogic c -> FeatureLevelRules.advance(state.logic(), c);
       case Command.ServiceCommand c -> services.decide(c);
       case Command.CatalogueCommand _ -> Rejections.wrongMachine();
     };

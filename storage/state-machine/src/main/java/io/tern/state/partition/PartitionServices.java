@@ -4,10 +4,10 @@ import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Decision;
-import io.tern.state.LogicUnknown;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
+import io.tern.state.UnknownFeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.crossing.ServiceCrossing;
@@ -53,7 +53,7 @@ final class PartitionServices {
   HostedService service(int number) {
     HostedService service = known.get(number);
     if (service == null) {
-      throw LogicUnknown.ofService(number);
+      throw UnknownFeatureLevel.ofService(number);
     }
     return service;
   }

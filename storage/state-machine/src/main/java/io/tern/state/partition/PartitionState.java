@@ -20,8 +20,8 @@ import io.tern.state.Change.QueuePurged;
 import io.tern.state.Change.QueueRemoved;
 import io.tern.state.ChangeHash;
 import io.tern.state.EntryTime;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Listing;
-import io.tern.state.Logic;
 import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
@@ -75,7 +75,7 @@ final class PartitionState implements PartitionView {
     clock = image.clock();
     retentionMillis = image.retentionMillis();
     hash = new ChangeHash(image.hash());
-    Logic.require(image.logic());
+    FeatureLevel.require(image.logic());
     logic = image.logic();
     firstNumber = image.firstNumber();
     restored = image.restored();
@@ -202,7 +202,7 @@ final class PartitionState implements PartitionView {
       case OutboxSettled c -> crossing.evolve(c);
       case InboxAdvanced c -> crossing.evolve(c);
       case Change.LogicAdvanced c -> {
-        Logic.require(c.level());
+        FeatureLevel.require(c.level());
         logic = c.level();
         if (hasIndexRows()) {
           cache.startPaging();

@@ -1,7 +1,7 @@
 package io.tern.state.partition;
 
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.CrossingView;
 import io.tern.state.limits.IndexLimits;
@@ -24,7 +24,7 @@ public interface PartitionView {
 
   /** Whether queues may have any size, so that work on them is done in bounded steps. */
   default boolean hasIndexRows() {
-    return Logic.INDEX_ROWS.in(logic());
+    return FeatureLevel.INDEX_ROWS.in(logic());
   }
 
   /** Whether more of the queue's messages have expired than one step may remove or skip. */

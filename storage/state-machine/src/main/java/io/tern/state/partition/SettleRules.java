@@ -10,7 +10,7 @@ import io.tern.state.Command.DeleteMessage;
 import io.tern.state.Command.PurgeQueue;
 import io.tern.state.Decision;
 import io.tern.state.Effect.MessagesReady;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -64,7 +64,7 @@ final class SettleRules {
   /** The newest receipt always; an earlier one unless somebody else holds the message. */
   private static boolean mayDelete(PartitionView state, Touched message, int receiveCount) {
     return message.receiveCount() == receiveCount
-        || (Logic.OLD_RECEIPTS.in(state.logic()) && !message.isInFlight());
+        || (FeatureLevel.OLD_RECEIPTS.in(state.logic()) && !message.isInFlight());
   }
 
   /** Like a delete, but that the message goes on to the target. It arrives as a new one there. */

@@ -2,7 +2,7 @@ package io.tern.state.service;
 
 import io.tern.state.Bytes;
 import io.tern.state.Change;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 
 /**
  * A service as its partition sees it: a machine whose commands, replies and image are bytes.
@@ -10,4 +10,6 @@ import io.tern.state.Logic;
  * @param level the level from which its commands are decided
  */
 public record HostedService(
-    int number, Logic level, ServiceMachine<Bytes, Change.ServiceChange, Bytes, Bytes> machine) {}
+    int number,
+    FeatureLevel level,
+    ServiceMachine<Bytes, Change.ServiceChange, Bytes, Bytes> machine) {}

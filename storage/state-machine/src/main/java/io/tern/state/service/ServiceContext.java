@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  *
  * @param time of the entry that is being applied
  * @param retentionMillis the partition's retention clock
- * @param logic the partition's level of {@link io.tern.state.Logic}
+ * @param logic the partition's level of {@link io.tern.state.FeatureLevel}
  * @param firstNumber where a new counter starts; 1 unless there was a restore
  * @param hasRoom whether the outbox to a partition is short enough for a steady flow of commands
  */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.state.Bytes;
 import io.tern.state.Change;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
 import io.tern.state.TopicDefinitionCommand.ChangeResources;
@@ -42,7 +42,7 @@ class ResourceRulesTest {
     ResourceKey bob = new ResourceKey(ResourceKind.USER, "", "a", "bob");
     PutResource create = new PutResource(bob, 0, map());
     assertThat(change(create)).as("below the level").isInstanceOf(Reply.Rejected.class);
-    catalogue.machine().evolve(new Change.LogicAdvanced(Logic.IAM.level()));
+    catalogue.machine().evolve(new Change.LogicAdvanced(FeatureLevel.IAM.level()));
     put(ann);
 
     assertThat(change(create, new PutResource(ann, 7, map()))).isEqualTo(OUTDATED);

@@ -8,7 +8,7 @@ import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.partition.PartitionMachine;
@@ -26,7 +26,7 @@ class IndexRowsTest {
   @CsvSource({"1, -1569138492983231701", "2, 1044285764527178442", "3, 6952222558078576416"})
   void belowItsLevelItDecidesAsTheReleaseDidAndWritesNothing(long seed, long hash) {
     StoredMachine replica = new StoredMachine(PartitionImage.EMPTY, 0);
-    var _ = replica.run(raise(Logic.METRICS));
+    var _ = replica.run(raise(FeatureLevel.METRICS));
     RandomTraffic traffic = new RandomTraffic(seed);
     for (int i = 0; i < ENTRIES; i++) {
       traffic.applied(replica.run(traffic.next()));
@@ -47,7 +47,7 @@ class IndexRowsTest {
             .toList();
     RandomTraffic traffic = new RandomTraffic(in.seed());
     for (int i = 0; i < ENTRIES; i++) {
-      Entry entry = i == 300 ? raise(Logic.INDEX_ROWS) : traffic.next();
+      Entry entry = i == 300 ? raise(FeatureLevel.INDEX_ROWS) : traffic.next();
       AppliedEntry expected = RandomTraffic.run(inMemory, entry);
       traffic.applied(expected);
       replicas.forEach(replica -> assertThat(replica.run(entry)).isEqualTo(expected));
@@ -63,7 +63,7 @@ class IndexRowsTest {
     }
   }
 
-  static Entry raise(Logic level) {
+  static Entry raise(FeatureLevel level) {
     return new Entry(EntryTime.ZERO, List.of(new Command.AdvanceLogic(level.level())));
   }
 }

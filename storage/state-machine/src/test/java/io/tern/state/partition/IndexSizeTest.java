@@ -6,7 +6,7 @@ import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
@@ -54,7 +54,7 @@ class IndexSizeTest {
     }
     assertThat(machine.decide(send, EntryTime.ZERO).reply()).isInstanceOf(Reply.Rejected.class);
 
-    run(machine, new Command.AdvanceLogic(Logic.INDEX_ROWS.level()));
+    run(machine, new Command.AdvanceLogic(FeatureLevel.INDEX_ROWS.level()));
     assertThat(machine.decide(send, EntryTime.ZERO).reply())
         .isInstanceOf(Reply.MessageAccepted.class);
   }

@@ -17,7 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Tenants of a standard queue: who comes first, and that nobody is forgotten or kept too long. */
+/**
+ * LeaderComponents of a standard queue: who comes first, and that nobody is forgotten or kept too
+ * long.
+ */
 class FairGroupsTest {
 
   @Test

@@ -6,7 +6,7 @@ import io.tern.disk.ServiceRows;
 import io.tern.disk.ServiceStorage;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
 import io.tern.state.service.ServiceMachine;
@@ -21,7 +21,8 @@ final class OneFrameSegments
     implements ServiceMachine<Bytes, Bytes, Bytes, Bytes>,
         ServiceCodec<Bytes, Bytes, Bytes, Bytes> {
   static final ServiceStorage<Bytes, Bytes, Bytes, Bytes> STORAGE =
-      new ServiceStorage<>(1, Logic.SERVICES, _ -> new OneFrameSegments(), new OneFrameSegments());
+      new ServiceStorage<>(
+          1, FeatureLevel.SERVICES, _ -> new OneFrameSegments(), new OneFrameSegments());
   static final Command DELETE_ALL = STORAGE.command(Bytes.EMPTY);
 
   static Command append(int number, int bytes) {

@@ -15,7 +15,7 @@ import io.tern.node.raft.log.LogRecovery;
 import io.tern.node.raft.replica.Replica;
 import io.tern.node.raft.workarounds.LogPreallocation;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class ReplicaSegmentsTest {
     MachineFactory machines = MachineFactory.withServices(List.of(OneFrameSegments.STORAGE));
     cluster = new TestCluster(folder, 1, UnaryOperator.identity(), machines).startAll();
     node = cluster.leader();
-    submit(new Command.AdvanceLogic(Logic.SERVICES.level()));
+    submit(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
   }
 
   @AfterEach

@@ -14,7 +14,7 @@ import io.tern.node.raft.TestCluster;
 import io.tern.node.raft.TestNode;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
 import io.tern.state.service.ServiceMachine;
@@ -37,7 +37,8 @@ final class SegmentService
   static final int FRAME_BYTES = 1 << 19;
 
   private static final ServiceStorage<String, Edit, String, String> STORAGE =
-      new ServiceStorage<>(1, Logic.SERVICES, _ -> new SegmentService(), new SegmentService());
+      new ServiceStorage<>(
+          1, FeatureLevel.SERVICES, _ -> new SegmentService(), new SegmentService());
 
   /** A negative offset deletes the segment. */
   record Edit(String name, long offset) {}
@@ -50,7 +51,7 @@ final class SegmentService
                 folder, nodes, 1L << 30, MachineFactory.withServices(List.of(STORAGE)))
             .startAll();
     cluster.write(TestNode::installQueue);
-    cluster.write(leader -> leader.submit(new Command.AdvanceLogic(Logic.SERVICES.level())));
+    cluster.write(leader -> leader.submit(new Command.AdvanceLogic(FeatureLevel.SERVICES.level())));
     return cluster;
   }
 

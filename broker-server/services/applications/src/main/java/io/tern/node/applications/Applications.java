@@ -3,8 +3,8 @@ package io.tern.node.applications;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.dynamodb.LeaseTables;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.RepeatedTask;
 import io.tern.node.service.Service;
@@ -16,7 +16,7 @@ import java.util.List;
  * Consumer lag and resets, wired together. This stores nothing: it reads the checkpoints that
  * applications keep in lease tables, and compares them with the streams.
  */
-public final class Applications implements Service, Tenant {
+public final class Applications implements Service, LeaderComponent {
   private final ApplicationFinder finder;
   private final LagMeters meters;
 
@@ -37,7 +37,7 @@ public final class Applications implements Service, Tenant {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(this);
   }
 

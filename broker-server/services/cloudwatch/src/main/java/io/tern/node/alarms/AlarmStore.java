@@ -7,8 +7,8 @@ import io.tern.node.metrics.Metric;
 import io.tern.node.metricstore.MetricLimits;
 import io.tern.node.metricstore.MetricMachine;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.series.HomeCall;
 import io.tern.node.series.MetricReader;
 import io.tern.node.service.Definitions;
@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the state and the history of alarms, at the leader of the metric store. */
-public final class AlarmStore implements Tenant {
+public final class AlarmStore implements LeaderComponent {
   private static final Metric LATE =
       new Metric("cloudwatch_alarm_late_seconds", "How long the evaluation of an alarm is overdue");
   private static final Metric BYTES =

@@ -10,7 +10,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.metricstore.MetricMachine;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.QueueSampler;
 import io.tern.node.series.CollectionSwitch;
 import io.tern.node.series.Collector;
@@ -113,7 +113,7 @@ public final class CloudWatchService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(metrics, store);
   }
 

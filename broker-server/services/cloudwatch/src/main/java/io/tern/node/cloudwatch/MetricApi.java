@@ -5,8 +5,8 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.metricmath.Queries;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.series.CollectionSwitch;
 import io.tern.node.series.Collector;
 import io.tern.node.series.HomeCall;
@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations on metrics. */
-final class MetricApi implements Tenant {
+final class MetricApi implements LeaderComponent {
   private final NodeContext node;
   private final Collector collector;
   private final Timers timers;

@@ -7,7 +7,7 @@ import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.MetricReply;
 import io.tern.proto.metrics.PointWrite;
 import io.tern.proto.metrics.StoredSize;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
@@ -23,7 +23,8 @@ public final class MetricMachine
   /** CloudWatch is service 10. */
   public static final ServiceStorage<MetricCommand, MetricChange, MetricReply, MetricChange>
       STORAGE =
-          new ServiceStorage<>(10, Logic.METRICS, _ -> new MetricMachine(), new MetricCodec());
+          new ServiceStorage<>(
+              10, FeatureLevel.METRICS, _ -> new MetricMachine(), new MetricCodec());
 
   /** All metrics, and the states of all alarms, are in this partition. */
   public static final PartitionId HOME = new PartitionId(1);
@@ -150,7 +151,7 @@ public final class MetricMachine
         new Draft(
             command.getAccount(),
             nowMillis,
-            command.getWatched() && Logic.WATCHED_SERIES.in(context.logic()));
+            command.getWatched() && FeatureLevel.WATCHED_SERIES.in(context.logic()));
     command.getPointsList().forEach(draft::add);
     if (command.getPointsCount() > 0) {
       changes.add(draft.finish());

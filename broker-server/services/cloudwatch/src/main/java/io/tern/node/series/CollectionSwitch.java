@@ -8,7 +8,7 @@ import io.tern.node.service.Definition;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.ErrorCode;
@@ -43,7 +43,7 @@ public final class CollectionSwitch {
             node,
             new Definitions.Storage(
                 KEY.name(),
-                Logic.METRICS,
+                FeatureLevel.METRICS,
                 "the collection of metrics",
                 new Definitions.Quota(Integer.MAX_VALUE, true, ErrorCode.OVER_LIMIT, "")),
             _ -> new Marker());

@@ -14,7 +14,7 @@ import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.PointWrite;
 import io.tern.protocols.TernException;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -112,7 +112,7 @@ public final class MetricWriter {
                   : "the account "
                       + command.getAccount()
                       + ", or the cluster, has reached a limit on custom series or their bytes";
-          if (reply.equals(Rejections.belowLevel(Logic.METRICS))) {
+          if (reply.equals(Rejections.belowLevel(FeatureLevel.METRICS))) {
             ignore(lost, reason);
           } else {
             drop(lost, reason);
@@ -167,10 +167,10 @@ public final class MetricWriter {
   /** A new cluster reaches the level in a moment, but an upgrade may stay below it for days. */
   private CompletableFuture<Reply> send(Command command, @Nullable Reserve share) {
     int level = node.mirror().cluster().logic();
-    return level > 0 && !Logic.METRICS.in(level)
-        ? CompletableFuture.completedFuture(Rejections.belowLevel(Logic.METRICS))
+    return level > 0 && !FeatureLevel.METRICS.in(level)
+        ? CompletableFuture.completedFuture(Rejections.belowLevel(FeatureLevel.METRICS))
         : new LevelSender(
-                Logic.METRICS,
+                FeatureLevel.METRICS,
                 node.mirror(),
                 share == null ? node.router() : share.through(node.router()))
             .send(MetricMachine.HOME, command);

@@ -13,7 +13,7 @@ import io.tern.proto.metrics.SeriesId;
 import io.tern.proto.metrics.StoredAlarm;
 import io.tern.proto.metrics.StoredSize;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class MetricMachineTest {
 
   private final MetricMachine machine = new MetricMachine();
   private final List<MetricChange> changes = new ArrayList<>();
-  private int logic = Logic.METRICS.level();
+  private int logic = FeatureLevel.METRICS.level();
 
   @Test
   void beyondTheLimitOnlyNewSeriesOfThatAccountAreDropped() {
@@ -61,7 +61,7 @@ class MetricMachineTest {
     int limit = MetricLimits.ACCOUNT_SERIES;
     MetricCommand watched = put("a", 0, 0, 2 * limit + 1).toBuilder().setWatched(true).build();
     assertThat(run(watched, 0)).isEqualTo(limit + 1);
-    logic = Logic.WATCHED_SERIES.level();
+    logic = FeatureLevel.WATCHED_SERIES.level();
     assertThat(run(watched, 0)).isOne();
     assertThat(run(put("a", 0, 0, 5), 0)).as("known series that nobody watches").isZero();
   }

@@ -5,13 +5,13 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.items.ItemMachine;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
+import io.tern.node.tables.TableComponent;
 import io.tern.node.tables.TableDirectory;
 import io.tern.node.tables.TableName;
-import io.tern.node.tables.TableTenant;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
@@ -24,12 +24,12 @@ public final class DynamoService implements Service {
   private final ServiceWire wire = DynamoProtocol.wire();
   private final NodeContext node;
   private final TableDirectory directory;
-  private final TableTenant tenant;
+  private final TableComponent component;
 
   public DynamoService(NodeContext node) {
     this.node = node;
     this.directory = new TableDirectory(node);
-    this.tenant = new TableTenant(node, directory);
+    this.component = new TableComponent(node, directory);
   }
 
   @Override
@@ -53,8 +53,8 @@ public final class DynamoService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
-    return List.of(tenant);
+  public List<LeaderComponent> components() {
+    return List.of(component);
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class DynamoService implements Service {
 
   @Override
   public void reset() {
-    tenant.reset();
+    component.reset();
   }
 
   /** For definitions files. Not the operations on items: gRPC has no place for items in errors. */

@@ -6,7 +6,7 @@ import io.tern.proto.tables.Commit;
 import io.tern.proto.tables.CommitReply;
 import io.tern.proto.tables.Revision;
 import io.tern.proto.tables.SlotWrite;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
@@ -21,7 +21,7 @@ import java.util.zip.CRC32;
 public final class ItemMachine implements ServiceMachine<Commit, Commit, CommitReply, Revision> {
   /** Lease tables are service 2. */
   public static final ServiceStorage<Commit, Commit, CommitReply, Revision> STORAGE =
-      new ServiceStorage<>(2, Logic.TABLES, _ -> new ItemMachine(), new ItemCodec());
+      new ServiceStorage<>(2, FeatureLevel.TABLES, _ -> new ItemMachine(), new ItemCodec());
 
   /** All tables are in this partition, which every cluster has, so transactions can span them. */
   public static final PartitionId PARTITION = new PartitionId(1);

@@ -18,7 +18,7 @@ import io.tern.proto.tables.TableDefinition;
 import io.tern.proto.tables.TableQuestion;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +41,7 @@ class ItemStoreTest {
 
   ItemStoreTest(@TempDir Path folder) {
     replica = new TestReplica(folder);
-    replica.apply(new Command.AdvanceLogic(Logic.TABLES.level()));
+    replica.apply(new Command.AdvanceLogic(FeatureLevel.TABLES.level()));
   }
 
   @AfterEach

@@ -17,7 +17,7 @@ import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 
@@ -67,8 +67,8 @@ public final class EventsService implements Service {
   }
 
   @Override
-  public Map<Integer, Logic> definitionLevels() {
-    return Map.of(NUMBER, Logic.TIMERS);
+  public Map<Integer, FeatureLevel> definitionLevels() {
+    return Map.of(NUMBER, FeatureLevel.TIMERS);
   }
 
   @Override

@@ -8,7 +8,7 @@ import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
 import io.tern.node.timers.Recurrence;
 import io.tern.proto.events.EmptyResult;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
@@ -38,7 +38,7 @@ final class Rules extends LeasedDefinitions<EventRule> {
         peers,
         new Storage(
             ServiceDefinitions.prefix(EventsService.NUMBER) + RuleName.KEY_PREFIX,
-            Logic.TIMERS,
+            FeatureLevel.TIMERS,
             "this rule",
             new Quota(
                 EventsLimits.RULES,
@@ -95,7 +95,7 @@ final class Rules extends LeasedDefinitions<EventRule> {
   }
 
   private void admit(Object change, EventRule next) {
-    Logic level = Recurrence.levelOf(next.settings().getScheduleExpression());
+    FeatureLevel level = Recurrence.levelOf(next.settings().getScheduleExpression());
     if (!level.in(node.mirror().cluster().logic())) {
       throw Replies.unexpected(Rejections.belowLevel(level));
     }

@@ -10,7 +10,7 @@ import io.tern.proto.deliverystreams.DeliveryStreamDefinition;
 import io.tern.proto.deliverystreams.Destination;
 import io.tern.proto.readers.PositionCommand;
 import io.tern.proto.readers.ReaderPosition;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +21,7 @@ public final class DeliveryStreamDirectory extends Definitions<DeliveryStream> {
   /** Firehose is service 3. Its data partitions store only the positions of its readers. */
   public static final ServiceStorage<
           PositionCommand, PositionCommand, ReaderPosition, ReaderPosition>
-      STORAGE = PositionMachine.storage(3, Logic.FIREHOSE);
+      STORAGE = PositionMachine.storage(3, FeatureLevel.FIREHOSE);
 
   public DeliveryStreamDirectory(NodeContext node) {
     super(

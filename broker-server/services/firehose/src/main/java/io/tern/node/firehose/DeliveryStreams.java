@@ -9,8 +9,8 @@ import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.node.deliverystreams.FirehoseLimits;
 import io.tern.node.destinations.Destinations;
 import io.tern.node.outbound.Outcome;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.readers.StreamReaders;
 import io.tern.node.service.RepeatedTask;
 import io.tern.node.streams.Streams;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** The parts of a node that serve delivery streams, wired together. */
-public final class DeliveryStreams implements Tenant {
+public final class DeliveryStreams implements LeaderComponent {
   private static final Executor HOME = Thread::startVirtualThread;
 
   private final Streams streams;

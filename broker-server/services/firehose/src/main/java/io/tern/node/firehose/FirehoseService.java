@@ -9,7 +9,7 @@ import io.tern.node.deliverystreams.DeliveryStreamName;
 import io.tern.node.deliverystreams.FirehoseError;
 import io.tern.node.destinations.Destinations;
 import io.tern.node.kinesis.KinesisService;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
@@ -76,7 +76,7 @@ public final class FirehoseService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(deliveryStreams.readers(), deliveryStreams);
   }
 

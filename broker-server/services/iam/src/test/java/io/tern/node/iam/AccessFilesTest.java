@@ -4,7 +4,7 @@ import static io.tern.node.iam.TestIam.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import java.io.IOException;
 import java.util.List;
@@ -93,12 +93,12 @@ class AccessFilesTest {
 
   @Test
   void inlinePoliciesWaitUntilEveryNodeEnforcesThem() {
-    TestIam upgrading = TestIam.at(Logic.SERVICES);
+    TestIam upgrading = TestIam.at(FeatureLevel.SERVICES);
 
     assertThatThrownBy(() ->
             upgrading.declare(
                 "declaration { users { name: 'ann' inline_policies { key: 'p' value: '%s' } } }"
                     .formatted(TestIam.expand("Deny(*)"))))
-        .hasMessageContaining("This needs logic level " + Logic.IAM.level());
+        .hasMessageContaining("This needs feature level " + FeatureLevel.IAM.level());
   }
 }

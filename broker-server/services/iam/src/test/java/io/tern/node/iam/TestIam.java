@@ -31,7 +31,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -94,11 +94,11 @@ final class TestIam {
 
   /** A cluster that requires authentication, and has only the key {@link #ROOT}. */
   static TestIam closed() {
-    return at(Logic.IAM);
+    return at(FeatureLevel.IAM);
   }
 
   /** The same at this level of logic. */
-  static TestIam at(Logic level) {
+  static TestIam at(FeatureLevel level) {
     TestIam iam = new TestIam();
     Change advanced = new Change.LogicAdvanced(level.level());
     iam.machine.evolve(advanced);

@@ -6,7 +6,7 @@ import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.metrics.NodeMetrics;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
@@ -93,12 +93,12 @@ public final class KinesisService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(
         streams,
         streams.tiering(),
         new Throughput(streams),
-        SubscriptionClaims.tenant(streams.node().clock()));
+        SubscriptionClaims.component(streams.node().clock()));
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.tern.disk.UnreadableBytes;
 import io.tern.proto.readers.PositionCommand;
 import io.tern.proto.readers.PositionKey;
 import io.tern.proto.readers.ReaderPosition;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
 import io.tern.state.service.ServiceMachine;
@@ -34,7 +34,7 @@ public final class PositionMachine
 
   /** The storage of a service whose only state in data partitions is the positions of readers. */
   public static ServiceStorage<PositionCommand, PositionCommand, ReaderPosition, ReaderPosition>
-      storage(int service, Logic level) {
+      storage(int service, FeatureLevel level) {
     return new ServiceStorage<>(service, level, _ -> new PositionMachine(), new PositionCodec());
   }
 

@@ -7,8 +7,8 @@ import io.tern.node.metrics.ConnectorMeters.State;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.RepeatedTask;
 import io.tern.node.streams.KinesisStream;
@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
  * Runs the readers of one service. Each shard is read by the leader of its partition, which also
  * stores the position, so neither records nor positions travel between nodes.
  */
-public final class StreamReaders implements Tenant {
+public final class StreamReaders implements LeaderComponent {
   private final Streams streams;
   private final ServiceStorage<PositionCommand, PositionCommand, ReaderPosition, ReaderPosition>
       storage;

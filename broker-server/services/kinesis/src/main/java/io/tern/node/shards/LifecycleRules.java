@@ -7,7 +7,7 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class LifecycleRules {
         }
       }
       changes.add(new ShardChange.StreamSynced(dated(stream, known == null ? stream : known, now)));
-    } else if (Logic.STREAM_CLOCK.in(now.logic()) && known.getReshardingsCount() == 0) {
+    } else if (FeatureLevel.STREAM_CLOCK.in(now.logic()) && known.getReshardingsCount() == 0) {
       changes.add(new ShardChange.StreamSynced(dated(known, known, now)));
     }
     return ShardMachine.reply(StreamReply.Status.DONE);
@@ -43,7 +43,7 @@ final class LifecycleRules {
 
   /** Adds when shards were closed, and what has expired, which a longer retention does not undo. */
   private static StreamState dated(StreamState stream, StreamState before, ServiceContext now) {
-    if (!Logic.STREAM_CLOCK.in(now.logic())) {
+    if (!FeatureLevel.STREAM_CLOCK.in(now.logic())) {
       return stream;
     }
     StreamState.Builder dated =
@@ -97,7 +97,7 @@ final class LifecycleRules {
       }
     }
     Extent open = Shards.openSegment(shard);
-    boolean hasClock = Logic.STREAM_CLOCK.in(now.logic());
+    boolean hasClock = FeatureLevel.STREAM_CLOCK.in(now.logic());
     boolean closes = hasClock && trim.getClose();
     if (shard.getSegment() != 0
         && draft.state().getStoredBytes() == open.getLength()
@@ -120,7 +120,7 @@ final class LifecycleRules {
   }
 
   private static boolean hasExpired(Extent segment, StreamState stream, ServiceContext now) {
-    if (Logic.STREAM_CLOCK.in(now.logic())) {
+    if (FeatureLevel.STREAM_CLOCK.in(now.logic())) {
       return segment.getLastClockMillis() < Shards.horizonMillis(stream, now.retentionMillis());
     }
     long retentionMillis = Shards.retentionMillis(stream);

@@ -9,7 +9,7 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamImagePart;
 import io.tern.proto.streams.StreamReply;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
 import io.tern.state.service.ServiceMachine;
@@ -26,7 +26,8 @@ public final class ShardMachine
     implements ServiceMachine<StreamCommand, ShardChange, StreamReply, StreamImagePart> {
   /** Kinesis is service 1. */
   public static final ServiceStorage<StreamCommand, ShardChange, StreamReply, StreamImagePart>
-      STORAGE = new ServiceStorage<>(1, Logic.STREAMS, _ -> new ShardMachine(), new StreamCodec());
+      STORAGE =
+          new ServiceStorage<>(1, FeatureLevel.STREAMS, _ -> new ShardMachine(), new StreamCodec());
 
   private final ShardIndex index = new ShardIndex();
 

@@ -6,7 +6,7 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.TierCommand;
 import io.tern.proto.streams.TierSegment;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ final class TierRules {
   static StreamReply decide(
       ShardIndex index, TierCommand command, ServiceContext now, List<ShardChange> changes) {
     boolean mayBegin = index.tier() == 0 && command.getStepCase() == TierCommand.StepCase.BEGIN;
-    if (Logic.TIERED_STORAGE.in(now.logic())
+    if (FeatureLevel.TIERED_STORAGE.in(now.logic())
         && command.getTier() != 0
         && (mayBegin || command.getTier() == index.tier())) {
       switch (command.getStepCase()) {
@@ -111,7 +111,7 @@ final class TierRules {
             new ShardChange.ObjectsReleased(
                 Release.newBuilder()
                     .setMillis(
-                        Logic.STREAM_CLOCK.in(now.logic())
+                        FeatureLevel.STREAM_CLOCK.in(now.logic())
                             ? now.retentionMillis()
                             : now.time().wallMillis())
                     .setStream(shard.stream())

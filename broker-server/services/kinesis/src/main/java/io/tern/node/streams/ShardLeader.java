@@ -19,7 +19,7 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamState;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.partition.PartitionMachine;
@@ -95,7 +95,7 @@ public final class ShardLeader implements LeaderTask {
     return term.batcher().queueMillis() - lastEntryMillis;
   }
 
-  public boolean hasLevel(Logic level) {
+  public boolean hasLevel(FeatureLevel level) {
     return level.in(logic);
   }
 

@@ -11,7 +11,7 @@ import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class ShardUpkeep {
   }
 
   private boolean differs(StreamState state) {
-    return (state.getReshardingsCount() == 0 && leader.hasLevel(Logic.STREAM_CLOCK))
+    return (state.getReshardingsCount() == 0 && leader.hasLevel(FeatureLevel.STREAM_CLOCK))
         || defined(state)
             .map(stream -> stream.definition().getVersion() > state.getVersion())
             .orElse(true);

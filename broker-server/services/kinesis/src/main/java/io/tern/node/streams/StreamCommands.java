@@ -8,7 +8,7 @@ import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamReply;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ public final class StreamCommands {
   private final LevelSender sender;
 
   public StreamCommands(CatalogueMirror mirror, CommandSender router) {
-    this.sender = new LevelSender(Logic.STREAMS, mirror, router);
+    this.sender = new LevelSender(FeatureLevel.STREAMS, mirror, router);
   }
 
   /** Sends a command to a data partition. The future completes on that executor. */

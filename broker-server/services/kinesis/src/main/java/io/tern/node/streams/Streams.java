@@ -1,8 +1,8 @@
 package io.tern.node.streams;
 
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.RepeatedTask;
 import io.tern.proto.streams.StreamDefinition;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The parts of a node that serve streams, wired together. As a tenant, it adds their tasks to the
- * terms that this node leads.
+ * The parts of a node that serve streams, wired together. As a component, it adds their tasks to
+ * the terms that this node leads.
  */
 public record Streams(
     NodeContext node,
@@ -22,7 +22,7 @@ public record Streams(
     RecordReader reader,
     Tiering tiering,
     StreamMeters meters)
-    implements Tenant {
+    implements LeaderComponent {
 
   public static Streams of(NodeContext node) {
     StreamDirectory directory = new StreamDirectory(node.mirror(), node::upToDate);

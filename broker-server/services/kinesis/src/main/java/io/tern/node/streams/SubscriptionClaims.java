@@ -3,9 +3,9 @@ package io.tern.node.streams;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.proto.fanout.Claim;
 import io.tern.proto.fanout.ClaimResult;
@@ -51,8 +51,8 @@ public final class SubscriptionClaims implements LeaderTask {
   }
 
   /** Gives each term of a data partition a table of its own. */
-  public static Tenant tenant(WallClock clock) {
-    return new Tenant() {
+  public static LeaderComponent component(WallClock clock) {
+    return new LeaderComponent() {
       @Override
       public void join(LeaderTerm term) {
         if (!term.partition().isCatalogue()) {

@@ -2,8 +2,8 @@ package io.tern.node.streams;
 
 import io.tern.node.api.Failures;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.RepeatedTask;
 import io.tern.proto.streams.Position;
 import io.tern.proto.streams.ShardDefinition;
@@ -24,9 +24,10 @@ import java.util.stream.IntStream;
 
 /**
  * Applies AWS's throughput limits to the streams that ask for them; other streams pass at no cost.
- * As a tenant, it gives each data partition's leader the budgets and the splitting of hot shards.
+ * As a component, it gives each data partition's leader the budgets and the splitting of hot
+ * shards.
  */
-public record Throughput(Streams streams) implements Tenant {
+public record Throughput(Streams streams) implements LeaderComponent {
   private static final CompletableFuture<Void> ALLOWED = CompletableFuture.completedFuture(null);
 
   @Override

@@ -23,7 +23,7 @@ import io.tern.proto.streams.TierMarkers;
 import io.tern.proto.streams.TierMarkersRequest;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
@@ -104,7 +104,8 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
         var _ = submit(new Command.Tick());
       }
       // An older replica could not decode the commands.
-      boolean hasMore = hasApplied && !closed && Logic.TIERED_STORAGE.in(logic) && round.run();
+      boolean hasMore =
+          hasApplied && !closed && FeatureLevel.TIERED_STORAGE.in(logic) && round.run();
       pauseMillis = hasMore ? 0 : TierLimits.ROUND_MILLIS;
       if (tier != loggedTier) {
         loggedTier = tier;
@@ -210,7 +211,7 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
                 .getNamesList());
       } catch (CompletionException unanswered) {
         // Below this level, the other leader may be too old to know the call.
-        if (Logic.CLUSTER_IDENTITY.in(logic)) {
+        if (FeatureLevel.CLUSTER_IDENTITY.in(logic)) {
           throw unanswered;
         }
       }

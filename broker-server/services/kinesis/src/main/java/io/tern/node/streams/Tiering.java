@@ -9,8 +9,8 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.outbound.AwsAccess;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.node.shards.Shards;
 import io.tern.proto.streams.ShardState;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's parts of tiered storage, wired together. Without a bucket it starts no thread. */
-public final class Tiering implements Tenant {
+public final class Tiering implements LeaderComponent {
   private static final Logger LOG = LoggerFactory.getLogger(Tiering.class);
 
   private final NodeContext node;

@@ -18,7 +18,7 @@ import io.tern.proto.streams.ShardDefinition;
 import io.tern.proto.streams.ShardState;
 import io.tern.protocols.TernException;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.service.ServiceContext;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ abstract class LaneCases {
   volatile boolean areParentsFinished = true;
 
   LaneCases(Path folder) {
-    partition = new TestPartition(folder, Logic.STREAM_CLOCK);
+    partition = new TestPartition(folder, FeatureLevel.STREAM_CLOCK);
     var _ = partition.sync(1, 0);
   }
 

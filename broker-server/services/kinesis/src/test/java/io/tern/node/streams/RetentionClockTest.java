@@ -6,7 +6,7 @@ import io.tern.node.shards.Shards;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class RetentionClockTest {
   private final TestPartition partition;
 
   RetentionClockTest(@TempDir Path folder) {
-    partition = new TestPartition(folder, Logic.STREAM_CLOCK);
+    partition = new TestPartition(folder, FeatureLevel.STREAM_CLOCK);
     partition.sync(1, 0);
   }
 

@@ -8,7 +8,7 @@ import io.tern.proto.streams.ReadRequest;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.StreamState;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class ShardReadingTest {
   @ValueSource(longs = {1, 2, 3})
   void everyReaderSeesWhatWasWritten(long seed, @TempDir Path folder) {
     Random random = new Random(seed);
-    try (TestPartition partition = new TestPartition(folder, Logic.STREAM_CLOCK)) {
+    try (TestPartition partition = new TestPartition(folder, FeatureLevel.STREAM_CLOCK)) {
       partition.sync(1, 0);
       List<StoredRecord> followed = new ArrayList<>();
       Position follower = Position.getDefaultInstance();
@@ -68,7 +68,7 @@ class ShardReadingTest {
             .setMaxRecords(1_000)
             .setMaxBytes(StreamLimits.CALL_BYTES)
             .build();
-    try (TestPartition partition = new TestPartition(folder, Logic.STREAM_CLOCK)) {
+    try (TestPartition partition = new TestPartition(folder, FeatureLevel.STREAM_CLOCK)) {
       partition.sync(1, 0);
       StreamState stream = partition.image().getFirst().getStream();
       List<ShardState> states = new ArrayList<>();

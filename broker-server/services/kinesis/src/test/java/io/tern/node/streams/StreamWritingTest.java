@@ -14,7 +14,7 @@ import io.tern.state.CatalogueImage;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
@@ -60,8 +60,8 @@ class StreamWritingTest {
                 "n1",
                 "a",
                 new NodeAddresses("peer", "raft", ""),
-                Logic.newest()));
-    var _ = applyToCatalogue(new Command.AdvanceLogic(Logic.STREAMS.level()));
+                FeatureLevel.newest()));
+    var _ = applyToCatalogue(new Command.AdvanceLogic(FeatureLevel.STREAMS.level()));
     edits.create(NAME, StreamDefinition.newBuilder().setRetentionHours(24).build(), 1, HERE).join();
   }
 

@@ -31,7 +31,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
@@ -59,10 +59,10 @@ public final class TestPartition implements AutoCloseable {
   private PartitionMachine machine = PartitionMachine.empty(hosted());
 
   public TestPartition(Path folder) {
-    this(folder, Logic.STREAMS);
+    this(folder, FeatureLevel.STREAMS);
   }
 
-  public TestPartition(Path folder, Logic level) {
+  public TestPartition(Path folder, FeatureLevel level) {
     this.folder = folder;
     this.store = PartitionStore.open(folder.resolve("live"), null, settings);
     var _ = apply(new Command.AdvanceLogic(level.level()));
@@ -175,7 +175,7 @@ public final class TestPartition implements AutoCloseable {
             .setPosition(from)
             .setMaxRecords(records)
             .setMaxBytes(bytes)
-            .setHorizonMillis(Logic.STREAM_CLOCK.in(machine.logic()) ? horizonMillis() : 0)
+            .setHorizonMillis(FeatureLevel.STREAM_CLOCK.in(machine.logic()) ? horizonMillis() : 0)
             .build();
     return RecordPage.of(chunks, request, reader().read(request));
   }

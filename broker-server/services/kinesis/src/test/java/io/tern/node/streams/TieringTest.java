@@ -18,7 +18,7 @@ import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.TierCommand;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class TieringTest {
     this.folder = folder;
     partition = new TestPartition(folder);
     tiered = new TieredPartition(partition, bucket.store);
-    partition.apply(new Command.AdvanceLogic(Logic.STREAM_CLOCK.level()));
+    partition.apply(new Command.AdvanceLogic(FeatureLevel.STREAM_CLOCK.level()));
     partition.sync(1, 0);
   }
 

@@ -9,7 +9,7 @@ import io.tern.node.mappings.Mapping;
 import io.tern.node.mappings.MappingMetric;
 import io.tern.node.mappings.Mappings;
 import io.tern.node.mappings.StreamMappings;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
@@ -66,8 +66,8 @@ public final class LambdaService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
-    return mappings.tenants();
+  public List<LeaderComponent> components() {
+    return mappings.components();
   }
 
   @Override

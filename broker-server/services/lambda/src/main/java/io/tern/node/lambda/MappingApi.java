@@ -27,7 +27,7 @@ import io.tern.proto.lambda.UpdateEventSourceMappingRequest;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.proto.readers.ReaderStart;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +127,7 @@ final class MappingApi {
     EventFilter filter = new EventFilter(settings.getFilterCriteria());
     int level = node.mirror().cluster().logic();
     require(
-        level == 0 || Logic.CONNECTOR_ACCESS.in(level) || filter.isWithinSnsLimits(),
+        level == 0 || FeatureLevel.CONNECTOR_ACCESS.in(level) || filter.isWithinSnsLimits(),
         "This filter pattern can be used once all nodes have been upgraded.");
   }
 

@@ -8,7 +8,7 @@ import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -27,7 +27,7 @@ public final class MappingDirectory extends Definitions<Mapping> {
         node,
         new Storage(
             ServiceDefinitions.prefix(SERVICE),
-            Logic.MAPPINGS,
+            FeatureLevel.MAPPINGS,
             "this mapping",
             new Quota(
                 MappingLimits.MAPPINGS,

@@ -13,8 +13,8 @@ import io.tern.node.metrics.ResourceMeters.Value;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.readers.StreamReaders;
 import io.tern.node.service.NodeContext;
@@ -37,7 +37,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /** The parts of a node that run event source mappings, wired together. */
-public final class Mappings implements Tenant, AutoCloseable {
+public final class Mappings implements LeaderComponent, AutoCloseable {
   private final NodeContext node;
   private final Streams streams;
   private final MappingDirectory directory;
@@ -121,7 +121,7 @@ public final class Mappings implements Tenant, AutoCloseable {
     return ofStreams.readers();
   }
 
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(ofQueues, readers(), this);
   }
 

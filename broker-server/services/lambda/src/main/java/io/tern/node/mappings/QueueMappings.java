@@ -5,8 +5,8 @@ import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.queues.PeekedMessages;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.NodeContext;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The mappings of queues on a node. Each runs at the leader of its queue's first partition. */
-final class QueueMappings implements Tenant {
+final class QueueMappings implements LeaderComponent {
   private static final LeaderCall<ReaderStatsRequest, ReaderStatsResult> STATS =
       LeaderCall.of(
           "lambda.queue-stats",

@@ -8,7 +8,7 @@ import io.tern.node.streams.Streams;
 import io.tern.proto.console.ReaderStats;
 import io.tern.proto.readers.PositionCommand;
 import io.tern.proto.readers.ReaderPosition;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Map;
 public final class StreamMappings {
   public static final ServiceStorage<
           PositionCommand, PositionCommand, ReaderPosition, ReaderPosition>
-      STORAGE = PositionMachine.storage(4, Logic.MAPPINGS);
+      STORAGE = PositionMachine.storage(4, FeatureLevel.MAPPINGS);
 
   private final MappingDirectory directory;
   private final StreamMapping.Ports ports;

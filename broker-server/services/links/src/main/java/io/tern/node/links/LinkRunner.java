@@ -5,8 +5,8 @@ import io.tern.node.metrics.Connector;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.node.sqs.LinkedQueues;
 import io.tern.proto.links.DescribeLinkRequest;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Runs the links whose local queue this node leads, and answers other nodes' questions about them.
  * It follows the mirror and the leadership by looking at both again and again.
  */
-final class LinkRunner implements Tenant {
+final class LinkRunner implements LeaderComponent {
   private static final Logger LOG = LoggerFactory.getLogger(LinkRunner.class);
 
   private final NodeContext node;

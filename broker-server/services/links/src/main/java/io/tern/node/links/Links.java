@@ -5,7 +5,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.LinkKeys;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
@@ -24,7 +24,7 @@ import io.tern.proto.links.PutRemoteRequest;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +90,8 @@ public final class Links implements Service {
   }
 
   @Override
-  public Map<Integer, Logic> definitionLevels() {
-    return Map.of(LinkKeys.SERVICE, Logic.LINKS);
+  public Map<Integer, FeatureLevel> definitionLevels() {
+    return Map.of(LinkKeys.SERVICE, FeatureLevel.LINKS);
   }
 
   @Override
@@ -110,7 +110,7 @@ public final class Links implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(runner);
   }
 

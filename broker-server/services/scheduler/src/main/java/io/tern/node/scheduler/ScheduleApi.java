@@ -22,7 +22,7 @@ import io.tern.proto.schedules.ScheduleRead;
 import io.tern.proto.schedules.ScheduleWrite;
 import io.tern.proto.schedules.StoredSchedule;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,9 +92,9 @@ record ScheduleApi(
 
   /** An older node could not fire it. */
   private void requireLevel(StoredSchedule schedule) {
-    Logic level =
+    FeatureLevel level =
         TargetRequests.isDirectPublish(schedule.getRoute())
-            ? Logic.DELIVERY_SHARES
+            ? FeatureLevel.DELIVERY_SHARES
             : Recurrence.levelOf(schedule.getSettings().getScheduleExpression());
     if (!level.in(node.mirror().cluster().logic())) {
       throw Replies.unexpected(Rejections.belowLevel(level));

@@ -3,8 +3,8 @@ package io.tern.node.scheduler;
 import io.tern.disk.ServiceRows;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.targets.RowCipher;
 import io.tern.node.timers.RecentFailures;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes schedules at the leader of their partition. */
-final class ScheduleStore implements Tenant {
+final class ScheduleStore implements LeaderComponent {
   static final LeaderCall<ScheduleWrite, ScheduleWritten> WRITE =
       LeaderCall.of(
           "schedules.write",

@@ -3,7 +3,7 @@ package io.tern.node.scheduler;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.MetricSet;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
@@ -14,7 +14,7 @@ import io.tern.proto.timers.Delivery;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 
@@ -50,8 +50,8 @@ public final class SchedulerService implements Service {
   }
 
   @Override
-  public Map<Integer, Logic> definitionLevels() {
-    return Map.of(NUMBER, Logic.TIMERS);
+  public Map<Integer, FeatureLevel> definitionLevels() {
+    return Map.of(NUMBER, FeatureLevel.TIMERS);
   }
 
   @Override
@@ -65,7 +65,7 @@ public final class SchedulerService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(store);
   }
 

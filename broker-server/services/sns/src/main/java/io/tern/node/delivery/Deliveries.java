@@ -8,8 +8,8 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.queues.QueueLeaderTask;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.Recorder;
@@ -38,7 +38,7 @@ import java.util.function.Function;
  * All of a node that delivers to the world: the senders, the leader tasks of its terms, the
  * questions to owners of endpoints. The node makes it once and closes it when the terms are over.
  */
-public final class Deliveries implements Tenant, AutoCloseable {
+public final class Deliveries implements LeaderComponent, AutoCloseable {
   /** How topics and their deliveries stand, from what the leader has in memory. */
   public static final LeaderCall<HomeQuestion, HomeAnswer> READINGS =
       LeaderCall.of(

@@ -5,7 +5,7 @@ import static io.tern.node.api.Replies.unexpected;
 import io.tern.node.api.Caller;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.topics.TopicTenant;
+import io.tern.node.topics.TopicComponent;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.InspectTopic;
 import io.tern.state.TopicReply.TopicStands;
@@ -56,7 +56,7 @@ final class Archives {
   CompletableFuture<Optional<String>> replayStatus(
       Caller caller, TopicDefinition topic, SubscriptionId subscription) {
     return caller
-        .bringHome(router.ask(topic.partition(), TopicTenant.REPLAY_STATUS, subscription))
+        .bringHome(router.ask(topic.partition(), TopicComponent.REPLAY_STATUS, subscription))
         .exceptionallyCompose(Archives::emptyIfRefused)
         .thenCompose(known ->
             known.isPresent()

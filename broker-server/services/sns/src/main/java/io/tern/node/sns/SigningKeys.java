@@ -2,9 +2,9 @@ package io.tern.node.sns;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.TopicDefinitionCommand.AddSigningKey;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * the catalogue's first leader. It acts when a term of the catalogue begins; one that fails is made
  * up for by the next.
  */
-final class SigningKeys implements Tenant {
+final class SigningKeys implements LeaderComponent {
   private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
 
   /** The first requests come then, and a key takes a processor for some hundred milliseconds. */

@@ -13,7 +13,7 @@ import io.tern.node.delivery.Deliveries;
 import io.tern.node.delivery.DeliveryStreamWriter;
 import io.tern.node.metrics.SnsMetrics;
 import io.tern.node.metrics.TopicMetrics;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.QueueRoutes;
 import io.tern.node.queues.Recorder;
 import io.tern.node.service.MetricSet;
@@ -22,8 +22,8 @@ import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.node.topics.Notifications;
+import io.tern.node.topics.TopicComponent;
 import io.tern.node.topics.TopicMatcher;
-import io.tern.node.topics.TopicTenant;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
@@ -161,10 +161,10 @@ public final class SnsService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(
         signingKeys,
-        new TopicTenant(matcher, matching, matcher, metrics::dropped, mirror.keyring()),
+        new TopicComponent(matcher, matching, matcher, metrics::dropped, mirror.keyring()),
         deliveries);
   }
 

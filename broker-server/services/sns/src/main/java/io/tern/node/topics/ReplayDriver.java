@@ -52,7 +52,7 @@ final class ReplayDriver {
 
   private final Function<Command, CompletableFuture<Reply>> submit;
   private final Exclusion exclusion;
-  private final TopicTenant topics;
+  private final TopicComponent topics;
   private final Supplier<MessageReader> rows;
   private final Executor diskReads;
   private final Supplier<EntryTime> clock;
@@ -63,7 +63,7 @@ final class ReplayDriver {
   ReplayDriver(
       Function<Command, CompletableFuture<Reply>> submit,
       Exclusion exclusion,
-      TopicTenant topics,
+      TopicComponent topics,
       Supplier<MessageReader> rows,
       Executor diskReads,
       Supplier<EntryTime> clock,

@@ -34,7 +34,7 @@ final class TopicLeaderTask implements LeaderTask {
   /** The replays that changed during this term, finished ones too; the index bounds them. */
   private final Map<SubscriptionId, TopicChange.ReplayChanged> heard = new ConcurrentHashMap<>();
 
-  TopicLeaderTask(LeaderTerm term, TopicTenant topics) {
+  TopicLeaderTask(LeaderTerm term, TopicComponent topics) {
     CommandBatcher batcher = term.batcher();
     this.dropped = topics.dropped();
     this.publishes = lanes(term, topics, /* usesReserve= */ false);
@@ -51,7 +51,7 @@ final class TopicLeaderTask implements LeaderTask {
     term.relay().add(new FanOutPayload(term));
   }
 
-  private static PublishLanes lanes(LeaderTerm term, TopicTenant topics, boolean usesReserve) {
+  private static PublishLanes lanes(LeaderTerm term, TopicComponent topics, boolean usesReserve) {
     return new PublishLanes(
         topics.matcher(),
         topics.matching(),

@@ -1,4 +1,4 @@
-/** The tenant for topics: matching, rendering of notifications, replays. */
+/** The component for topics: matching, rendering of notifications, replays. */
 @NullMarked
 package io.tern.node.topics;
 

@@ -5,8 +5,8 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.queues.Recorder;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.NodeContext;
@@ -20,7 +20,7 @@ import io.tern.proto.trace.TraceMessageResult;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A node's part in following messages: its recorder, its leader tasks and the Trace operations. */
-public final class MessageTraces implements Service, Tenant {
+public final class MessageTraces implements Service, LeaderComponent {
   /** The number under which the catalogue keeps the recordings. */
   static final int SERVICE = 7;
 
@@ -90,13 +90,13 @@ public final class MessageTraces implements Service, Tenant {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(this);
   }
 
   @Override
-  public Map<Integer, Logic> definitionLevels() {
-    return Map.of(SERVICE, Logic.MESSAGE_TRACE);
+  public Map<Integer, FeatureLevel> definitionLevels() {
+    return Map.of(SERVICE, FeatureLevel.MESSAGE_TRACE);
   }
 
   @Override

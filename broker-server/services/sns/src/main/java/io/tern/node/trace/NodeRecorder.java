@@ -10,7 +10,7 @@ import io.tern.proto.peer.EventsQuestion;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.peer.MessageEvents;
 import io.tern.proto.trace.TraceState;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
@@ -81,7 +81,7 @@ final class NodeRecorder implements Recorder, AutoCloseable {
 
   @Override
   public boolean isAvailable() {
-    return Logic.MESSAGE_TRACE.in(mirror.cluster().logic());
+    return FeatureLevel.MESSAGE_TRACE.in(mirror.cluster().logic());
   }
 
   boolean isOn() {

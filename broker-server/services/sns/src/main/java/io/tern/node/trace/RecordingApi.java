@@ -21,7 +21,7 @@ import io.tern.proto.trace.RecordTopicResult;
 import io.tern.proto.trace.Recording;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.TopicName;
@@ -101,8 +101,8 @@ final class RecordingApi {
   }
 
   private void requireLevel() {
-    if (!Logic.MESSAGE_TRACE.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.MESSAGE_TRACE));
+    if (!FeatureLevel.MESSAGE_TRACE.in(mirror.cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.MESSAGE_TRACE));
     }
   }
 

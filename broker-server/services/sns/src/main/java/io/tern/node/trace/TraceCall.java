@@ -19,7 +19,7 @@ import io.tern.proto.trace.TraceState;
 import io.tern.proto.trace.TracedCopy;
 import io.tern.protocols.MessageSearch;
 import io.tern.state.Arn;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.BrowseLimits;
 import java.time.Instant;
@@ -275,7 +275,7 @@ final class TraceCall {
         "Subscribed queues of other accounts were not searched.");
     warnIf(scope.isPartial(), "Queues and subscriptions that you may not read were not searched.");
     String cause =
-        Logic.MESSAGE_TRACE.in(node.mirror().cluster().logic())
+        FeatureLevel.MESSAGE_TRACE.in(node.mirror().cluster().logic())
             ? "did not answer"
             : "did not answer or runs an older version";
     cursors.forEach((partition, cursor) -> {

@@ -29,8 +29,8 @@ public final class LedTopics {
     version = newVersion;
   }
 
-  public TopicTenant tenant(Executor pool) {
-    return new TopicTenant(new Matcher(), pool, this::target, () -> {}, new Keyring());
+  public TopicComponent component(Executor pool) {
+    return new TopicComponent(new Matcher(), pool, this::target, () -> {}, new Keyring());
   }
 
   private Optional<FanOutTarget> target(

@@ -59,7 +59,7 @@ class TopicLeaderTaskTest {
   private final LedPartition partition;
 
   TopicLeaderTaskTest(@TempDir Path folder) {
-    partition = new LedPartition(folder, topics::tenant);
+    partition = new LedPartition(folder, topics::component);
     partition.lead();
     partition.take(new InstallTopic(NEWS, 1, new TopicSettings(name("news"), false, 0)));
     partition.take(
@@ -183,9 +183,14 @@ class TopicLeaderTaskTest {
     await().until(() -> status() == ReplayStatus.COMPLETED);
     var _ = partition.takeEntries();
 
-    try (OtherNode other = new OtherNode(partition.term(), topics.tenant(Runnable::run).calls())) {
+    try (OtherNode other =
+        new OtherNode(partition.term(), topics.component(Runnable::run).calls())) {
       Supplier<Optional<ReplayStatus>> asked =
-          () -> other.router().ask(LedPartition.PARTITION, TopicTenant.REPLAY_STATUS, OTHER).join();
+          () ->
+              other
+                  .router()
+                  .ask(LedPartition.PARTITION, TopicComponent.REPLAY_STATUS, OTHER)
+                  .join();
       assertThat(asked.get()).contains(ReplayStatus.COMPLETED);
       assertThat(partition.takeEntries()).isEmpty();
 

@@ -6,8 +6,8 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.RoundWorker;
 import io.tern.node.raft.disk.DiskReserve;
 import io.tern.node.service.NodeContext;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Finds the queues and topics to throttle. Every second, each node tells the leaders what it has
  * left, gets their reports, and derives the same {@link Throttles} as the other nodes.
  */
-public final class BacklogMonitor implements Tenant {
+public final class BacklogMonitor implements LeaderComponent {
   private static final Logger LOG = LoggerFactory.getLogger(BacklogMonitor.class);
   private static final LeaderCall<Headroom, BacklogReport> REPORT =
       LeaderCall.of(

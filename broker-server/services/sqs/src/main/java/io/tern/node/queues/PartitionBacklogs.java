@@ -6,7 +6,7 @@ import io.tern.proto.backlog.Backlog;
 import io.tern.proto.backlog.BacklogReport;
 import io.tern.proto.backlog.Headroom;
 import io.tern.state.Change;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
@@ -65,7 +65,7 @@ final class PartitionBacklogs implements QueueListener {
 
   /** The queues follow with the first entry, after which all gauges count as changed. */
   void begin(PartitionMachine machine) {
-    isIndexInMemory = !Logic.INDEX_ROWS.in(machine.logic());
+    isIndexInMemory = !FeatureLevel.INDEX_ROWS.in(machine.logic());
     changed.addAll(queues.keySet());
     machine.topicsWithBodies().forEach(topic -> update(topic.topic(), machine));
   }

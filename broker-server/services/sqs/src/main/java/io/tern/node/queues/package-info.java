@@ -1,4 +1,4 @@
-/** The tenant for queues: long polls, bodies, move tasks, and their calls and readings. */
+/** The component for queues: long polls, bodies, move tasks, and their calls and readings. */
 @NullMarked
 package io.tern.node.queues;
 

@@ -16,7 +16,7 @@ import io.tern.proto.messaging.PeekedMessage;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.protocols.TernException;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.BrowseLimits;
@@ -93,7 +93,7 @@ final class BrowseApi {
   }
 
   boolean isUpgraded() {
-    return Logic.TAKE_OUT.in(directory.mirror().cluster().logic());
+    return FeatureLevel.TAKE_OUT.in(directory.mirror().cluster().logic());
   }
 
   static TernException notUpgraded() {

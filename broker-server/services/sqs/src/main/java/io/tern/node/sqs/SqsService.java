@@ -4,14 +4,14 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.BacklogMonitor;
 import io.tern.node.queues.NotificationRendering;
 import io.tern.node.queues.OldestMessages;
+import io.tern.node.queues.QueueComponent;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.queues.QueueRoutes;
-import io.tern.node.queues.QueueTenant;
 import io.tern.node.queues.Recorder;
 import io.tern.node.queues.SqsMetrics;
 import io.tern.node.service.MetricSet;
@@ -37,7 +37,7 @@ public final class SqsService implements Service {
   private final ServiceWire wire = ServiceWire.sqs();
   private final NodeContext node;
   private final QueueRouter queues;
-  private final QueueTenant tenant;
+  private final QueueComponent component;
   private final BacklogMonitor backlogs;
   private volatile @Nullable SqsApi api;
 
@@ -55,8 +55,8 @@ public final class SqsService implements Service {
     this.node = node;
     this.queues = new QueueRouter(node.router(), node.timer(), recorder);
     this.backlogs = new BacklogMonitor(node);
-    this.tenant =
-        new QueueTenant(
+    this.component =
+        new QueueComponent(
             queues, node.mirror(), routes, notifications, oldest, observer, node.metrics());
   }
 
@@ -82,8 +82,8 @@ public final class SqsService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
-    return List.of(tenant, backlogs);
+  public List<LeaderComponent> components() {
+    return List.of(component, backlogs);
   }
 
   @Override

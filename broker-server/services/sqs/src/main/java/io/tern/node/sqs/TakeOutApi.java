@@ -25,7 +25,7 @@ import io.tern.state.Arn;
 import io.tern.state.ChosenMessage;
 import io.tern.state.ChosenMessage.Fate;
 import io.tern.state.Command;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
@@ -304,7 +304,7 @@ final class TakeOutApi {
       SubscriptionDefinition subscription = subscriptions.get(id);
       TopicDefinition topic =
           subscription == null ? null : mirror.topics().find(subscription.topic()).orElse(null);
-      if (!Logic.SUBSCRIPTION_REDRIVE.in(mirror.cluster().logic())) {
+      if (!FeatureLevel.SUBSCRIPTION_REDRIVE.in(mirror.cluster().logic())) {
         skipped.put(number, NO_SOURCE + ", and redrive to a subscription needs all nodes upgraded");
       } else if (id == 0) {
         skipped.put(number, NO_SOURCE);

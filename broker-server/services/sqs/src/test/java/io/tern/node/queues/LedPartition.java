@@ -7,9 +7,9 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.ResourceSamples;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderPorts;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.raft.EncodedEntry;
 import io.tern.node.raft.NodeMemory;
 import io.tern.node.raft.RaftFailure;
@@ -68,7 +68,7 @@ public final class LedPartition implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
   private final Map<QueueName, MoveTarget> catalogue = new ConcurrentHashMap<>();
   private final QueueTraffic traffic = new QueueTraffic(new ResourceSamples());
-  private final Function<Executor, Tenant> otherTenant;
+  private final Function<Executor, LeaderComponent> otherComponent;
   private final BrowseLane browses;
   private final ConcurrentLinkedQueue<List<Command>> entries = new ConcurrentLinkedQueue<>();
   private long index;
@@ -80,19 +80,20 @@ public final class LedPartition implements AutoCloseable {
     this(folder, new BrowseLane());
   }
 
-  /** With a tenant that builds on queues; it is given the pool for disk reads. */
-  public LedPartition(Path folder, Function<Executor, Tenant> otherTenant) {
-    this(folder, new BrowseLane(), otherTenant);
+  /** With a component that builds on queues; it is given the pool for disk reads. */
+  public LedPartition(Path folder, Function<Executor, LeaderComponent> otherComponent) {
+    this(folder, new BrowseLane(), otherComponent);
   }
 
   LedPartition(Path folder, BrowseLane browses) {
     this(folder, browses, _ -> _ -> {});
   }
 
-  private LedPartition(Path folder, BrowseLane browses, Function<Executor, Tenant> otherTenant) {
+  private LedPartition(
+      Path folder, BrowseLane browses, Function<Executor, LeaderComponent> otherComponent) {
     this.browses = browses;
     store = PartitionStore.open(folder, null, rocks);
-    this.otherTenant = otherTenant;
+    this.otherComponent = otherComponent;
     timer.setRemoveOnCancelPolicy(true);
   }
 
@@ -117,7 +118,7 @@ public final class LedPartition implements AutoCloseable {
                           traffic,
                           browses,
                           Recorder.OFF)));
-              otherTenant.apply(diskReads).join(next);
+              otherComponent.apply(diskReads).join(next);
               next.begin(machine);
               term = next;
             },

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls to the leader from another node: those of queues, and one that a tenant adds. */
+/** Calls to the leader from another node: those of queues, and one that a component adds. */
 class QueueCallsTest {
   private static final Codec<String> TEXT =
       new Codec<>(ByteString::copyFromUtf8, ByteString::toStringUtf8);

@@ -1,7 +1,7 @@
 package io.tern.node.timers;
 
 import io.tern.node.timerstore.TimerLimits;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.text.ParseException;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -31,10 +31,10 @@ public sealed interface Recurrence {
   OptionalLong next(long occurrenceMillis, long afterMillis);
 
   /** The level from which all nodes can read a valid expression. */
-  static Logic levelOf(String expression) {
+  static FeatureLevel levelOf(String expression) {
     return expression.matches("cron\\((\\S*/60|\\S+ \\S*/24).*")
-        ? Logic.DELIVERY_SHARES
-        : Logic.TIMERS;
+        ? FeatureLevel.DELIVERY_SHARES
+        : FeatureLevel.TIMERS;
   }
 
   /** Empty if the expression is not valid. */

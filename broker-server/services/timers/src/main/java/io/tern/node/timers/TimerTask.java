@@ -18,7 +18,7 @@ import io.tern.proto.timers.Usage;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -280,7 +280,9 @@ final class TimerTask implements LeaderTask {
     }
     Reply reply =
         new LevelSender(
-                Logic.TIMERS, timers.node().mirror(), (_, command) -> term.submit(command, share))
+                FeatureLevel.TIMERS,
+                timers.node().mirror(),
+                (_, command) -> term.submit(command, share))
             .send(term.partition(), TimerMachine.STORAGE.command(batch.toCommand()))
             .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
             .join();

@@ -10,9 +10,9 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.outbound.CallSlots;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Reserve;
-import io.tern.node.partition.Tenant;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.queues.Recorder;
@@ -35,7 +35,7 @@ import io.tern.proto.timers.TimerCommand;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.DeliveryLimits;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The timer store as a service without an API. Scheduler, EventBridge and alarms are built on it.
  */
-public final class Timers implements Service, Tenant {
+public final class Timers implements Service, LeaderComponent {
   private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
   private static final LeaderCall<OwnerQuestion, OwnerAnswer> RESUME =
       LeaderCall.of(
@@ -136,7 +136,7 @@ public final class Timers implements Service, Tenant {
   public CompletableFuture<Boolean> append(
       PartitionId partition, List<NewDelivery> deliveries, boolean isForAlarm) {
     return new LevelSender(
-            Logic.TIMERS,
+            FeatureLevel.TIMERS,
             node.mirror(),
             isForAlarm ? Reserve.NOTIFICATIONS.through(node.router()) : node.router())
         .send(
@@ -275,7 +275,7 @@ public final class Timers implements Service, Tenant {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(this);
   }
 

@@ -11,7 +11,7 @@ import io.tern.proto.timers.TimerCommand;
 import io.tern.proto.timers.TimerReply;
 import io.tern.proto.timers.Usage;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.service.ServiceContext;
 import io.tern.state.service.ServiceDecision;
@@ -30,7 +30,7 @@ public final class TimerMachine
     implements ServiceMachine<TimerCommand, TimerChange, TimerReply, TimerChange> {
   /** The timer store is service 7. */
   public static final ServiceStorage<TimerCommand, TimerChange, TimerReply, TimerChange> STORAGE =
-      new ServiceStorage<>(7, Logic.TIMERS, TimerMachine::new, new TimerCodec());
+      new ServiceStorage<>(7, FeatureLevel.TIMERS, TimerMachine::new, new TimerCodec());
 
   private static final long OWNER_BYTES = 256;
 
@@ -88,7 +88,7 @@ public final class TimerMachine
         || command.getDeliveriesList().stream()
             .noneMatch(each -> {
               Usage own = usage(each.getOwner());
-              if (Logic.DELIVERY_SHARES.in(context.logic())) {
+              if (FeatureLevel.DELIVERY_SHARES.in(context.logic())) {
                 return !hasRoom(each.getOwner());
               }
               return TimerLimits.isFilled(own, 4)

@@ -20,7 +20,7 @@ import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
 import io.tern.state.partition.PartitionMachine;
@@ -55,7 +55,7 @@ class GoldenTimersTest {
   @Test
   void messagesKeysAndChangesAreTheSame() throws IOException {
     StringBuilder text = new StringBuilder();
-    var _ = run(new Command.AdvanceLogic(Logic.TIMERS.level()));
+    var _ = run(new Command.AdvanceLogic(FeatureLevel.TIMERS.level()));
     for (String line : Files.readAllLines(GOLDEN.resolve("messages.txt"))) {
       Message message =
           TYPES.stream()
@@ -94,7 +94,7 @@ class GoldenTimersTest {
 
   @Test
   void aLongOutboxTurnsMessagesIntoPendingRows() {
-    var _ = run(new Command.AdvanceLogic(Logic.TIMERS.level()));
+    var _ = run(new Command.AdvanceLogic(FeatureLevel.TIMERS.level()));
     TimerCommand.Builder command = TimerCommand.newBuilder();
     command
         .addDeliveriesBuilder()

@@ -6,7 +6,7 @@ import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -22,7 +22,7 @@ final class WebhookDirectory extends Definitions<WebhookDefinition> {
         node,
         new Storage(
             ServiceDefinitions.prefix(WebhookService.NUMBER),
-            Logic.WEBHOOKS,
+            FeatureLevel.WEBHOOKS,
             "this webhook",
             new Quota(
                 WebhookLimits.WEBHOOKS,
@@ -46,8 +46,9 @@ final class WebhookDirectory extends Definitions<WebhookDefinition> {
   }
 
   void requireTarget(WebhookDefinition webhook) {
-    if (webhook.target() instanceof Target.Bus && !Logic.TIMERS.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(Logic.TIMERS));
+    if (webhook.target() instanceof Target.Bus
+        && !FeatureLevel.TIMERS.in(mirror.cluster().logic())) {
+      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.TIMERS));
     }
     if (!hasTarget(webhook)) {
       throw webhook.target().missing();

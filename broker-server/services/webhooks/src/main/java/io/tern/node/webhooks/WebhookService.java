@@ -5,7 +5,7 @@ import io.tern.node.api.HttpRoute;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
-import io.tern.node.partition.Tenant;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
@@ -14,7 +14,7 @@ import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 
@@ -43,8 +43,8 @@ public final class WebhookService implements Service {
   }
 
   @Override
-  public Map<Integer, Logic> definitionLevels() {
-    return Map.of(NUMBER, Logic.WEBHOOKS);
+  public Map<Integer, FeatureLevel> definitionLevels() {
+    return Map.of(NUMBER, FeatureLevel.WEBHOOKS);
   }
 
   @Override
@@ -65,7 +65,7 @@ public final class WebhookService implements Service {
   }
 
   @Override
-  public List<Tenant> tenants() {
+  public List<LeaderComponent> components() {
     return List.of(traffic);
   }
 

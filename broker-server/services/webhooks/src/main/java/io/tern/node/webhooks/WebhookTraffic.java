@@ -4,8 +4,8 @@ import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.traffic.TrafficReport;
 import io.tern.proto.traffic.TrafficTotals;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * Counts the requests that this node answers. Every few seconds it reports all its counts to the
  * catalogue's leader, which keeps the last report of each node in memory and adds them up.
  */
-final class WebhookTraffic implements Tenant {
+final class WebhookTraffic implements LeaderComponent {
   private static final WebhookStats NOTHING = WebhookStats.getDefaultInstance();
 
   /** Webhooks that reject requests get the series, so that an alert can name them. */

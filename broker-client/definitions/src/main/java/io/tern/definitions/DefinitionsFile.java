@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** A definitions file that has been read and checked. A node applies it to itself. */
-public final class Definitions {
+public final class DefinitionsFile {
   private final String file;
   private final Plan plan;
 
-  private Definitions(String file, Plan plan) {
+  private DefinitionsFile(String file, Plan plan) {
     this.file = file;
     this.plan = plan;
   }
@@ -26,9 +26,9 @@ public final class Definitions {
    *
    * @throws CommandFailure with the line and the cause
    */
-  public static Definitions read(List<Path> files, ReadOptions options, Account account)
+  public static DefinitionsFile read(List<Path> files, ReadOptions options, Account account)
       throws IOException {
-    return new Definitions(
+    return new DefinitionsFile(
         files.stream().map(Path::toString).collect(Collectors.joining(",")),
         ConfigurationFile.read(files, options).plan(() -> account));
   }

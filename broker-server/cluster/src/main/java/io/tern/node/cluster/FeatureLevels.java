@@ -3,7 +3,7 @@ package io.tern.node.cluster;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.partition.CommandSender;
 import io.tern.state.Command.AdvanceLogic;
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.PeerId;
@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * Raises the level of logic: the catalogue's when every node knows a higher one, then those of the
  * data partitions. A part of the controller's round.
  */
-final class LogicLevels {
-  private static final Logger LOG = LoggerFactory.getLogger(LogicLevels.class);
+final class FeatureLevels {
+  private static final Logger LOG = LoggerFactory.getLogger(FeatureLevels.class);
   private static final int AT_ONCE = 8;
 
   private final CommandSender sender;
@@ -28,7 +28,7 @@ final class LogicLevels {
   private final Map<PartitionId, Integer> known = new ConcurrentHashMap<>();
   private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
 
-  LogicLevels(CommandSender sender, boolean manualFinalize) {
+  FeatureLevels(CommandSender sender, boolean manualFinalize) {
     this.manualFinalize = manualFinalize;
     this.sender = sender;
   }
@@ -55,9 +55,10 @@ final class LogicLevels {
 
   /** Whether every partition has the newest level that this version knows. */
   boolean areNewest(KnownCluster cluster) {
-    return cluster.logic() == Logic.newest()
+    return cluster.logic() == FeatureLevel.newest()
         && cluster.partitions().stream()
-            .allMatch(each -> each.isCatalogue() || known.getOrDefault(each, 0) == Logic.newest());
+            .allMatch(
+                each -> each.isCatalogue() || known.getOrDefault(each, 0) == FeatureLevel.newest());
   }
 
   /** A level of 0 is where every partition begins. */
@@ -85,7 +86,7 @@ final class LogicLevels {
             known.put(partition, level);
             if (partition.isCatalogue()) {
               LOG.info(
-                  "logic level={}: every node knows it, so the features of this level are now enabled",
+                  "feature level={}: every node knows it, so the features of this level are now enabled",
                   level);
             }
           }

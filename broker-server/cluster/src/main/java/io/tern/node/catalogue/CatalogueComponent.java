@@ -1,8 +1,8 @@
 package io.tern.node.catalogue;
 
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.state.Command;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
@@ -14,7 +14,8 @@ import java.util.function.Supplier;
  *
  * @param founding what a cluster that this node founds agrees on
  */
-public record CatalogueTenant(Supplier<Command.InitializeCluster> founding) implements Tenant {
+public record CatalogueComponent(Supplier<Command.InitializeCluster> founding)
+    implements LeaderComponent {
 
   @Override
   public void join(LeaderTerm term) {

@@ -5,15 +5,15 @@ import io.tern.node.metrics.Metric;
 import io.tern.node.metrics.ResourceMeters;
 import io.tern.node.metrics.ResourceMeters.Reading;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.service.NodeContext;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Gives the leader of the items its {@link Sequencer}, and reports the metrics of tables there. */
-public final class TableTenant implements Tenant {
+public final class TableComponent implements LeaderComponent {
 
   private static final Metric ITEMS =
       new Metric("dynamodb_items", "Items in a lease table, as reported by their leader");
@@ -30,7 +30,7 @@ public final class TableTenant implements Tenant {
   private final ResourceMeters meters;
   private final AtomicLong expiredItems = new AtomicLong();
 
-  public TableTenant(NodeContext node, TableDirectory directory) {
+  public TableComponent(NodeContext node, TableDirectory directory) {
     this.node = node;
     this.directory = directory;
     this.meters =

@@ -8,9 +8,9 @@ import java.util.List;
  * wired.
  */
 @FunctionalInterface
-public interface Tenant {
+public interface LeaderComponent {
 
-  /** A term is about to begin: adds the leader tasks that this tenant has in it, if any. */
+  /** A term is about to begin: adds the leader tasks that this component has in it, if any. */
   void join(LeaderTerm term);
 
   /** What its leaders answer for other nodes. */

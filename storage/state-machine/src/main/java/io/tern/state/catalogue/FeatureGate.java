@@ -1,11 +1,11 @@
 package io.tern.state.catalogue;
 
-import io.tern.state.Logic;
+import io.tern.state.FeatureLevel;
 import java.util.Collection;
 
 /** Says how far the level of logic may rise; used by the catalogue's rules and the controller. */
-public final class LogicGate {
-  private LogicGate() {}
+public final class FeatureGate {
+  private FeatureGate() {}
 
   /**
    * The level that may be proposed to the catalogue: what this version and every node know that may
@@ -17,7 +17,7 @@ public final class LogicGate {
    */
   public static int proposable(MembershipView membership, Collection<PeerId> voters) {
     boolean unknown = voters.stream().anyMatch(peer -> membership.node(peer) == null);
-    return unknown ? 0 : Math.min(Logic.newest(), knownToAll(membership));
+    return unknown ? 0 : Math.min(FeatureLevel.newest(), knownToAll(membership));
   }
 
   /**

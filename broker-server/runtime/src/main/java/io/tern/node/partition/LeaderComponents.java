@@ -11,24 +11,25 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The tenants of this node's partitions: makes each term with their leader tasks, and finds their
- * calls.
+ * The components of this node's partitions: makes each term with their leader tasks, and finds
+ * their calls.
  */
-public final class Tenants {
+public final class LeaderComponents {
   private final Replication replication;
   private final LeaderPorts ports;
-  private final List<Tenant> tenants;
+  private final List<LeaderComponent> components;
   private final EntryCounts counts = new EntryCounts();
   private final AtomicLong terms = new AtomicLong();
 
   /**
-   * @param tenants join each term in this order, so that a later one finds the leader tasks of the
-   *     earlier
+   * @param components join each term in this order, so that a later one finds the leader tasks of
+   *     the earlier
    */
-  public Tenants(Replication replication, LeaderPorts ports, List<Tenant> tenants) {
+  public LeaderComponents(
+      Replication replication, LeaderPorts ports, List<LeaderComponent> components) {
     this.replication = replication;
     this.ports = ports;
-    this.tenants = List.copyOf(tenants);
+    this.components = List.copyOf(components);
   }
 
   /** A term that all have joined, and whose time goes on from that of the last entry. */
@@ -42,12 +43,13 @@ public final class Tenants {
             ports);
     terms.incrementAndGet();
     term.add(counts);
-    tenants.forEach(tenant -> tenant.join(term));
+    components.forEach(component -> component.join(term));
     return term;
   }
 
   public LeaderCalls calls() {
-    return new LeaderCalls(tenants.stream().flatMap(tenant -> tenant.calls().stream()).toList());
+    return new LeaderCalls(
+        components.stream().flatMap(component -> component.calls().stream()).toList());
   }
 
   /** Shows what the runtime itself counts. */
@@ -57,9 +59,9 @@ public final class Tenants {
     metrics.counter(MeterName.BATCHER_COMMANDS, counts.commands, AtomicLong::doubleValue);
   }
 
-  /** See {@link Tenant#read}. */
+  /** See {@link LeaderComponent#read}. */
   public void read() {
-    tenants.forEach(Tenant::read);
+    components.forEach(LeaderComponent::read);
   }
 
   /** What this node put into logs, in all its terms. */

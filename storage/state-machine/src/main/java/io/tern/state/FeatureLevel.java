@@ -5,7 +5,7 @@ package io.tern.state;
  * of a partition is state, {@code AdvanceLogic} raises it once every node knows it, and a rule asks
  * {@link #in}. A gate may go when no supported version starts below it.
  */
-public enum Logic {
+public enum FeatureLevel {
   MOVING_REPLICAS(
       1,
       "2026-11-22",
@@ -84,7 +84,7 @@ public enum Logic {
   private final String since;
   private final String reason;
 
-  Logic(int level, String since, String reason) {
+  FeatureLevel(int level, String since, String reason) {
     this.level = level;
     this.since = since;
     this.reason = reason;
@@ -93,7 +93,7 @@ public enum Logic {
   /** The highest level that this version knows. */
   public static int newest() {
     int newest = 0;
-    for (Logic gate : values()) {
+    for (FeatureLevel gate : values()) {
       newest = Math.max(newest, gate.level);
     }
     return newest;
@@ -103,12 +103,12 @@ public enum Logic {
    * Refuses a level that this version does not know: going on without its rules would make this
    * replica differ from the others.
    *
-   * @throws LogicUnknown naming both levels
+   * @throws UnknownFeatureLevel naming both levels
    */
   public static void require(int level) {
     if (level > newest()) {
-      throw new LogicUnknown(
-          "The data is of logic level "
+      throw new UnknownFeatureLevel(
+          "The data is of feature level "
               + level
               + ", this version knows "
               + newest()

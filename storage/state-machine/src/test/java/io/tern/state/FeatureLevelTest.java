@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.state.catalogue.CatalogueMachine;
-import io.tern.state.catalogue.LogicGate;
+import io.tern.state.catalogue.FeatureGate;
 import io.tern.state.catalogue.NodeAddresses;
 import io.tern.state.catalogue.NodeState;
 import io.tern.state.catalogue.PeerId;
@@ -14,13 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Gates, the level that may be proposed, and levels that a version does not know. */
-class LogicTest {
-  private static final int UNKNOWN = Logic.newest() + 1;
+class FeatureLevelTest {
+  private static final int UNKNOWN = FeatureLevel.newest() + 1;
 
   @Test
   void eachGateHasALevelOfItsOwnADateAndAReason() {
-    assertThat(Logic.values()).extracting(Logic::level).doesNotHaveDuplicates();
-    for (Logic gate : Logic.values()) {
+    assertThat(FeatureLevel.values()).extracting(FeatureLevel::level).doesNotHaveDuplicates();
+    for (FeatureLevel gate : FeatureLevel.values()) {
       assertThat(LocalDate.parse(gate.since())).isAfter("2026-01-01");
       assertThat(gate.reason()).isNotBlank();
       assertThat(gate.in(gate.level() - 1)).isFalse();
@@ -58,13 +58,14 @@ class LogicTest {
   void theLevelMayRiseToWhatAllWhoMayHaveReplicasKnow() {
     CatalogueMachine machine = CatalogueMachine.empty();
     List<PeerId> members = List.of(new PeerId("a"), new PeerId("b"));
-    assertThat(LogicGate.proposable(machine.membership(), members)).isZero();
-    register(machine, "a", Logic.newest());
-    assertThat(LogicGate.proposable(machine.membership(), members)).isZero();
+    assertThat(FeatureGate.proposable(machine.membership(), members)).isZero();
+    register(machine, "a", FeatureLevel.newest());
+    assertThat(FeatureGate.proposable(machine.membership(), members)).isZero();
     register(machine, "b", 0);
-    assertThat(LogicGate.proposable(machine.membership(), members)).isZero();
+    assertThat(FeatureGate.proposable(machine.membership(), members)).isZero();
     ask(machine, new MembershipCommand.SetNodeState(new PeerId("b"), NodeState.REMOVED));
-    assertThat(LogicGate.proposable(machine.membership(), members)).isEqualTo(Logic.newest());
+    assertThat(FeatureGate.proposable(machine.membership(), members))
+        .isEqualTo(FeatureLevel.newest());
   }
 
   private static void register(CatalogueMachine machine, String name, int knows) {

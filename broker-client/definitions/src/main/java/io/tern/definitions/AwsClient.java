@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  *
  * @param service sqs or sns
  */
-public record AwsEndpoint(
+public record AwsClient(
     HttpClient http, URI url, String service, RequestSigner signer, int timeoutSeconds) {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * QueueRules}. A queue that appears or goes changes the settings of those whose dead letters go to
  * it.
  */
-final class Definitions {
+final class DefinitionChanges {
   private final CatalogueView state;
   private final List<Change> changes = new ArrayList<>();
   private final TreeMap<PartitionId, Long> lastNumbers = new TreeMap<>();
   private List<HandedOver> own = List.of();
 
-  Definitions(CatalogueView state) {
+  DefinitionChanges(CatalogueView state) {
     this.state = state;
   }
 

@@ -4,8 +4,8 @@ import com.google.protobuf.StringValue;
 import com.google.protobuf.UInt64Value;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
-import io.tern.node.partition.Tenant;
 import io.tern.node.secrets.Keyring;
 import io.tern.state.SubscriptionId;
 import io.tern.state.topic.ReplayStatus;
@@ -23,13 +23,13 @@ import java.util.concurrent.Executor;
  * @param dropped told of each notification that no queue took
  * @param keyring opens what is read, and seals what is stored again
  */
-public record TopicTenant(
+public record TopicComponent(
     PublishMatcher matcher,
     Executor matching,
     ReplayTargets replays,
     Runnable dropped,
     Keyring keyring)
-    implements Tenant {
+    implements LeaderComponent {
 
   /** How a subscription's replay stands, without an entry; empty unless it changed in this term. */
   public static final LeaderCall<SubscriptionId, Optional<ReplayStatus>> REPLAY_STATUS =

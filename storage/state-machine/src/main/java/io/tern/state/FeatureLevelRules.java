@@ -6,8 +6,8 @@ import io.tern.state.limits.ErrorCode;
 import java.util.List;
 
 /** How the level of logic rises; the same for every machine. */
-public final class LogicRules {
-  private LogicRules() {}
+public final class FeatureLevelRules {
+  private FeatureLevelRules() {}
 
   /**
    * Raises the level, never lowers it. A level that this version does not know is taken like any
@@ -17,7 +17,7 @@ public final class LogicRules {
     if (command.level() < current) {
       return Rejections.of(
           ErrorCode.INVALID_PARAMETER_VALUE,
-          "The logic level is already " + current + " and cannot be lowered.");
+          "The feature level is already " + current + " and cannot be lowered.");
     }
     return command.level() == current
         ? Decision.reply(new Reply.Done())

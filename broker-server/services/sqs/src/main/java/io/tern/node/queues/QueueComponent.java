@@ -4,21 +4,21 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.LeaderCall;
+import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.partition.Tenant;
 import java.util.List;
 
 /**
  * Queues as the runtime sees them: a leader task in each data partition, their calls and their
  * readings.
  */
-public final class QueueTenant implements Tenant {
+public final class QueueComponent implements LeaderComponent {
   private final PartitionRouter router;
   private final QueuePorts ports;
   private final QueueReadings readings;
 
-  public QueueTenant(
+  public QueueComponent(
       QueueRouter queues,
       CatalogueMirror mirror,
       QueueRoutes routes,
@@ -65,7 +65,7 @@ public final class QueueTenant implements Tenant {
 
   private int parkedAtLeaders() {
     return router.leading().stream()
-        .filter(QueueTenant::hasQueues)
+        .filter(QueueComponent::hasQueues)
         .mapToInt(term -> QueueLeaderTask.of(term).parkedPolls())
         .sum();
   }
