@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * What the catalogue's tables define, in the order of an image. Used by {@link ImageReader} and
- * {@link IndexFromRows}.
+ * tests.
  */
 record DefinitionRows(
     List<QueueDefinition> queues,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Values of {@link Table#MESSAGES} to and from bytes, by hand: the same bytes as the generated
- * class would write. Used by {@link ChangeWriter}, {@link MessageReader} and {@link IndexFromRows}.
+ * class would write. Used by {@link ChangeWriter} and {@link MessageReader}.
  */
 final class MessageRowCodec {
   private static final String WHAT = "message";

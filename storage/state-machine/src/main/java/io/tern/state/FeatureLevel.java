@@ -1,8 +1,8 @@
 package io.tern.state;
 
 /**
- * The gates of the rules: behaviour that all replicas must begin with at the same entry. The level
- * of a partition is state, {@code AdvanceLogic} raises it once every node knows it, and a rule asks
+ * A feature level is behaviour that all replicas must begin with at the same entry. The level of a
+ * partition is state, {@code AdvanceLogic} raises it once every node knows it, and a rule asks
  * {@link #in}. A gate may go when no supported version starts below it.
  */
 public enum FeatureLevel {

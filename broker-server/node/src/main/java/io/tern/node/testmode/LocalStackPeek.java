@@ -7,7 +7,7 @@ import io.tern.proto.sqs.MessageAttributeValue;
 import io.tern.proto.sqs.ReceiveMessageRequest;
 import io.tern.proto.sqs.ReceiveMessageResult;
 import io.tern.protocols.Decoded;
-import io.tern.protocols.JsonValue;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
@@ -52,7 +52,7 @@ record LocalStackPeek(WireCodec codec) {
             .map(each -> shown(each, showsInFlight, showsDelayed))
             .toList();
     return wantsJson(request)
-        ? json(messages).response(200)
+        ? JsonAnswers.of(200, json(messages))
         : codec.render(
             call, ReceiveMessageResult.newBuilder().addAllMessages(messages).build(), requestId());
   }
@@ -66,10 +66,12 @@ record LocalStackPeek(WireCodec codec) {
             .with("Type", error.code().fault().text())
             .with("Code", error.code().queryCode())
             .with("Message", error.detail().isEmpty() ? error.code().queryText() : error.detail());
-    return new JsonObject()
-        .with(
-            "ErrorResponse", new JsonObject().with("Error", details).with("RequestId", requestId()))
-        .response(error.code().httpStatus());
+    return JsonAnswers.of(
+        error.code().httpStatus(),
+        new JsonObject()
+            .with(
+                "ErrorResponse",
+                new JsonObject().with("Error", details).with("RequestId", requestId())));
   }
 
   /** A GET names no action. The rest of the path is /region/account/name, as in a queue URL. */
@@ -110,9 +112,7 @@ record LocalStackPeek(WireCodec codec) {
     repeat(result, "Message", messages.stream().map(LocalStackPeek::json).toList());
     JsonObject response =
         new JsonObject()
-            .with(
-                "ReceiveMessageResult",
-                messages.isEmpty() ? new JsonValue.Literal("null") : result.value())
+            .with("ReceiveMessageResult", messages.isEmpty() ? null : result)
             .with("ResponseMetadata", new JsonObject().with("RequestId", requestId()));
     return new JsonObject().with("ReceiveMessageResponse", response);
   }

@@ -7,6 +7,7 @@ import io.tern.proto.messaging.PeekResult;
 import io.tern.proto.messaging.PeekedMessage;
 import io.tern.proto.sqs.Message;
 import io.tern.proto.sqs.MessageAttributeValue;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.JsonValue;
 import io.tern.state.Arn;
 import io.tern.state.limits.GrpcLimits;
@@ -64,7 +65,7 @@ record QueueContents(List<PeekedMessage> messages, boolean isTruncated) {
             .with("body", message.getBody())
             .with("state", state(peeked.getState()))
             .with("receiveCount", number(message, "ApproximateReceiveCount"))
-            .withTime("sentAt", number(message, "SentTimestamp"));
+            .with("sentAt", JsonAnswers.time(number(message, "SentTimestamp")));
     if (message.containsAttributes("MessageGroupId")) {
       json.with("groupId", message.getAttributesOrThrow("MessageGroupId"));
     }

@@ -2,6 +2,7 @@ package io.tern.node.testmode;
 
 import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
+import io.tern.protocols.JsonObject;
 
 /** The one line of JSON in which a node in test mode tells its parent process where it serves. */
 public final class ReadyLine {
@@ -17,7 +18,6 @@ public final class ReadyLine {
         .with("region", config.identity().region())
         .with("account", config.identity().account())
         .with("pid", ProcessHandle.current().pid())
-        .value()
         .toJson();
   }
 

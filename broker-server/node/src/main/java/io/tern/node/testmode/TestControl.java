@@ -9,6 +9,7 @@ import io.tern.node.edge.ControlCalls;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.service.Service;
 import io.tern.node.sqs.Peeking;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
@@ -111,7 +112,7 @@ public final class TestControl implements ControlCalls {
       return error(405, "Call " + request.path() + " with " + call.method() + ".")
           .with(List.of(new WireResponse.Header("Allow", call.method())));
     }
-    return call.answer().apply(Parameters.of(request), caller).response(200);
+    return JsonAnswers.of(200, call.answer().apply(Parameters.of(request), caller));
   }
 
   @Override
@@ -125,7 +126,7 @@ public final class TestControl implements ControlCalls {
   }
 
   private static WireResponse error(int status, String reason) {
-    return new JsonObject().with("error", reason).response(status);
+    return JsonAnswers.of(status, new JsonObject().with("error", reason));
   }
 
   private JsonObject reset() {
@@ -140,7 +141,7 @@ public final class TestControl implements ControlCalls {
 
   private JsonObject clock() {
     return new JsonObject()
-        .withTime("now", parts.clock().wallMillis())
+        .with("now", JsonAnswers.time(parts.clock().wallMillis()))
         .with("offsetMillis", parts.clock().offsetMillis());
   }
 
@@ -185,7 +186,7 @@ public final class TestControl implements ControlCalls {
         found.add(
             fields
                 .apply(kind.cast(each.delivery()), new JsonObject())
-                .withTime("sentAt", each.wallMillis()));
+                .with("sentAt", JsonAnswers.time(each.wallMillis())));
       }
     }
     return found;

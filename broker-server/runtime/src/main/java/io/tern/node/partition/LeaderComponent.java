@@ -3,9 +3,8 @@ package io.tern.node.partition;
 import java.util.List;
 
 /**
- * Something that lives in partitions. It brings its leader tasks, its calls and its readings; the
- * runtime knows no more of it than this. One object for the node, named once where the node is
- * wired.
+ * The part of a service that runs at the leaders of partitions: its tasks, its calls and its
+ * metrics. A node has one object of each.
  */
 @FunctionalInterface
 public interface LeaderComponent {

@@ -1,12 +1,12 @@
 package io.tern.node.alarms;
 
 import com.google.protobuf.Message;
+import io.tern.disk.MessageCodec;
 import io.tern.node.metricstore.MetricLimits;
 import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.Event;
 import io.tern.node.targets.TargetKind;
 import io.tern.node.timers.TimerBatch;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.cloudwatch.AlarmHistoryItem;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.SetAlarmStateRequest;
@@ -14,6 +14,7 @@ import io.tern.proto.metrics.AlarmRecord;
 import io.tern.proto.timers.Delivery;
 import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
+import io.tern.protocols.JsonObject;
 import io.tern.support.rpc.SameFields;
 import java.util.List;
 import java.util.OptionalLong;

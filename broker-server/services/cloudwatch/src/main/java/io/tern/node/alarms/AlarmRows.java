@@ -1,8 +1,8 @@
 package io.tern.node.alarms;
 
+import io.tern.disk.MessageCodec;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.timers.Timers;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerMachine;
 import io.tern.proto.cloudwatch.AlarmHistoryItem;

@@ -7,6 +7,7 @@ import io.tern.node.metricmath.TimeSeries;
 import io.tern.node.series.MetricWindow;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.SetAlarmStateRequest;
+import io.tern.protocols.JsonObject;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -238,10 +239,10 @@ record Evaluation(MetricAlarm settings, int periodSeconds, long endSeconds, List
             .mapToObj(Evaluation::timestamp);
     return new JsonObject()
         .with("version", "1.0")
-        .with("queryDate", JsonObject.time(nowMillis))
+        .with("queryDate", StateChange.time(nowMillis))
         .withIfPresent(
             "startDate",
-            points.isEmpty() ? "" : JsonObject.time(1_000 * points.getLast().seconds()))
+            points.isEmpty() ? "" : StateChange.time(1_000 * points.getLast().seconds()))
         .withIfPresent("unit", settings.getUnit())
         .withIfPresent("statistic", settings.getStatistic())
         .with("period", periodSeconds)
@@ -252,7 +253,7 @@ record Evaluation(MetricAlarm settings, int periodSeconds, long endSeconds, List
   }
 
   private static JsonObject timestamp(long seconds) {
-    return new JsonObject().with("timestamp", JsonObject.time(1_000 * seconds));
+    return new JsonObject().with("timestamp", StateChange.time(1_000 * seconds));
   }
 
   private static String counted(int count, String noun) {

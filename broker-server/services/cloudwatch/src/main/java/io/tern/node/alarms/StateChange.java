@@ -7,8 +7,12 @@ import io.tern.proto.cloudwatch.Metric;
 import io.tern.proto.cloudwatch.MetricAlarm;
 import io.tern.proto.cloudwatch.MetricDataQuery;
 import io.tern.proto.cloudwatch.MetricStat;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.JsonValue;
 import io.tern.topics.policy.TopicLimits;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -16,6 +20,10 @@ import java.util.stream.Collectors;
 
 /** One change of an alarm's state, as topics, functions, the bus and the history get it. */
 record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
   static final String SOURCE = Targets.ALARM_SOURCE;
   static final String DETAIL_TYPE = "CloudWatch Alarm State Change";
 
@@ -76,10 +84,10 @@ record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
         .with("AWSAccountId", alarm.name().account())
         .with(
             "AlarmConfigurationUpdatedTimestamp",
-            JsonObject.time(settings.getAlarmConfigurationUpdatedTimestamp()))
+            time(settings.getAlarmConfigurationUpdatedTimestamp()))
         .with("NewStateValue", after.getStateValue())
         .with("NewStateReason", after.getStateReason())
-        .with("StateChangeTime", JsonObject.time(after.getStateUpdatedTimestamp()))
+        .with("StateChangeTime", time(after.getStateUpdatedTimestamp()))
         .with("Region", region())
         .with("AlarmArn", alarm.arn())
         .with("OldStateValue", before.getStateValue())
@@ -164,7 +172,7 @@ record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
         .with("source", SOURCE)
         .with("alarmArn", alarm.arn())
         .with("accountId", alarm.name().account())
-        .with("time", JsonObject.time(after.getStateUpdatedTimestamp()))
+        .with("time", time(after.getStateUpdatedTimestamp()))
         .with("region", alarm.name().region())
         .with("alarmData", data())
         .toJson();
@@ -196,7 +204,7 @@ record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
         .with("value", state.getStateValue())
         .with("reason", state.getStateReason())
         .withIfPresent("reasonData", state.getStateReasonData())
-        .with("timestamp", JsonObject.time(state.getStateUpdatedTimestamp()));
+        .with("timestamp", time(state.getStateUpdatedTimestamp()));
   }
 
   JsonObject forHistory() {
@@ -211,5 +219,10 @@ record StateChange(Alarm alarm, MetricAlarm before, MetricAlarm after) {
         .with("stateValue", state.getStateValue())
         .with("stateReason", state.getStateReason())
         .withIfPresent("stateReasonData", JsonValue.parse(state.getStateReasonData()).orElse(null));
+  }
+
+  /** As the messages and the history of alarms write it. */
+  static String time(long millis) {
+    return TIME.format(Instant.ofEpochMilli(millis));
   }
 }

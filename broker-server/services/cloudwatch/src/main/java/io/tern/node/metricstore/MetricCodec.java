@@ -2,8 +2,8 @@ package io.tern.node.metricstore;
 
 import static io.tern.node.metricstore.MetricKeys.HOUR_SECONDS;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.metrics.MetricChange;
 import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.MetricReply;
@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /** The bytes of the metric store in the log, in checkpoints and in rows. */
-final class MetricCodec extends MessageCodec<MetricCommand, MetricChange, MetricReply> {
+final class MetricCodec
+    extends MessageCodec<MetricCommand, MetricChange, MetricReply, MetricChange> {
   MetricCodec() {
-    super(MetricCommand.parser(), MetricChange.parser(), MetricReply.parser());
+    super(MetricCommand.parser(), MetricReply.parser(), MetricChange.parser());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.tern.node.metricstore;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceStorage;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.metrics.MetricChange;
 import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.MetricReply;

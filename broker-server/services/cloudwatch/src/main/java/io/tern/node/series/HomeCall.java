@@ -2,6 +2,7 @@ package io.tern.node.series;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.tern.disk.MessageCodec;
 import io.tern.disk.StoreClosed;
 import io.tern.node.metricstore.MetricMachine;
 import io.tern.node.partition.Codec;
@@ -10,7 +11,6 @@ import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.ScanPool;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.metrics.ForwardedAnswer;
 import io.tern.proto.metrics.ForwardedRequest;
 import io.tern.protocols.TernException;

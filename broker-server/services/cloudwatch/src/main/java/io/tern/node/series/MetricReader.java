@@ -2,6 +2,7 @@ package io.tern.node.series;
 
 import static io.tern.node.metricstore.MetricKeys.HOUR_SECONDS;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.node.api.Replies;
 import io.tern.node.metricmath.Budget;
@@ -12,7 +13,6 @@ import io.tern.node.metricstore.MetricMachine;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.service.NodeContext;
 import io.tern.node.timers.Timers;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.proto.metrics.Aggregate;
 import io.tern.proto.metrics.CurrentQuestion;

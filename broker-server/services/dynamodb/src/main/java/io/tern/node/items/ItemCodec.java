@@ -6,7 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
-import io.tern.disk.ServiceCodec;
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.disk.UnreadableBytes;
 import io.tern.proto.tables.Commit;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The bytes of lease tables in the log, and their rows: the revision, then one for each item. */
-public final class ItemCodec implements ServiceCodec<Commit, Commit, CommitReply, Revision> {
+public final class ItemCodec extends MessageCodec<Commit, Commit, CommitReply, Revision> {
   private static final Bytes REVISION = Bytes.of(new byte[] {0});
   private static final byte ITEMS = 1;
   private static final int PAGE_BYTES = 1 << 20;
@@ -28,36 +28,13 @@ public final class ItemCodec implements ServiceCodec<Commit, Commit, CommitReply
   /** Each level of an item takes three messages, and Protobuf's default of 100 is too few. */
   private static final int MESSAGE_DEPTH = 200;
 
-  ItemCodec() {}
-
-  @Override
-  public Bytes encodeCommand(Commit commit) {
-    return bytes(commit);
+  ItemCodec() {
+    super(Commit.parser(), CommitReply.parser(), Revision.parser());
   }
 
   @Override
-  public Commit decodeCommand(Bytes bytes) {
-    return parse(Commit.parser(), bytes);
-  }
-
-  @Override
-  public Bytes encodeReply(CommitReply reply) {
-    return bytes(reply);
-  }
-
-  @Override
-  public CommitReply decodeReply(Bytes bytes) {
-    return parse(CommitReply.parser(), bytes);
-  }
-
-  @Override
-  public Bytes encodeImage(Revision part) {
-    return bytes(part);
-  }
-
-  @Override
-  public Revision decodeImage(Bytes bytes) {
-    return parse(Revision.parser(), bytes);
+  protected <M> M decode(Parser<M> parser, Bytes bytes) {
+    return parse(parser, bytes);
   }
 
   /** Consumers keep their leases and checkpoints when disks are full. Tables have a size limit. */

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
-import io.tern.disk.ServiceCodec;
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.disk.UnreadableBytes;
 import io.tern.proto.streams.DeletedStream;
@@ -20,36 +20,15 @@ import io.tern.state.Bytes;
 
 /** The bytes of streams in the log and between nodes, and the rows and segments of each change. */
 final class StreamCodec
-    implements ServiceCodec<StreamCommand, ShardChange, StreamReply, StreamImagePart> {
+    extends MessageCodec<StreamCommand, ShardChange, StreamReply, StreamImagePart> {
 
-  @Override
-  public Bytes encodeCommand(StreamCommand command) {
-    return bytes(command);
+  StreamCodec() {
+    super(StreamCommand.parser(), StreamReply.parser(), StreamImagePart.parser());
   }
 
   @Override
-  public StreamCommand decodeCommand(Bytes bytes) {
-    return parse(StreamCommand.parser(), bytes);
-  }
-
-  @Override
-  public Bytes encodeReply(StreamReply reply) {
-    return bytes(reply);
-  }
-
-  @Override
-  public StreamReply decodeReply(Bytes bytes) {
-    return parse(StreamReply.parser(), bytes);
-  }
-
-  @Override
-  public Bytes encodeImage(StreamImagePart part) {
-    return bytes(part);
-  }
-
-  @Override
-  public StreamImagePart decodeImage(Bytes bytes) {
-    return parse(StreamImagePart.parser(), bytes);
+  protected <M> M decode(Parser<M> parser, Bytes bytes) {
+    return parse(parser, bytes);
   }
 
   /** A sync counts as free, because readers need it and the number of streams is limited. */

@@ -1,12 +1,12 @@
 package io.tern.node.scheduler;
 
+import io.tern.disk.MessageCodec;
 import io.tern.node.config.RandomIds;
 import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.Event;
 import io.tern.node.targets.RawJson;
 import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.TimerBatch;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.proto.scheduler.GetScheduleResult;
 import io.tern.proto.scheduler.Target;
 import io.tern.proto.schedules.StoredSchedule;

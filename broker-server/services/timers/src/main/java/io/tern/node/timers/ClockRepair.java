@@ -1,9 +1,9 @@
 package io.tern.node.timers;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.ClockHistory;

@@ -1,12 +1,12 @@
 package io.tern.node.timers;
 
 import com.google.protobuf.ByteString;
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.queues.Recorder;
 import io.tern.node.targets.RowCipher;
 import io.tern.node.targets.Targets;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.node.timerstore.TimerMachine;

@@ -1,5 +1,6 @@
 package io.tern.node.timers;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.node.memory.DeliveryHealth;
 import io.tern.node.memory.Reservation;
@@ -8,7 +9,6 @@ import io.tern.node.partition.TimedWork;
 import io.tern.node.targets.DeliveryOrigins;
 import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.Targets;
-import io.tern.node.timerstore.MessageCodec;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;

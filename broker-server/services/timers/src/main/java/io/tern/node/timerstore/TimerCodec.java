@@ -1,5 +1,6 @@
 package io.tern.node.timerstore;
 
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceRows;
 import io.tern.proto.timers.RowWrite;
 import io.tern.proto.timers.TimerChange;
@@ -8,9 +9,9 @@ import io.tern.proto.timers.TimerReply;
 import io.tern.state.Bytes;
 
 /** The bytes of the timer store in the log and in checkpoints. */
-final class TimerCodec extends MessageCodec<TimerCommand, TimerChange, TimerReply> {
+final class TimerCodec extends MessageCodec<TimerCommand, TimerChange, TimerReply, TimerChange> {
   TimerCodec() {
-    super(TimerCommand.parser(), TimerChange.parser(), TimerReply.parser());
+    super(TimerCommand.parser(), TimerReply.parser(), TimerChange.parser());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.tern.node.timerstore;
 
 import com.google.protobuf.ByteString;
+import io.tern.disk.MessageCodec;
 import io.tern.disk.ServiceCodec;
 import io.tern.disk.ServiceStorage;
 import io.tern.proto.timers.NewDelivery;

@@ -3,6 +3,7 @@ package io.tern.node.webhooks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.proto.events.PutEventsRequestEntry;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.JsonValue;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
@@ -74,59 +75,58 @@ public record BucketEvent(String name, Instant time, String bucket, Item object,
 
   /** The event notification that S3 would send. */
   public String toJson(String region, String account, String configurationId) {
-    Json record =
-        Json.OBJECT
+    JsonObject record =
+        new JsonObject()
             .with("eventVersion", name.startsWith("ObjectTagging:") ? "2.3" : "2.1")
             .with("eventSource", "aws:s3")
             .with("awsRegion", region)
             .with("eventTime", TIME.format(time))
             .with("eventName", name)
-            .with("userIdentity", Json.OBJECT.with("principalId", request.principal()))
-            .with("requestParameters", Json.OBJECT.with("sourceIPAddress", request.address()))
+            .with("userIdentity", new JsonObject().with("principalId", request.principal()))
+            .with("requestParameters", new JsonObject().with("sourceIPAddress", request.address()))
             .with(
                 "responseElements",
-                Json.OBJECT
+                new JsonObject()
                     .with("x-amz-request-id", request.id())
                     .with("x-amz-id-2", request.hostId()))
             .with(
                 "s3",
-                Json.OBJECT
+                new JsonObject()
                     .with("s3SchemaVersion", "1.0")
                     .with("configurationId", configurationId)
                     .with(
                         "bucket",
-                        Json.OBJECT
+                        new JsonObject()
                             .with("name", bucket)
-                            .with("ownerIdentity", Json.OBJECT.with("principalId", account))
+                            .with("ownerIdentity", new JsonObject().with("principalId", account))
                             .with("arn", Arn.of("s3", "", "", bucket)))
                     .with("object", objectJson()));
-    return Json.OBJECT.with("Records", Json.of(List.of(record))).toJson();
+    return new JsonObject().with("Records", List.of(record)).toJson();
   }
 
   /** The event that S3 would put on a bus. There its key is not encoded. */
   PutEventsRequestEntry toEntry(String busArn) {
     boolean isCreated = name.startsWith("ObjectCreated:");
     boolean isRemoved = name.contains("Delete") && !name.equals(DELETE_TAGS);
-    Json item = Json.OBJECT.with("key", object.key());
-    Json detail =
-        Json.OBJECT
+    JsonObject item = new JsonObject().with("key", object.key());
+    JsonObject detail =
+        new JsonObject()
             .with("version", "0")
-            .with("bucket", Json.OBJECT.with("name", bucket))
+            .with("bucket", new JsonObject().with("name", bucket))
             .with(
                 "object",
-                (isCreated ? item.with("size", Json.of(object.sizeBytes())) : item)
-                    .withUnlessEmpty("etag", name.equals(DELETE) ? "" : object.eTag())
-                    .withUnlessEmpty("version-id", object.versionId())
-                    .withUnlessEmpty("sequencer", object.sequencer()))
+                (isCreated ? item.with("size", object.sizeBytes()) : item)
+                    .withIfPresent("etag", name.equals(DELETE) ? "" : object.eTag())
+                    .withIfPresent("version-id", object.versionId())
+                    .withIfPresent("sequencer", object.sequencer()))
             .with("request-id", request.id())
             .with("requester", request.principal())
-            .withUnlessEmpty("source-ip-address", request.address())
-            .withUnlessEmpty("reason", reason());
+            .withIfPresent("source-ip-address", request.address())
+            .withIfPresent("reason", reason());
     if (isRemoved) {
-      detail =
-          detail.with(
-              "deletion-type",
-              name.endsWith("Created") ? "Delete Marker Created" : "Permanently Deleted");
+      detail.with(
+          "deletion-type",
+          name.endsWith("Created") ? "Delete Marker Created" : "Permanently Deleted");
     }
     String other = name.equals(DELETE_TAGS) ? TYPE_TAGS_DELETED : TYPE_TAGS_ADDED;
     return PutEventsRequestEntry.newBuilder()
@@ -150,14 +150,15 @@ public record BucketEvent(String name, Instant time, String bucket, Item object,
     };
   }
 
-  private Json objectJson() {
+  private JsonObject objectJson() {
     // S3 encodes keys as a form does, but leaves their slashes.
-    Json json = Json.OBJECT.with("key", URLEncoder.encode(object.key(), UTF_8).replace("%2F", "/"));
+    JsonObject json =
+        new JsonObject().with("key", URLEncoder.encode(object.key(), UTF_8).replace("%2F", "/"));
     if (name.startsWith("ObjectCreated:")) {
-      json = json.with("size", Json.of(object.sizeBytes()));
+      json.with("size", object.sizeBytes());
     }
-    return json.withUnlessEmpty("eTag", name.equals(DELETE) ? "" : object.eTag())
-        .withUnlessEmpty("versionId", object.versionId())
-        .withUnlessEmpty("sequencer", object.sequencer());
+    return json.withIfPresent("eTag", name.equals(DELETE) ? "" : object.eTag())
+        .withIfPresent("versionId", object.versionId())
+        .withIfPresent("sequencer", object.sequencer());
   }
 }

@@ -3,6 +3,7 @@ package io.tern.node.webhooks;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tern.protocols.JsonObject;
 import java.io.IOException;
 
 /**
@@ -28,7 +29,7 @@ final class SeaweedChunks {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (token == JsonToken.START_ARRAY && LIST.equals(parser.currentName())) {
           kept.append(body, from, (int) parser.currentLocation().getCharOffset());
-          kept.append(Json.OBJECT.with(TIME, Json.of(newestNanos(parser))).toJson()).append(']');
+          kept.append(new JsonObject().with(TIME, newestNanos(parser)).toJson()).append(']');
           from = (int) parser.currentLocation().getCharOffset();
         }
       }

@@ -19,6 +19,7 @@ import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.events.PutEventsResult;
 import io.tern.proto.sns.PublishResult;
 import io.tern.proto.sqs.SendMessageResult;
+import io.tern.protocols.JsonObject;
 import io.tern.protocols.Operation;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
@@ -105,7 +106,7 @@ final class WebhookRoute implements HttpRoute {
               error == null ? null : error.code(),
               node.clock().monotonicNanos() - started);
           return error == null
-              ? json(200, Json.OBJECT.with("messageIds", Json.of(ids)))
+              ? json(200, new JsonObject().with("messageIds", ids))
               : renderError(error);
         });
   }
@@ -156,7 +157,7 @@ final class WebhookRoute implements HttpRoute {
     return refusal;
   }
 
-  private CompletableFuture<List<Json>> post(
+  private CompletableFuture<List<String>> post(
       WebhookDefinition webhook, WireRequest request, Caller caller) {
     Instant now = Instant.ofEpochMilli(node.clock().wallMillis());
     return CompletableFuture.completedFuture(request)
@@ -174,7 +175,7 @@ final class WebhookRoute implements HttpRoute {
         });
   }
 
-  private CompletableFuture<List<Json>> sendAll(
+  private CompletableFuture<List<String>> sendAll(
       WebhookDefinition webhook, List<Posted> messages, Caller caller) {
     Optional<String> refusal = node.connectors().ofAccount(caller.account());
     if (refusal.isPresent()) {
@@ -183,7 +184,7 @@ final class WebhookRoute implements HttpRoute {
     if (messages.isEmpty()) {
       traffic.ignored(webhook);
     }
-    List<Json> ids = new ArrayList<>();
+    List<String> ids = new ArrayList<>();
     CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
     for (Posted message : messages) {
       sent = sent.thenCompose(_ -> send(webhook, message, caller)).thenAccept(ids::add);
@@ -191,7 +192,7 @@ final class WebhookRoute implements HttpRoute {
     return sent.thenApply(_ -> ids);
   }
 
-  private CompletableFuture<Json> send(WebhookDefinition webhook, Posted message, Caller caller) {
+  private CompletableFuture<String> send(WebhookDefinition webhook, Posted message, Caller caller) {
     Target target = webhook.target();
     Message request = message.request(target, () -> otherIdentity(target));
     Operation operation =
@@ -214,7 +215,7 @@ final class WebhookRoute implements HttpRoute {
           }
           String id = idOf(result);
           traffic.sent(webhook);
-          return Json.of(id);
+          return id;
         });
   }
 
@@ -248,7 +249,7 @@ final class WebhookRoute implements HttpRoute {
     WireResponse response =
         json(
             status,
-            Json.OBJECT
+            new JsonObject()
                 .with("code", code.shape())
                 .with("message", String.valueOf(error.getMessage())));
     return switch (status) {
@@ -259,7 +260,7 @@ final class WebhookRoute implements HttpRoute {
     };
   }
 
-  private static WireResponse json(int status, Json body) {
+  private static WireResponse json(int status, JsonObject body) {
     return new WireResponse(status, "application/json", List.of(), body.toJson().getBytes(UTF_8));
   }
 }

@@ -25,10 +25,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pair assertion: the part of an index that its rows can tell, to be compared with the index
- * itself. Used by tests and by a slow background check, never while applying.
- */
+/** Rebuilds what the rows say about an index, so that tests can compare the two. */
 public final class IndexFromRows {
 
   /** Differences that are told; one is reason enough to stop. */

@@ -1,26 +1,21 @@
-package io.tern.node.timerstore;
+package io.tern.disk;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.tern.disk.ServiceCodec;
-import io.tern.disk.UnreadableBytes;
 import io.tern.state.Bytes;
 import java.util.zip.CRC32;
 
-/**
- * The codec of a store whose commands, changes and replies are Protobuf messages, and whose image
- * is a list of changes.
- */
-public class MessageCodec<C extends MessageLite, E extends MessageLite, R extends MessageLite>
-    implements ServiceCodec<C, E, R, E> {
+/** The codec of a service whose commands, replies and image parts are Protobuf messages. */
+public class MessageCodec<C extends MessageLite, E, R extends MessageLite, I extends MessageLite>
+    implements ServiceCodec<C, E, R, I> {
   private final Parser<C> commands;
-  private final Parser<E> changes;
+  private final Parser<I> parts;
   private final Parser<R> replies;
 
-  protected MessageCodec(Parser<C> commands, Parser<E> changes, Parser<R> replies) {
+  protected MessageCodec(Parser<C> commands, Parser<R> replies, Parser<I> parts) {
     this.commands = commands;
-    this.changes = changes;
+    this.parts = parts;
     this.replies = replies;
   }
 
@@ -31,7 +26,7 @@ public class MessageCodec<C extends MessageLite, E extends MessageLite, R extend
 
   @Override
   public C decodeCommand(Bytes bytes) {
-    return parse(commands, bytes.array());
+    return decode(commands, bytes);
   }
 
   @Override
@@ -41,17 +36,22 @@ public class MessageCodec<C extends MessageLite, E extends MessageLite, R extend
 
   @Override
   public R decodeReply(Bytes bytes) {
-    return parse(replies, bytes.array());
+    return decode(replies, bytes);
   }
 
   @Override
-  public Bytes encodeImage(E part) {
+  public Bytes encodeImage(I part) {
     return Bytes.of(part.toByteArray());
   }
 
   @Override
-  public E decodeImage(Bytes bytes) {
-    return parse(changes, bytes.array());
+  public I decodeImage(Bytes bytes) {
+    return decode(parts, bytes);
+  }
+
+  /** A service overrides this if it needs other settings of the parser. */
+  protected <M> M decode(Parser<M> parser, Bytes bytes) {
+    return parse(parser, bytes.array());
   }
 
   /** For a change without a map, whose bytes are the same everywhere. */
@@ -66,8 +66,7 @@ public class MessageCodec<C extends MessageLite, E extends MessageLite, R extend
     try {
       return parser.parseFrom(bytes);
     } catch (InvalidProtocolBufferException damaged) {
-      throw new UnreadableBytes(
-          "The data of a schedule, a rule, an alarm or a metric cannot be parsed.", damaged);
+      throw new UnreadableBytes("The data of a service cannot be parsed.", damaged);
     }
   }
 }
