@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tern</groupId>
   <artifactId>tern</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Tern</name>
   <description>A durable, clustered message broker with the APIs of Amazon SQS, SNS, Kinesis, Firehose and EventBridge</description>
@@ -28,20 +28,22 @@
     <module>chaos-tests</module>
   </modules>
 
-  <!-- The one place for versions. Newest releases that resolve on 2026-11-21. -->
+  <!-- The one place for versions. -->
   <properties>
+    <!-- Tern's version. -->
+    <revision>0.3.0</revision>
     <!-- Like make test, Surefire leaves the suites out; -Dgroups=NAME selects one. -->
     <groups>smoke|!(connectors|recovery|streams|cluster|limits|security|clients|console|manual|packages|kills|faults|upgrade|setup|benchmarks|kubernetes)</groups>
     <!-- Tern has no public home, and this name never resolves. Whoever publishes the library gives the real one. -->
     <tern.url>https://tern.invalid/tern</tern.url>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <angus-mail.version>2.0.5</angus-mail.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <awssdk.version>2.59.7</awssdk.version>
     <!-- Does not resolve in the version of the other modules of the SDK. -->
     <sns-message-manager.version>2.47.4</sns-message-manager.version>
@@ -49,53 +51,53 @@
     <elasticmq.version>1.7.1</elasticmq.version>
     <perf-test.version>2.22.1</perf-test.version>
     <kafka.version>4.4.0</kafka.version>
-    <commons-logging.version>1.3.5</commons-logging.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <commons-logging.version>1.4.0</commons-logging.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <event-ruler.version>2.1.0</event-ruler.version>
     <quartz.version>2.5.2</quartz.version>
-    <joda-time.version>2.15.1</joda-time.version>
-    <duckdb.version>1.5.6.0</duckdb.version>
-    <snappy-java.version>1.1.10.7</snappy-java.version>
-    <greenmail.version>2.1.11</greenmail.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <joda-time.version>2.15.2</joda-time.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
-    <!-- The newest code generator whose binary resolves; its output works with the newer runtime. -->
-    <grpc-protoc.version>1.83.0</grpc-protoc.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc-protoc.version>1.86.0</grpc-protoc.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- Helm itself, as a library. The newest that resolves. -->
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <!-- Version 8 needs Jackson 3. -->
     <kubernetes-model.version>7.9.0</kubernetes-model.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The one Vert.x brings; only its native transport is named here. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- The X-Ray propagator that resolves does not work with the API of 1.68. -->
-    <opentelemetry.version>1.66.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <opentelemetry-xray.version>1.60.0-alpha</opentelemetry-xray.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <opentelemetry-xray.version>1.61.0-alpha</opentelemetry-xray.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <sqs-extended-client.version>2.1.2</sqs-extended-client.version>
     <sqs-jms.version>2.1.4</sqs-jms.version>
     <sqs-temporary-queues.version>2.0.1</sqs-temporary-queues.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <typesafe-config.version>1.4.6</typesafe-config.version>
-    <vertx.version>5.2.0</vertx.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
+    <vertx.version>5.2.5</vertx.version>
 
+    <!-- The newest plugins that run on Maven 3.8.7, which Debian 12 has. -->
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-antrun-plugin.version>3.1.0</maven-antrun-plugin.version>
+    <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
@@ -106,11 +108,9 @@
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
-    <!-- The newest that runs on Maven 3.8.7. -->
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
-    <!-- The 3.x to 5.x lines need Maven 3.9; Debian has 3.8.7. -->
     <protobuf-maven-plugin.version>2.13.1</protobuf-maven-plugin.version>
-    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+    <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
 
     <tern.test.jvm>"@${maven.multiModuleProjectDirectory}/.mvn/test-jvm.options"</tern.test.jvm>
   </properties>
@@ -268,6 +268,13 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
+        <!-- It works with Jackson 2, which other libraries need. -->
+        <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>

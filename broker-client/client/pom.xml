@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern-broker-client</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tern-client</artifactId>
   <name>Tern client</name>

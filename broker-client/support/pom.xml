@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern-broker-client</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tern-support</artifactId>
   <name>Tern support: what the command and the server share</name>
@@ -19,4 +19,12 @@
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
   </dependencies>
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+  </build>
 </project>

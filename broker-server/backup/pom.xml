@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern-broker-server</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tern-backup</artifactId>
   <name>Tern backups: backup, log archive, restore, rescue</name>

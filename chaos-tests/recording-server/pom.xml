@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern-chaos-tests</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tern-recording-server</artifactId>
   <name>Tern tests: the recording HTTP server</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern-storage</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tern-disk</artifactId>
   <name>Tern disk: the rules' memory</name>

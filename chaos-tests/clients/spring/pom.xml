@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.tern</groupId>
     <artifactId>tern</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>tern-spring-boot-client</artifactId>

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ChecksumType;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionOptions;
@@ -54,6 +55,12 @@ public final class RocksSettings implements AutoCloseable {
 
   /** Hardly looks for repeats. Without any compression, small files would not be merged. */
   private static final int HASTY_LZ4 = -1_000;
+
+  /**
+   * Released versions must read these files, after a rollback and in the checkpoints of their
+   * peers.
+   */
+  private static final int TABLE_FORMAT = 7;
 
   private final RocksBudget budget;
   private final int openFiles;
@@ -179,6 +186,8 @@ public final class RocksSettings implements AutoCloseable {
     ColumnFamilyOptions options = large ? collectingDeletes() : new ColumnFamilyOptions();
     BlockBasedTableConfig blocks =
         new BlockBasedTableConfig()
+            .setFormatVersion(TABLE_FORMAT)
+            .setChecksumType(ChecksumType.kXXH3)
             .setBlockCache(blockCache)
             .setBlockSize((large ? 16 : 4) * KIBIBYTE)
             .setCacheIndexAndFilterBlocks(true)
