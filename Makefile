@@ -112,7 +112,7 @@ space: ## Removes a large backlog in each way, and waits for its disk space on t
 zone-return: ## Measures calls a second while a zone is lost and comes back: make zone-return ARGS=-Dchaos.perSecond=400
 	@$(JDK) chaos-tests/chaos.sh ZoneReturnMain $(ARGS)
 
-kubernetes: ## Tests the chart on a Kubernetes that it starts, or with IMAGE=registry.example.org/tern:0.2.0 on that of KUBECONFIG.
+kubernetes: ## Tests the chart on a Kubernetes that it starts, or with IMAGE=registry.example.org/tern:TAG on that of KUBECONFIG.
 	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(JDK) chaos-tests/kubernetes/test.sh '$(NAME)' $(SHOW) $(ARGS)
 
 kubernetes-pages: ## Runs the commands of the pages on the Kubernetes of KUBECONFIG, in the namespace tern: see docs/operation/kubernetes.md.

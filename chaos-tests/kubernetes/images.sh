@@ -27,7 +27,12 @@ for name; do
   file=$cache/images/$name.tar
   if [ "$name" = current ]; then
     file=$PWD/target/kubernetes-image.tar
-    deploy/image/tar.sh "$file" tern:0.2.0
+    version=$(deploy/local/version.sh)
+    if [ -n "${RELEASE:-}" ]; then
+      gzip -d <"$RELEASE/tern-$version-image.tar.gz" >"$file"
+    else
+      deploy/image/tar.sh "$file" "tern:$version"
+    fi
   elif [ ! -e "$file" ]; then
     rm -f "$file.new"
     if [ "$name" = aws-cli ]; then

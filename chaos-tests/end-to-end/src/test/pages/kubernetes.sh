@@ -12,7 +12,7 @@ back() {
   helm upgrade tern deploy/helm/tern -f my-values.yaml --set replicas=0
   eventually versions
   helm upgrade tern deploy/helm/tern -f my-values.yaml
-  serves tern:0.2.0{,,}
+  serves "$image"{,,}
 }
 
 page docs/operation/kubernetes.md
@@ -38,21 +38,21 @@ CONSOLE_AWS=http://localhost:9324 CONSOLE_ADMIN=http://localhost:9325 node "$roo
 
 page docs/operation/upgrades.md
 run all-at-once
-serves tern:0.2.1{,,}
+serves tern:next{,,}
 has() { tern access export | grep "$1"; }
 eventually has TERNSHOP000000000001
 small >my-values.yaml
 back
 run traffic-splitting
-serves tern:0.2.0 tern:0.2.0 tern:0.2.1
+serves "$image" "$image" tern:next
 run rolling
-serves tern:0.2.1{,,}
+serves tern:next{,,}
 back
 run rolling-with-an-additional-batch
-serves tern:0.2.1{,,}
+serves tern:next{,,}
 back
 run immutable immutable.2
-serves tern:0.2.1{,,}
+serves tern:next{,,}
 helm uninstall tern
 
 echo 'replicas: 1' >>my-values.yaml

@@ -33,7 +33,7 @@ client --env="AWS_ACCESS_KEY_ID=$(secret awsAccessKeyID)" --env="AWS_SECRET_ACCE
 says '"ApproximateNumberOfMessages": "1"'
 
 # What the adapter would answer is asked in the walk "backlog".
-kubectl create deployment order-workers --image=tern:0.2.0 -- tern serve --port 9324
+kubectl create deployment order-workers --image="$image" -- tern serve --port 9324
 block horizontal-pod-autoscaler-without-keda.2 | kubectl apply --filename -
 kubectl wait hpa/order-workers --for=condition=AbleToScale --timeout=2m
 kubectl delete hpa/order-workers deployment/order-workers
@@ -91,7 +91,7 @@ spec:
     spec:
       serviceAccountName: tern
 $(sed 's/^/      /' pod.yaml)
-          image: tern:0.2.0
+          image: $image
           workingDir: /data
           ports: [{name: peer, containerPort: 9326}, {name: raft, containerPort: 9327}]
           readinessProbe: {httpGet: {path: /health/ready, port: 9325}, periodSeconds: 2}

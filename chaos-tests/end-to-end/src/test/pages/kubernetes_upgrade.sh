@@ -10,7 +10,7 @@ page docs/operation/upgrades.md
 echo 'options: {manual-finalize: true}' >>my-values.yaml
 run keep-rollback-possible
 says 'waits for "tern cluster finalize": connector access'
-[ "$(nodes .spec.containers[0].image)" = "$(echo tern:0.2.1{,,})" ]
+[ "$(nodes .spec.containers[0].image)" = "$(echo tern:next{,,})" ]
 back_up upgraded
 has_level '== 18'
 run keep-rollback-possible.2

@@ -4,6 +4,8 @@ kubectl config view --raw --flatten >config
 # Over WebSockets, kubectl exec sometimes discards output.
 export KUBECONFIG=$PWD/config KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false
 kubectl config set-context --current --namespace tern
+image=tern:$("$root/deploy/local/version.sh")
+NEW_VERSION=next
 remove() {
   helm list --short | xargs -r helm uninstall
   kubectl delete --ignore-not-found -f deploy/kubernetes/install.yaml

@@ -5,9 +5,12 @@ set -Eeuo pipefail
 root=$PWD
 work=$2
 unset "${!TERN_@}" "${!AWS_@}" http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
-export PATH=$root/deploy/local:$JAVA_HOME/bin:$PATH:/usr/sbin:/sbin HOME=$work AWS_EC2_METADATA_DISABLED=true
+# With UNPACKED_RELEASE, the command and the folder deploy come from that archive.
+launcher=$root/deploy/local/tern
+[ -z "${UNPACKED_RELEASE:-}" ] || launcher=$UNPACKED_RELEASE/bin/tern
+export PATH=${launcher%/*}:$JAVA_HOME/bin:$PATH:/usr/sbin:/sbin HOME=$work AWS_EC2_METADATA_DISABLED=true
 cd "$work"
-ln -s "$root/chaos-tests/clients/javascript/node_modules" "$root/deploy" .
+ln -s "$root/chaos-tests/clients/javascript/node_modules" "${UNPACKED_RELEASE:-$root}/deploy" .
 ip link show lo up | grep -q . || ip link set lo up
 mount -t tmpfs none /run
 mount -t tmpfs none /var/log
@@ -65,7 +68,7 @@ tern() {
     process[$terminal]=$!
     started
   else
-    "$root/deploy/local/tern" "$@"
+    "$launcher" "$@"
   fi
 }
 
