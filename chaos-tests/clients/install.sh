@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs the clients that the tests start: boto3, the AWS command line and Celery with its SQS
-# transport as Debian packages them (they speak the older protocol), and from the lock file the
+# transport from Debian, unless the PATH has them, and from the lock file the
 # JavaScript SDK, sns-validator, sqs-consumer and the S3 that the Extended Client's payloads go to.
 # The judges say whether we sign and permit as AWS does. Chromium opens a page that has the SDK in it,
 # and the console, which Playwright drives and whose build has packages of its own.
@@ -8,26 +8,26 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 
+PATH=$PATH:/usr/sbin:/sbin
+chosen=$("$here/programs.sh")
+
 missing=
-[ -d /usr/lib/python3/dist-packages/boto3 ] || missing="$missing python3-boto3"
-[ -x /usr/bin/aws ] || missing="$missing awscli"
-[ -d /usr/lib/python3/dist-packages/celery ] || missing="$missing python3-celery"
-[ -d /usr/lib/python3/dist-packages/pytest ] || missing="$missing python3-pytest"
-# The worker's half of the transport needs it; Debian only suggests it.
-/usr/bin/python3 -c 'import pycurl' 2>/dev/null || missing="$missing python3-pycurl"
+# Celery's worker needs pycurl, which Debian only suggests.
+"$chosen/python3" --version >/dev/null 2>&1 || missing="$missing python3-boto3 python3-celery python3-pycurl python3-pytest"
+"$chosen/aws" --version >/dev/null 2>&1 || missing="$missing awscli"
 # For the certificate of the https front that npm's sns-validator asks.
 command -v openssl >/dev/null || missing="$missing openssl"
 command -v chromium >/dev/null || missing="$missing chromium"
-[ -x /usr/sbin/nginx ] || missing="$missing nginx-light"
+command -v nginx >/dev/null || missing="$missing nginx-light"
 command -v shellcheck >/dev/null || missing="$missing shellcheck"
 command -v jq >/dev/null || missing="$missing jq"
 command -v ip >/dev/null || missing="$missing iproute2"
-[ -x /usr/sbin/nft ] || missing="$missing nftables"
+command -v nft >/dev/null || missing="$missing nftables"
 command -v node >/dev/null || missing="$missing nodejs"
 command -v npm >/dev/null || missing="$missing npm"
 if [ -n "$missing" ]; then
-  if [ "$(id -u)" != 0 ]; then
-    echo "please install:$missing" >&2
+  if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
+    echo "Install these Debian packages, or put their equivalents on the PATH:$missing" >&2
     exit 1
   fi
   apt-get update -qq

@@ -3,7 +3,7 @@
 set -eu
 endpoint=$1
 queue=$2
-aws() { /usr/bin/aws --endpoint-url "$endpoint" --region us-east-1 "$@"; }
+aws() { command aws --endpoint-url "$endpoint" --region us-east-1 "$@"; }
 
 aws scheduler create-schedule --name cli --schedule-expression 'rate(1 day)' --flexible-time-window Mode=OFF \
   --target "Arn=$queue,RoleArn=arn:aws:iam::000000000000:role/unused,Input=scheduled"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Kinesis through Debian's AWS command line, one call for each line of input. ScriptStreamClient
+# Kinesis through the AWS command line, one call for each line of input. ScriptStreamClient
 # describes the lines.
 # Usage: streams.sh <endpoint>
 set -eu
@@ -12,7 +12,7 @@ unset AWS_PROFILE AWS_SESSION_TOKEN || true
 kinesis() { # jq's filter for the words of the answer, then the arguments of aws kinesis
   filter=$1
   shift
-  if result=$(/usr/bin/aws --endpoint-url "$endpoint" --output json kinesis "$@" 2>&1 </dev/null); then
+  if result=$(aws --endpoint-url "$endpoint" --output json kinesis "$@" 2>&1 </dev/null); then
     printf '%s' "${result:-null}" | jq -r "[\"ok\", ($filter)] | join(\" \")"
   else
     printf 'error %s\n' "$(printf '%s' "$result" | tr '\n' ' ')"

@@ -41,7 +41,7 @@ export async function nginx(t, nodes) {
     `daemon off; master_process off; pid nginx.pid; events {}
      http { access_log off; ${paths.join(" ")} upstream nodes { ${servers.join(" ")} } ${server} }`,
   );
-  const running = spawn("/usr/sbin/nginx", ["-e", "stderr", "-p", `${folder}/`, "-c", "nginx.conf"], {
+  const running = spawn("nginx", ["-e", "stderr", "-p", `${folder}/`, "-c", "nginx.conf"], {
     stdio: ["ignore", "ignore", "inherit"],
   });
   t.after(() => {

@@ -2,6 +2,7 @@
 // browser's console, a violation of the policy or a request to another origin, and leaves a picture in target/console.
 // CONSOLE_SLOW=1 runs the slow cases too; CONSOLE_TRACE=1 keeps Playwright's trace of a case that fails.
 import assert from "node:assert/strict";
+import { execSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { after, test as plainTest } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
@@ -23,7 +24,7 @@ after(() => browser?.close());
 /** Names below .example lead to this machine, and no other name leads anywhere. */
 const launch = () =>
   chromium.launch({
-    executablePath: "/usr/bin/chromium",
+    executablePath: execSync("command -v chromium", { encoding: "utf8" }).trim(),
     args: [
       "--disable-background-networking",
       "--disable-component-update",

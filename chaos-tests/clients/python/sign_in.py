@@ -30,7 +30,7 @@ def send(client: str, endpoint: str, secret: str) -> str:
         app.send_task("note", [BODY], retry=False)
     else:
         line = ["--endpoint-url", endpoint, "sqs", "send-message", "--queue-url", queue, "--message-body", BODY]
-        done = subprocess.run(["/usr/bin/aws", *line], capture_output=True, text=True, check=False)
+        done = subprocess.run(["aws", *line], capture_output=True, text=True, check=False)
         if done.returncode:
             return " ".join([f"exit-{done.returncode}", *re.findall(r"An error occurred \((\w+)\)", done.stderr)])
     return "sent"

@@ -26,7 +26,7 @@ eventually tern remote list
 declare -A application
 begin() {
   AWS_ACCESS_KEY_ID=SOURCEKEY AWS_SECRET_ACCESS_KEY=source-secret \
-    /usr/bin/python3 "$root/chaos-tests/clients/python/migrating.py" "$@" &
+    python3 "$root/chaos-tests/clients/python/migrating.py" "$@" &
   application[$*]=$!
 }
 end() { kill "${application[$*]}" && wait "${application[$*]}"; }

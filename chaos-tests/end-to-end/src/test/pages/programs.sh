@@ -8,7 +8,7 @@ run the-command
 says 'one tea, please'
 
 page docs/start/examples.md
-block python | /usr/bin/python3 - >output
+block python | python3 - >output
 says 'one tea, please'
 block javascript >session.mjs
 node session.mjs >output
@@ -18,11 +18,11 @@ java -XX:TieredStopAtLevel=1 -cp "$LIBRARIES" FirstSession.java >output
 says 'one tea, please'
 
 page docs/streams/streams.md
-block a-first-session throughput-limits | /usr/bin/python3 - >output
+block a-first-session throughput-limits | python3 - >output
 says 'visitor-17 /checkout'
 
 page docs/streams/lease-tables.md
-block a-first-session | /usr/bin/python3 - >output
+block a-first-session | python3 - >output
 says 'second must wait'
 
 page docs/connectors/webhooks.md
@@ -57,7 +57,7 @@ echo 'console.log(await sqs.listQueues({}))' >>page.mjs
 node page.mjs >output
 says /orders
 block celery >tasks.py
-/usr/bin/python3 -c 'import tasks; tasks.app.send_task("brew")'
+python3 -c 'import tasks; tasks.app.send_task("brew")'
 run aws-sdks-and-the-aws-cli
 node -e 'new (require("@aws-sdk/client-sqs").SQS)().listQueues({}).then(console.log)' >output
 says /celery

@@ -3,6 +3,7 @@ package io.tern.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -121,7 +122,7 @@ class FewFilesTest {
   /** The log stays there after the test. */
   private static Path folder() {
     try {
-      Path clusters = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
+      Path clusters = Files.createDirectories(Checkout.tests("target", "clusters"));
       return Files.createTempDirectory(clusters, "few-files-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -2,7 +2,10 @@ package io.tern.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.chaos.container.Shell;
+import io.tern.setup.Checkout;
 import io.tern.setup.CondaPackage;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,9 +24,15 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 @OnEachDeployment(nodes = 3)
 class ClientsTest {
-  private static final Path SCRIPTS = Path.of("clients");
+  private static final Path SCRIPTS = Checkout.tests("clients");
   private static final String BOTO3 = "boto3=1.43.107";
   private static final String CLI = "awscli=2.36.47";
+
+  /** Old on purpose: for machines whose own boto3 no longer speaks AWS Query to SQS. */
+  private static final String QUERY_BOTO3 = "boto3=1.26.165";
+
+  private static final String PRINT_PROTOCOL =
+      "import botocore.session as s; print(s.get_session().get_service_model('sqs').protocol)";
   private static final long MAX_SECONDS = 180;
 
   private final Deployment service;
@@ -40,15 +49,15 @@ class ClientsTest {
 
   @Test
   void boto3OfDebianSpeaksQuery() throws Exception {
-    needs(Path.of("/usr/lib/python3/dist-packages/boto3"));
-    run("boto3-query", "/usr/bin/python3", "python/conformance.py", "query");
+    boolean isOld = Shell.run(Programs.python(), "-c", PRINT_PROTOCOL).equals("query");
+    String python = isOld ? Programs.python() : fromConda(QUERY_BOTO3, "python");
+    run("boto3-query", python, "python/conformance.py", "query");
   }
 
   @Tag("clients")
   @Test
   void commandLineOfDebianSpeaksQuery() throws Exception {
-    needs(Path.of("/usr/bin/aws"));
-    run("cli-query", "sh", "cli/conformance.sh", "/usr/bin/aws");
+    run("cli-query", "sh", "cli/conformance.sh", Programs.aws());
   }
 
   @Test
@@ -59,51 +68,47 @@ class ClientsTest {
 
   @Test
   void boto3OfDebianOnTopics() throws Exception {
-    needs(Path.of("/usr/lib/python3/dist-packages/boto3"));
-    run("boto3-sns-debian", "/usr/bin/python3", "python/conformance_sns.py");
+    run("boto3-sns-debian", Programs.python(), "python/conformance_sns.py");
   }
 
   @Test
   void boto3OfDebianInARole() throws Exception {
-    needs(Path.of("/usr/lib/python3/dist-packages/boto3"));
     run(
         "boto3-sts-debian",
-        "/usr/bin/python3",
+        Programs.python(),
         "python/conformance_sts.py",
         ClosedRun.isOn() ? "closed" : "open");
   }
 
   @Test
   void boto3OfDebianOnLeaseTables() throws Exception {
-    needs(Path.of("/usr/lib/python3/dist-packages/boto3"));
-    run("boto3-tables-debian", "/usr/bin/python3", "python/lease_tables.py");
+    run("boto3-tables-debian", Programs.python(), "python/lease_tables.py");
   }
 
   @Test
   void boto3OnTopics() throws Exception {
-    run("boto3-sns", current(BOTO3, "python"), "python/conformance_sns.py");
+    run("boto3-sns", fromConda(BOTO3, "python"), "python/conformance_sns.py");
   }
 
   @Tag("clients")
   @Test
   void commandLineOfDebianOnTopics() throws Exception {
-    needs(Path.of("/usr/bin/aws"));
-    run("cli-sns", "sh", "cli/conformance_sns.sh", "/usr/bin/aws");
+    run("cli-sns", "sh", "cli/conformance_sns.sh", Programs.aws());
   }
 
   @Test
   void boto3ThatSpeaksJson() throws Exception {
-    run("boto3-json", current(BOTO3, "python"), "python/conformance.py", "json");
+    run("boto3-json", fromConda(BOTO3, "python"), "python/conformance.py", "json");
   }
 
   @Tag("clients")
   @Test
   void commandLineThatSpeaksJson() throws Exception {
-    run("cli-json", "sh", "cli/conformance.sh", current(CLI, "aws"));
+    run("cli-json", "sh", "cli/conformance.sh", fromConda(CLI, "aws"));
   }
 
-  /** Debian has releases that speak AWS Query, and conda-forge has those that speak JSON. */
-  private static String current(String spec, String program) {
+  /** A fixed release, whatever the machine has. */
+  private static String fromConda(String spec, String program) {
     return CondaPackage.install(spec).resolve("bin").resolve(program).toString();
   }
 
@@ -130,9 +135,7 @@ class ClientsTest {
   }
 
   private static Path log(String name) throws IOException {
-    return Files.createDirectories(Path.of("target", "clients"))
-        .resolve(name + ".log")
-        .toAbsolutePath();
+    return Files.createDirectories(Checkout.tests("target", "clients")).resolve(name + ".log");
   }
 
   private static void needs(Path installed) {

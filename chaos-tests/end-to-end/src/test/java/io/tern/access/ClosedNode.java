@@ -15,6 +15,7 @@ import io.tern.chaos.TernCluster;
 import io.tern.commandline.Tern;
 import io.tern.conformance.sns.WebReceiver;
 import io.tern.proto.access.AccessGrpc;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -55,7 +56,7 @@ final class ClosedNode implements AutoCloseable {
   ClosedNode(String name, int nodes, String... flags) throws IOException, GeneralSecurityException {
     Path master =
         Files.writeString(
-            Files.createTempFile(Path.of("target"), "master", ".key"),
+            Files.createTempFile(Checkout.tests("target"), "master", ".key"),
             Base64.getEncoder().encodeToString("a master key of thirty-two bytes".getBytes(UTF_8)));
     cluster =
         TernCluster.start(

@@ -24,10 +24,10 @@ import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,7 +126,7 @@ class DoorsTest {
   }
 
   static Stream<Door> doors() throws IOException {
-    return Files.readAllLines(Path.of("end-to-end/src/test/resources/doors.txt")).stream()
+    return Files.readAllLines(Checkout.tests("end-to-end/src/test/resources/doors.txt")).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(Door::of);
   }

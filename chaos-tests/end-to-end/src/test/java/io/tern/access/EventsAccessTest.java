@@ -20,6 +20,7 @@ import io.tern.events.EventClients;
 import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.scheduler.SchedulerGrpc;
 import io.tern.protocols.Needs;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -270,7 +271,7 @@ class EventsAccessTest {
   @ParameterizedTest
   @Tag("clients")
   @CsvSource({
-    "boto3, /usr/bin/python3, python/events.py",
+    "boto3, python3, python/events.py",
     "javascript, node, javascript/events.js",
     "cli, sh, cli/events.sh"
   })
@@ -279,6 +280,7 @@ class EventsAccessTest {
     var _ =
         Shell.run(
             "env",
+            "PATH=" + Programs.path(),
             "AWS_ACCESS_KEY_ID=" + node.owner.key(),
             "AWS_SECRET_ACCESS_KEY=" + node.owner.secret(),
             "AWS_EC2_METADATA_DISABLED=true",

@@ -3,6 +3,7 @@ package io.tern.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tern.setup.Checkout;
 import io.tern.setup.CondaPackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * It talks to the cluster on loopback only. The output of each command stays in its folder.
  */
 public final class OpenTofu {
-  private static final Path STACKS = Path.of("clients", "terraform");
+  private static final Path STACKS = Checkout.tests("clients", "terraform");
   private static final String PROGRAM = "opentofu=1.11.5";
   private static final String PROVIDER = "terraform-provider-aws=6.46.0";
   private static final Duration PATIENCE = Duration.ofMinutes(20);
@@ -31,7 +32,7 @@ public final class OpenTofu {
   private int commands;
 
   OpenTofu(String stack, Visitor caller) throws IOException {
-    folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "tofu-" + stack);
+    folder = Files.createTempDirectory(Checkout.tests("target"), "tofu-" + stack);
     Files.copy(STACKS.resolve("provider.tf"), folder.resolve("provider.tf"));
     try (Stream<Path> files = Files.list(STACKS.resolve(stack))) {
       for (Path file : files.toList()) {

@@ -3,6 +3,7 @@ package io.tern.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.clients.ClientProcess;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PolicyJudgeTest {
   private static final int CASES = Integer.getInteger("tern.policies", 2_000);
   private static final long SEED = Long.getLong("tern.policies.seed", 20_261_223);
-  private static final Path TOLD = Path.of("target", "clients", "policies.txt");
+  private static final Path TOLD = Checkout.tests("target", "clients", "policies.txt");
 
   @Test
   void everyCaseIsDecidedAsTheJudgeSays(@TempDir Path folder)

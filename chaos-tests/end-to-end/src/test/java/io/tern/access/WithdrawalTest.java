@@ -4,10 +4,10 @@ import static io.tern.access.ClosedNode.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.proto.access.AccessGrpc;
+import io.tern.setup.Checkout;
 import io.tern.state.limits.AccessLimits;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +96,7 @@ class WithdrawalTest {
   /** The other half of the second is for the change to reach every node. */
   @Test
   void idleCallsAreCheckedOftenEnoughForTheManual() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/security/security.md")))
+    assertThat(Files.readString(Checkout.file("docs/security/security.md")))
         .contains("Withdrawn access ends within a second");
     assertThat(2 * AccessLimits.RECHECK_MILLIS).isLessThanOrEqualTo(1_000);
   }

@@ -2,6 +2,7 @@ package io.tern.chaos;
 
 import io.tern.chaos.container.Shell;
 import io.tern.chaos.container.TernImage;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class Compose implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final Path FOLDER = Path.of("..", "deploy").toAbsolutePath().normalize();
+  private static final Path FOLDER = Checkout.file("deploy");
   private static final Pattern PORT = Pattern.compile("(?<=\"127\\.0\\.0\\.1:)93\\d4(?=:9324\")");
 
   private final List<String> command;
@@ -51,7 +52,8 @@ final class Compose implements AutoCloseable {
     for (int i = 0; i < usual.size(); i++) {
       text = text.replace("127.0.0.1:" + usual.get(i) + ":", "127.0.0.1:" + free.get(i) + ":");
     }
-    Path file = Files.createDirectories(Path.of("target", "compose")).resolve("compose.yaml");
+    Path file =
+        Files.createDirectories(Checkout.tests("target", "compose")).resolve("compose.yaml");
     // Docker chooses those of the console.
     Files.writeString(file, text.replaceAll(":93\\d5:9325", "::9325"));
     List<String> command = new ArrayList<>(program);

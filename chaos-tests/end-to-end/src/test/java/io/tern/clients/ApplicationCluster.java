@@ -17,6 +17,7 @@ import io.tern.proto.access.Declaration;
 import io.tern.proto.access.Policy;
 import io.tern.proto.access.User;
 import io.tern.recording.RecordingServer;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -47,7 +48,7 @@ final class ApplicationCluster implements AutoCloseable {
   static final String BOTH = "both";
 
   private static final int BUILD_SECONDS = 900;
-  static final Path PROGRAMS = Path.of("clients", "kinesis").toAbsolutePath();
+  static final Path PROGRAMS = Checkout.tests("clients", "kinesis");
 
   private static final String STORE_PASSWORD = "changeit";
   private static final Pattern REQUESTS =
@@ -70,7 +71,7 @@ final class ApplicationCluster implements AutoCloseable {
    */
   ApplicationCluster(String leasePolicy, String metricsPolicy)
       throws IOException, GeneralSecurityException {
-    Path clients = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
+    Path clients = Files.createDirectories(Checkout.tests("target", "clients"));
     folder = Files.createTempDirectory(clients, "kinesis-applications-");
     tls = TlsFiles.make(folder.resolve("certificates"), 30);
     writeTrustStore();

@@ -5,6 +5,7 @@ import static io.tern.recording.RecordingServer.respond;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.tern.recording.RecordingServer;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * it imports. The page sends its report back to that server.
  */
 final class Browser implements AutoCloseable {
-  private static final Path SCRIPTS = Path.of("clients", "javascript");
+  private static final Path SCRIPTS = Checkout.tests("clients", "javascript");
   private static final long MAX_SECONDS = 40;
 
   private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();

@@ -1,5 +1,7 @@
 package io.tern.clients;
 
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * itself when its input ends. What it says on its error stream is kept in target/clients.
  */
 public final class ClientProcess implements AutoCloseable {
-  private static final Path SCRIPTS = Path.of("clients");
+  private static final Path SCRIPTS = Checkout.tests("clients");
   private static final long STOP_WITHIN_SECONDS = 20;
 
   private final String name;
@@ -34,14 +36,12 @@ public final class ClientProcess implements AutoCloseable {
   public static ClientProcess start(String name, List<String> command) {
     try {
       Path log =
-          Files.createDirectories(Path.of("target", "clients"))
-              .resolve("job-" + name + ".log")
-              .toAbsolutePath();
-      Process process =
-          new ProcessBuilder(command)
-              .directory(SCRIPTS.toFile())
-              .redirectError(log.toFile())
-              .start();
+          Files.createDirectories(Checkout.tests("target", "clients"))
+              .resolve("job-" + name + ".log");
+      ProcessBuilder builder =
+          new ProcessBuilder(command).directory(SCRIPTS.toFile()).redirectError(log.toFile());
+      builder.environment().put("PATH", Programs.path());
+      Process process = builder.start();
       ClientProcess client = new ClientProcess(name, process, log);
       Thread.ofPlatform().daemon().name("lines-of-" + name).start(client::read);
       return client;

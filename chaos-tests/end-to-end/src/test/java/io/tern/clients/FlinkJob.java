@@ -2,6 +2,7 @@ package io.tern.clients;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ record FlinkJob(Process process, Path log) implements AutoCloseable {
 
   static FlinkJob start(String name, String command, Path javaHome, Path folder)
       throws IOException {
-    Path log = Files.createDirectories(Path.of("target", "clients")).resolve(name + ".log");
+    Path log = Files.createDirectories(Checkout.tests("target", "clients")).resolve(name + ".log");
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", "exec \"$0\"/bin/" + command, javaHome.toString())
             .directory(folder.toFile())

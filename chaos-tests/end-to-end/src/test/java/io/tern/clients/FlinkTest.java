@@ -6,6 +6,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.clients.Sales.Sum;
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Checkout;
 import io.tern.setup.Java17;
 import java.io.IOException;
 import java.net.URI;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("streams")
 class FlinkTest {
-  private static final Path EXAMPLE = Path.of("../docs/examples/flink").toAbsolutePath();
+  private static final Path EXAMPLE = Checkout.file("docs/examples/flink");
   private static final String RUN = "## Run the example";
 
   private final PrintedCommands page = PrintedCommands.of("docs/streams/flink.md");

@@ -3,6 +3,7 @@ package io.tern.clients;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.FreePorts;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -48,8 +49,7 @@ record Nginx(Process process, URI endpoint) implements AutoCloseable {
             .collect(Collectors.joining(" "));
     Files.writeString(folder.resolve("nginx.conf"), settings(servers, port));
     Process process =
-        new ProcessBuilder(
-                "/usr/sbin/nginx", "-e", "stderr", "-p", folder + "/", "-c", "nginx.conf")
+        new ProcessBuilder(Programs.nginx(), "-e", "stderr", "-p", folder + "/", "-c", "nginx.conf")
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     await("nginx listens")

@@ -2,6 +2,7 @@ package io.tern.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -28,7 +29,7 @@ final class ScriptJob implements ClientJob {
   static ScriptJob celery(URI endpoint) {
     return new ScriptJob(
         ClientProcess.start(
-            "celery", List.of("/usr/bin/python3", "python/celery_job.py", endpoint.toString())));
+            "celery", List.of(Programs.python(), "python/celery_job.py", endpoint.toString())));
   }
 
   @Override

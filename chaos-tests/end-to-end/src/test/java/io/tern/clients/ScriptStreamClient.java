@@ -3,6 +3,7 @@ package io.tern.clients;
 import io.tern.chaos.history.Answer;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.StreamRecord;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -28,7 +29,7 @@ record ScriptStreamClient(ClientProcess script) implements StreamClient {
   private static final String ABSENT = "-";
 
   static StreamClient boto3(URI endpoint) {
-    return start("boto3", endpoint, "/usr/bin/python3", "python/streams.py");
+    return start("boto3", endpoint, Programs.python(), "python/streams.py");
   }
 
   static StreamClient javaScript(URI endpoint) {

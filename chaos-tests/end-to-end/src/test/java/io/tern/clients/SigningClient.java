@@ -12,6 +12,7 @@ import com.amazonaws.services.sns.AmazonSNSClientBuilder;
 import com.amazonaws.services.sqs.AmazonSQS;
 import com.amazonaws.services.sqs.AmazonSQSClientBuilder;
 import io.awspring.cloud.sqs.operations.SqsTemplate;
+import io.tern.setup.Programs;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.io.IOException;
@@ -64,7 +65,7 @@ enum SigningClient {
         case JMS -> jms(endpoint, secret);
         case SPRING -> spring(endpoint, secret);
         case BOTO3_SQS, BOTO3_SNS, CELERY, CLI ->
-            script("/usr/bin/python3", "python/sign_in.py", endpoint, secret);
+            script(Programs.python(), "python/sign_in.py", endpoint, secret);
         case JAVASCRIPT_SQS, JAVASCRIPT_SNS ->
             script("node", "javascript/sign_in.js", endpoint, secret);
       };

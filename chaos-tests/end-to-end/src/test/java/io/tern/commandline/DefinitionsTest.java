@@ -11,6 +11,7 @@ import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
 import io.tern.events.AlarmClients;
 import io.tern.events.EventClients;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /** {@code tern serve --definitions} with a CloudFormation template, and authentication required. */
 class DefinitionsTest {
   private static final Path TEMPLATE =
-      Path.of("end-to-end/src/test/resources/definitions/shop.yaml").toAbsolutePath();
+      Checkout.tests("end-to-end/src/test/resources/definitions/shop.yaml");
   private static final String ACCOUNT = "111122223333";
   private static final String ORDERS = "dev-orders";
 

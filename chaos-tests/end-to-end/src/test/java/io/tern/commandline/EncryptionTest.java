@@ -17,6 +17,7 @@ import io.tern.node.encryption.MasterKeys;
 import io.tern.node.secrets.Aes;
 import io.tern.proto.keys.KeyringContent;
 import io.tern.protocols.signature.Sha256;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -228,7 +229,7 @@ class EncryptionTest {
                 new MasterKeys(config, Map.of(), WallClock.system()))
             .content();
     try (PemReader pem =
-        new PemReader(Files.newBufferedReader(Path.of("target", "signing-key.pem")))) {
+        new PemReader(Files.newBufferedReader(Checkout.tests("target", "signing-key.pem")))) {
       byte[] signing = pem.readPemObject().getContent();
       return Map.of(
           "sealing key",

@@ -6,6 +6,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.definitions.YamlDocument;
 import io.tern.recording.RecordingServer;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // Set before all tests.
 class ExportTest {
   private static final Path EVERYTHING =
-      Path.of("end-to-end/src/test/resources/definitions/everything.yaml");
+      Checkout.tests("end-to-end/src/test/resources/definitions/everything.yaml");
   private static final String SECRET = "never-in-an-export-0123456789";
   private static final List<String> SECRET_FILES =
       List.of(

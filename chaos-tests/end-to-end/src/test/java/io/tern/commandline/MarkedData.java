@@ -25,8 +25,8 @@ import io.tern.proto.access.User;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.messaging.PeekRequest;
 import io.tern.protocols.signature.Sha256;
+import io.tern.setup.Checkout;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -58,7 +58,8 @@ final class MarkedData {
   MarkedData(String name, WebReceiver web) {
     this.name = name;
     this.web = web;
-    String ca = TlsFiles.make(Path.of("target", "provider-" + UUID.randomUUID()), 1).text("ca.crt");
+    String ca =
+        TlsFiles.make(Checkout.tests("target", "provider-" + UUID.randomUUID()), 1).text("ca.crt");
     this.providers =
         List.of(
             provider("ca").setCa(ca).build(), provider("pods").setKeysFromKubernetes(true).build());

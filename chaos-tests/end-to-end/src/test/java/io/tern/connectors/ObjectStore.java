@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.tern.chaos.AwsClients;
 import io.tern.chaos.FreePorts;
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Checkout;
 import io.tern.setup.CondaPackage;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +50,7 @@ final class ObjectStore implements AutoCloseable {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(
-                Path.of("target", Path.of(command.getFirst()).getFileName() + "-events.log")
+                Checkout.tests("target", Path.of(command.getFirst()).getFileName() + "-events.log")
                     .toFile());
     builder.environment().clear();
     builder.environment().put("HOME", folder.toString());

@@ -2,6 +2,8 @@ package io.tern.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.TestFactory;
  * -Dconsole.schedules=300}. Its nginx is that of docs/security/console-access.md.
  */
 class ConsoleTest {
-  private static final Path CASES = Path.of("clients", "console");
+  private static final Path CASES = Checkout.tests("clients", "console");
   private static final String ENDING = ".test.mjs";
   private static final long MOST_MINUTES = 10;
 
@@ -86,7 +88,8 @@ class ConsoleTest {
   private static void run(String file, int nodes, boolean slow, RemoteControl control)
       throws IOException, InterruptedException {
     Path log =
-        Files.createDirectories(Path.of("target", "console")).resolve(file + "-" + nodes + ".log");
+        Files.createDirectories(Checkout.tests("target", "console"))
+            .resolve(file + "-" + nodes + ".log");
     ProcessBuilder command =
         new ProcessBuilder(
                 "node",
@@ -97,6 +100,7 @@ class ConsoleTest {
             .directory(CASES.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
+    command.environment().put("PATH", Programs.path());
     command.environment().put("CONSOLE_CONTROL", control.url());
     command.environment().put("CONSOLE_NODES", Integer.toString(nodes));
     command.environment().put("CONSOLE_SLOW", slow ? "1" : "");

@@ -12,6 +12,7 @@ import io.tern.commandline.Archiver;
 import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.recording.RecordingServer;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ final class RemoteControl implements AutoCloseable {
   }
 
   private static void archiveUntilNow(TernCluster cluster) throws IOException {
-    Path place = Files.createTempDirectory(Path.of("target", "console"), "archive");
+    Path place = Files.createTempDirectory(Checkout.tests("target", "console"), "archive");
     try (Archiver archiver = new Archiver(new Tern(Map.of()), cluster, place.toString())) {
       var _ = archiver.awaitNow();
     }
@@ -121,7 +122,7 @@ final class RemoteControl implements AutoCloseable {
   private static String tern(List<String> given) throws IOException {
     Path key =
         Files.writeString(
-            Path.of("target", "console", "key"),
+            Checkout.tests("target", "console", "key"),
             "AWS_ACCESS_KEY_ID=test\nAWS_SECRET_ACCESS_KEY=test\n");
     Stream<String> words = Stream.concat(given.stream(), Stream.of("--credentials=" + key));
     Outcome outcome = Tern.execute(words.toArray(String[]::new));

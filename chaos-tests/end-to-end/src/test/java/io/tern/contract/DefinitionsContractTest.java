@@ -12,6 +12,7 @@ import io.tern.commandline.Tern;
 import io.tern.conformance.ClosedRun;
 import io.tern.definitions.setup.Setup;
 import io.tern.proto.console.ResourceSummary;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +180,7 @@ class DefinitionsContractTest {
 
   static List<Named<String>> examples() throws IOException {
     List<Named<String>> examples = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+    try (Stream<Path> files = Files.walk(Checkout.file("docs"))) {
       for (Path page : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
         EXAMPLE
             .matcher(Files.readString(page))

@@ -3,6 +3,7 @@ package io.tern.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.setup.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.assertj.core.api.Assertions;
  * How one resource type is called: a section of {@code resource-types.txt}, which has the format.
  */
 record Sample(String type, List<String> lines) {
-  private static final Path FILE = Path.of("end-to-end/src/test/resource-types.txt");
+  private static final Path FILE = Checkout.tests("end-to-end/src/test/resource-types.txt");
 
   static List<Sample> all() {
     List<Sample> all = new ArrayList<>();

@@ -30,6 +30,8 @@ import io.tern.proto.kinesis.StartingPosition;
 import io.tern.proto.kinesis.SubscribeToShardRequest;
 import io.tern.proto.sqs.SendMessageRequest;
 import io.tern.proto.sqs.SqsGrpc;
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -236,8 +238,8 @@ class SubscribeToShardTest {
   void boto3ReadsTheEventStream() throws IOException, InterruptedException {
     Process script =
         new ProcessBuilder(
-                "/usr/bin/python3",
-                "clients/python/fan_out.py",
+                Programs.python(),
+                Checkout.tests("clients/python/fan_out.py").toString(),
                 cluster.endpoints().get(1).toString(),
                 consumerOfNewStream(client, "boto3"))
             .redirectErrorStream(true)

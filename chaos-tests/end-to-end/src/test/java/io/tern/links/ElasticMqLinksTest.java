@@ -7,6 +7,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.FreePorts;
 import io.tern.chaos.SdkClient;
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 /** Pull, push and a topic's delivery with ElasticMQ as the remote. */
 @Tag("connectors")
 class ElasticMqLinksTest {
-  private static final Path JARS = Path.of("target", "links-elasticmq").toAbsolutePath();
+  private static final Path JARS = Checkout.tests("target", "links-elasticmq");
   private static final int SETUP_SECONDS = 600;
   private static final int MESSAGES = 200;
   private static final Map<String, MessageAttributeValue> ATTRIBUTES =
@@ -109,7 +110,7 @@ class ElasticMqLinksTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-Dconfig.file=load/elasticmq.conf",
+                "-Dconfig.file=" + Checkout.tests("load/elasticmq.conf"),
                 "-cp",
                 JARS + "/*",
                 "org.elasticmq.server.Main")

@@ -2,6 +2,7 @@ package io.tern.monitoring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The dashboards and alerts of the repository, as a test can use them. */
 final class MonitoringFiles {
-  private static final Path DEPLOY = Path.of("..", "deploy");
+  private static final Path DEPLOY = Checkout.file("deploy");
   private static final Pattern ALERT = Pattern.compile("(?m)^ *- alert: (\\w+)$");
 
   private MonitoringFiles() {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -52,8 +53,9 @@ record Caller(String process) {
 
   private String run(String commands) {
     return Dist.host(
-        "PATH=/usr/bin:$PATH AWS_CONFIG_FILE=/dev/null nsenter --net --target $1 sh -euc \"$2\"",
+        "PATH=$3 AWS_CONFIG_FILE=/dev/null nsenter --net --target $1 sh -euc \"$2\"",
         process,
-        commands);
+        commands,
+        Programs.path());
   }
 }

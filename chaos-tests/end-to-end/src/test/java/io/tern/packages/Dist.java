@@ -2,6 +2,7 @@ package io.tern.packages;
 
 import io.tern.chaos.container.Shell;
 import io.tern.conformance.PrintedCommands;
+import io.tern.setup.Checkout;
 import io.tern.support.Version;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ final class Dist {
 
     /** {@code -Dtern.dist} names packages that are there already, as those of a release. */
     private static Path all() {
-      Path folder = Path.of("target", "packages").toAbsolutePath();
+      Path folder = Checkout.tests("target", "packages");
       host("rm -rf \"$1\"", folder.toString());
       String given = System.getProperty("tern.dist");
       if (given == null) {

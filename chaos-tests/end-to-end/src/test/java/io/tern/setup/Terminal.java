@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * JDK and no Maven but from a {@link Mirror}, and ends what it has started.
  */
 final class Terminal implements AutoCloseable {
-  static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+  static final Path CHECKOUT = Checkout.ROOT;
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   /** All that the scripts, and Maven's own, may expect of a machine. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("setup")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TestingPageTest {
-  private static final Path SOURCES = Path.of("clients/junit");
+  private static final Path SOURCES = Checkout.tests("clients/junit");
   private static final String JUNIT = "## JUnit";
   private static final String TESTCONTAINERS = "## Testcontainers";
   private static final String WITH_TERN = "PATH=$CHECKOUT/deploy/local:$PATH\n";
@@ -115,7 +115,7 @@ class TestingPageTest {
     assertThat(fixtures.lines()).hasSizeLessThanOrEqualTo(10);
     Files.writeString(project.resolve("conftest.py"), fixtures);
     Files.writeString(project.resolve("test_orders.py"), page.block("## pytest", "python", 2));
-    assertThat(terminal.run(WITH_TERN + "cd pytest; /usr/bin/python3 -m pytest"))
+    assertThat(terminal.run(WITH_TERN + "cd pytest; '" + Programs.python() + "' -m pytest"))
         .contains("1 passed");
   }
 
@@ -124,8 +124,7 @@ class TestingPageTest {
     Path project = project("node");
     Files.writeString(project.resolve("orders.test.mjs"), page.block("## Node", "javascript", 1));
     Files.createSymbolicLink(
-        project.resolve("node_modules"),
-        Path.of("clients/javascript/node_modules").toAbsolutePath());
+        project.resolve("node_modules"), Checkout.tests("clients/javascript/node_modules"));
     assertThat(terminal.run(WITH_TERN + "cd node; node --test")).contains("pass 1", "fail 0");
   }
 

@@ -1,5 +1,6 @@
 package io.tern.architecture;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +23,7 @@ public final class Repository {
 
   private static final Set<String> HIDDEN_AND_OURS = Set.of(".ci", ".github", ".mvn");
 
-  private final Path root;
-
-  public Repository() {
-    this.root = findRoot(Path.of("").toAbsolutePath());
-  }
+  private final Path root = Checkout.ROOT;
 
   public Path root() {
     return root;
@@ -70,14 +67,5 @@ public final class Repository {
     return name.startsWith(".")
         ? HIDDEN_AND_OURS.contains(name)
         : !FILLED_BY_MACHINES.contains(name);
-  }
-
-  private static Path findRoot(Path start) {
-    for (Path folder = start; folder != null; folder = folder.getParent()) {
-      if (Files.isDirectory(folder.resolve(".mvn"))) {
-        return folder;
-      }
-    }
-    throw new IllegalStateException("No checkout around " + start);
   }
 }

@@ -1,5 +1,7 @@
 package io.tern.chaos;
 
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +38,7 @@ final class ScriptLoad implements LoadClient {
   /** Debian's boto3, which speaks the older protocol. */
   static ScriptLoad python(String queue, long pauseMillis, List<URI> endpoints, Ledger ledger) {
     return start(
-        "py", List.of("/usr/bin/python3", "python/load.py"), queue, pauseMillis, endpoints, ledger);
+        "py", List.of(Programs.python(), "python/load.py"), queue, pauseMillis, endpoints, ledger);
   }
 
   private static ScriptLoad start(
@@ -50,10 +52,10 @@ final class ScriptLoad implements LoadClient {
     command.addAll(List.of(name, queue, Long.toString(pauseMillis)));
     endpoints.forEach(endpoint -> command.add(endpoint.toString()));
     try {
-      Path logs = Files.createDirectories(Path.of("target", "clients"));
+      Path logs = Files.createDirectories(Checkout.tests("target", "clients"));
       ProcessBuilder builder =
           new ProcessBuilder(command)
-              .directory(Path.of("clients").toFile())
+              .directory(Checkout.tests("clients").toFile())
               .redirectError(logs.resolve("load-" + name + ".log").toFile());
       ScriptLoad load = new ScriptLoad(name, builder.start(), ledger);
       load.reader.start();

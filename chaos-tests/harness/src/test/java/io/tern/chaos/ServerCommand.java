@@ -1,5 +1,6 @@
 package io.tern.chaos;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
   /** For tests that move gigabytes, where the second compiler does pay. */
   private static final List<String> FULL_SPEED = List.of("-Xmx1g");
 
-  private static final Path NODE = Path.of("../broker-server/node").toAbsolutePath().normalize();
+  private static final Path NODE = Checkout.file("broker-server/node");
 
   /** Begins a flag that is the JVM's. */
   static final String HEAP = "-Xmx";
@@ -31,7 +32,8 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
     Path jar = Path.of(System.getProperty("tern.jar", NODE + "/target/tern.jar"));
     if (!Files.isRegularFile(jar)) {
       throw new IllegalStateException(
-          "no server at " + jar + "; run make build, or give -Dtern.jar");
+          "The server is not built: %s is missing. Run make build in %s, or give -Dtern.jar."
+              .formatted(jar, Checkout.ROOT));
     }
     return new ServerCommand(jar, flagsIn(NODE.resolve("src/main/launch/jvm.options")));
   }

@@ -1,5 +1,6 @@
 package io.tern.chaos;
 
+import io.tern.setup.Checkout;
 import io.tern.topics.envelope.SigningIdentities;
 import io.tern.topics.envelope.SigningIdentity;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class SigningFiles {
 
   /** The options that name the files. */
   public static synchronized List<String> options() {
-    Path folder = Path.of("target").toAbsolutePath();
+    Path folder = Checkout.tests("target");
     Path key = folder.resolve("signing-key.pem");
     Path certificate = folder.resolve("signing-certificate.pem");
     // Tests of another process may want them at the same time.

@@ -3,6 +3,7 @@ package io.tern.chaos;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.proto.messaging.LocateResult;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -201,7 +202,7 @@ public final class TernCluster implements AutoCloseable {
 
   private static Path newFolder(String name) {
     try {
-      Path clusters = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
+      Path clusters = Files.createDirectories(Checkout.tests("target", "clusters"));
       return Files.createTempDirectory(clusters, name + "-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package io.tern.commandline;
 
 import io.tern.command.ClientCommands;
 import io.tern.command.output.Console;
+import io.tern.setup.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the command: as a process of deploy/local/tern, or in this JVM. */
 public final class Tern {
-  private static final Path SCRIPT = Path.of("..", "deploy", "local", "tern").toAbsolutePath();
+  private static final Path SCRIPT = Checkout.file("deploy", "local", "tern");
   private static final long ENDS_WITHIN_SECONDS = 120;
 
   private final Map<String, String> environment;

@@ -2,6 +2,8 @@ package io.tern.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.util.regex.Pattern;
  * replaces addresses and names that may be taken on this machine.
  */
 public final class PrintedCommands {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final long MAX_SECONDS = 300;
 
   private final String page;
@@ -29,7 +30,7 @@ public final class PrintedCommands {
 
   /** Of a file of the repository. */
   public static PrintedCommands of(String page) throws IOException {
-    return new PrintedCommands(page, Files.readString(ROOT.resolve(page)));
+    return new PrintedCommands(page, Files.readString(Checkout.ROOT.resolve(page)));
   }
 
   /** All blocks for the shell. */
@@ -70,17 +71,17 @@ public final class PrintedCommands {
   public static String run(
       String name, String commands, Map<String, String> environment, long maxSeconds)
       throws IOException, InterruptedException {
-    Path folder = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
+    Path folder = Files.createDirectories(Checkout.tests("target", "clients"));
     Path script = folder.resolve(name + ".sh");
     Files.writeString(script, commands);
     Path log = folder.resolve(name + ".log");
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-eu", script.toString())
-            .directory(ROOT.toFile())
+            .directory(Checkout.ROOT.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     // The command line that the build installs, without the settings of whoever runs this.
-    shell.environment().compute("PATH", (_, path) -> "/usr/bin:" + path);
+    shell.environment().put("PATH", Programs.path());
     shell.environment().put("AWS_CONFIG_FILE", "/dev/null");
     shell.environment().putAll(environment);
     Process process = shell.start();

@@ -6,6 +6,7 @@ import io.tern.chaos.FreePorts;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.outbound.Bucket;
 import io.tern.node.outbound.BucketListing;
+import io.tern.setup.Checkout;
 import io.tern.setup.CondaPackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ public final class Minio implements AutoCloseable {
                 folder.resolve("objects").toString())
             .redirectErrorStream(true)
             .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(Path.of("target", "minio.log").toFile()));
+                ProcessBuilder.Redirect.appendTo(Checkout.tests("target", "minio.log").toFile()));
     builder
         .environment()
         .putAll(

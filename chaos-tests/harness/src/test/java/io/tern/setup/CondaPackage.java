@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** Installs a conda-forge package that a test needs, once for each machine. */
 public final class CondaPackage {
-  private static final Path SCRIPT = Path.of("clients", "conda.sh");
+  private static final Path SCRIPT = Checkout.tests("clients", "conda.sh");
   private static final int NO_MICROMAMBA = 3;
 
   private CondaPackage() {}

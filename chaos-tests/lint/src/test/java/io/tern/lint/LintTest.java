@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,8 +28,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * checked again when it, the options or the versions in the root POM change.
  */
 class LintTest {
-  private static final Path OPTIONS = Path.of("lint", "javac.options");
-  private static final Path ROOT = Path.of("..");
+  private static final URI CLASSES =
+      URI.create(LintTest.class.getProtectionDomain().getCodeSource().getLocation().toString());
+  private static final Path ROOT = Path.of(CLASSES).resolve("../../../..").normalize();
+  private static final Path OPTIONS = ROOT.resolve("chaos-tests/lint/javac.options");
 
   @TempDir private Path scratch;
 

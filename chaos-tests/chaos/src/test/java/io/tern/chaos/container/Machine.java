@@ -1,5 +1,6 @@
 package io.tern.chaos.container;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** What this machine can do, found out once, and the fault tools compiled for it. */
 public final class Machine {
-  private static final Path SOURCES = Path.of("chaos/src/test/native");
+  private static final Path SOURCES = Checkout.tests("chaos/src/test/native");
 
   private final Path tools;
   private final Map<Capability, String> missing = new EnumMap<>(Capability.class);
@@ -151,7 +152,7 @@ public final class Machine {
 
   private static Path folder() {
     try {
-      return Files.createDirectories(Path.of("target", "native").toAbsolutePath());
+      return Files.createDirectories(Checkout.tests("target", "native"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -8,6 +8,7 @@ import io.tern.chaos.ClusterSecrets;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.Security;
 import io.tern.chaos.workload.Workloads;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -236,7 +237,7 @@ final class NodeContainers {
 
   static Path newFolder(String name) {
     try {
-      return Files.createDirectories(Path.of("target", "chaos", name).toAbsolutePath());
+      return Files.createDirectories(Checkout.tests("target", "chaos", name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

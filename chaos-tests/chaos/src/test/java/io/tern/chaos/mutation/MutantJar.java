@@ -1,6 +1,7 @@
 package io.tern.chaos.mutation;
 
 import io.tern.chaos.FileTrees;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,8 +24,7 @@ import javax.tools.ToolProvider;
 
 /** Makes the agent's jar of a mutation: its sources changed, compiled against the real jar. */
 public final class MutantJar {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final Path SERVER = ROOT.resolve("broker-server/node/target");
+  private static final Path SERVER = Checkout.ROOT.resolve("broker-server/node/target");
 
   private MutantJar() {}
 
@@ -49,7 +49,7 @@ public final class MutantJar {
     Map<String, String> texts = new LinkedHashMap<>();
     for (Mutation.Edit edit : mutation.edits()) {
       String text =
-          texts.getOrDefault(edit.source(), Files.readString(ROOT.resolve(edit.source())));
+          texts.getOrDefault(edit.source(), Files.readString(Checkout.ROOT.resolve(edit.source())));
       int at = text.indexOf(edit.original());
       if (at < 0 || text.indexOf(edit.original(), at + 1) >= 0) {
         throw new IllegalStateException(

@@ -9,6 +9,7 @@ import io.tern.chaos.report.RunInfo;
 import io.tern.chaos.report.RunReport;
 import io.tern.chaos.report.SummaryLine;
 import io.tern.chaos.report.Trend;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes what a run leaves behind, under {@code target/chaos-reports}: page, figures, history. */
 final class Reports {
-  private static final Path FOLDER = Path.of("target", "chaos-reports").toAbsolutePath();
+  private static final Path FOLDER = Checkout.tests("target", "chaos-reports");
   private static final Path FIGURES = FOLDER.resolve("figures");
   private static final int TOLD_VIOLATIONS = 5;
 

@@ -8,9 +8,9 @@ import io.tern.chaos.nemesis.Nemeses;
 import io.tern.chaos.nemesis.Nemesis;
 import io.tern.chaos.report.Trend;
 import io.tern.chaos.workload.Workloads;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -52,8 +52,7 @@ public final class SoakMain {
             .withSecurity(Security.ALL)
             .withJvmFlag("-Xmx512m")
             .withJvmFlag("-XX:TieredStopAtLevel=4");
-    Soak soak =
-        new Soak(plan, Files.createTempDirectory(Path.of("target").toAbsolutePath(), "soak-"));
+    Soak soak = new Soak(plan, Files.createTempDirectory(Checkout.tests("target"), "soak-"));
     ChaosRun.Result result = ChaosRun.execute(machine, options, plan, soak);
     List<Trend> trends = soak.trends(result.history());
     trends.forEach(trend -> System.out.println("  " + trend.summary()));

@@ -13,6 +13,7 @@ import io.tern.conformance.PrintedCommands;
 import io.tern.conformance.firehose.Lake.Failure;
 import io.tern.functions.FunctionServer;
 import io.tern.functions.RealFunction;
+import io.tern.setup.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -145,7 +146,7 @@ class FirehoseDestinationsTest {
   @Test
   void aFunctionTransformsRecordsAndThoseOfAFailedCallAreKept() throws IOException {
     try (RealFunction function =
-        new RealFunction(UpperCase.class, Path.of("target", "upper-case.log"), Map.of())) {
+        new RealFunction(UpperCase.class, Checkout.tests("target", "upper-case.log"), Map.of())) {
       var _ = functions.define("upper", function);
       String arn = "arn:aws:lambda:us-east-1:000000000000:function:upper";
       create(

@@ -24,6 +24,7 @@ import io.tern.conformance.sns.WebReceiver;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.Declaration;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -289,7 +290,7 @@ class FirehoseOperationTest {
 
   @Test
   void aDefinitionsFileCreatesAndUpdates(@TempDir Path folder) throws IOException {
-    String page = Files.readString(Path.of("../docs/connectors/firehose.md"));
+    String page = Files.readString(Checkout.file("docs/connectors/firehose.md"));
     String yaml = page.split("```yaml\n", 2)[1].split("```", 2)[0];
     Path file = Files.writeString(folder.resolve("tern.yaml"), yaml);
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.FreePorts;
 import io.tern.node.jq.Json;
+import io.tern.setup.Checkout;
 import io.tern.setup.CondaPackage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class OpenSearch implements AutoCloseable {
                 ports.getFirst().toString(),
                 ports.getLast().toString())
             .redirectErrorStream(true)
-            .redirectOutput(Path.of("target", "opensearch.log").toFile());
+            .redirectOutput(Checkout.tests("target", "opensearch.log").toFile());
     builder.environment().put("OPENSEARCH_JAVA_HOME", System.getProperty("java.home"));
     builder
         .environment()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.UpgradeCommand;
 import io.tern.chaos.container.Shell;
+import io.tern.setup.Checkout;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +27,9 @@ final class TernRelease implements AutoCloseable {
   private static final String NAME = "tern";
   private static final int HTTP_PORT = 9324;
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(10);
-  private static final Path CHART = Path.of("..", "deploy", "helm", "tern");
-  private static final Path VALUES = Path.of("end-to-end/src/test/resources", "kubernetes.yaml");
+  private static final Path CHART = Checkout.file("deploy", "helm", "tern");
+  private static final Path VALUES =
+      Checkout.tests("end-to-end/src/test/resources", "kubernetes.yaml");
   private static final Path ACCESS = VALUES.resolveSibling("kubernetes-access.yaml");
   private static final String FIRST_RELEASE = "90938bb5";
   private static final String NODES = "--selector=app.kubernetes.io/component=node";

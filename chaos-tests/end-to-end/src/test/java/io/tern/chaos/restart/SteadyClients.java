@@ -3,6 +3,8 @@ package io.tern.chaos.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.setup.Checkout;
+import io.tern.setup.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -26,12 +28,12 @@ final class SteadyClients implements AutoCloseable {
   }
 
   static SteadyClients start(URI endpoint) {
-    Path scripts = Path.of("clients");
+    Path scripts = Checkout.tests("clients");
     try {
-      Path folder = Files.createDirectories(Path.of("target", "clients")).toAbsolutePath();
+      Path folder = Files.createDirectories(Checkout.tests("target", "clients"));
       Path log = Files.createTempFile(folder, "steady-", ".log");
       Process process =
-          new ProcessBuilder("/usr/bin/python3", "python/steady.py", endpoint.toString())
+          new ProcessBuilder(Programs.python(), "python/steady.py", endpoint.toString())
               .directory(scripts.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clients")
 class ExampleTest {
   private static final Path DOCUMENT =
-      Path.of("../broker-client/client/src/main/java/io/tern/client/package-info.java");
+      Checkout.file("broker-client/client/src/main/java/io/tern/client/package-info.java");
   private static final Pattern PROGRAM =
       Pattern.compile("<pre>\\{@code\\n(.*?)\\n \\* }</pre>", Pattern.DOTALL);
 

@@ -1,5 +1,6 @@
 package io.tern.chaos.container;
 
+import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a command of the machine and waits for its end. The fault tools use it. */
+/** Runs a command in the folder {@code chaos-tests}, and waits for its end. */
 public final class Shell {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -50,6 +51,7 @@ public final class Shell {
       try {
         ProcessBuilder builder =
             new ProcessBuilder(command)
+                .directory(Checkout.tests().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));

@@ -1,6 +1,6 @@
 package io.tern.chaos.container;
 
-import java.nio.file.Path;
+import io.tern.setup.Checkout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +8,10 @@ import java.util.Map;
 /** The image of a node, built from the Dockerfile that is shipped; once in each JVM. */
 public final class TernImage {
   private static final Duration BUILT_WITHIN = Duration.ofMinutes(10);
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   /** Another for each checkout, so that none runs what another one built. */
   private static final String NAME =
-      "tern-chaos:" + Integer.toHexString(ROOT.toString().hashCode());
+      "tern-chaos:" + Integer.toHexString(Checkout.ROOT.toString().hashCode());
 
   /** Tests do not wait for a training under load, unless their environment asks for one. */
   private static final String TRAINING = "TRAINING_SECONDS";
@@ -40,7 +39,7 @@ public final class TernImage {
               System.getProperty("java.home"),
               TRAINING,
               System.getenv().getOrDefault(TRAINING, "0")),
-          List.of(ROOT.resolve("deploy/image/build.sh").toString(), NAME));
+          List.of(Checkout.ROOT.resolve("deploy/image/build.sh").toString(), NAME));
       return NAME;
     }
   }
