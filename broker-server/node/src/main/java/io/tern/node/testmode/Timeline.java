@@ -52,6 +52,7 @@ record Timeline(TestClock clock, PartitionRouter router, List<Service> services)
   }
 
   /** Looks twice, because work may have moved to a partition that the first look had passed. */
+  @SuppressWarnings("DistinctVarargsChecker")
   private boolean isIdle() {
     return Stream.concat(work(), work()).allMatch(work -> work.dueInMillis() > 0);
   }

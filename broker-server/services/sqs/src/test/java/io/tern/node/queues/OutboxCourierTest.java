@@ -75,6 +75,7 @@ class OutboxCourierTest {
   }
 
   /** The two partitions: the far one takes what continues its inbox, the near one settles. */
+  @SuppressWarnings("RefactorSwitch") // Its long cases read better with returns.
   private synchronized CompletableFuture<Reply> send(PartitionId partition, Command command) {
     switch (command) {
       case Command.AcceptDeliveries call -> {

@@ -56,7 +56,7 @@ public final class RawJson {
           parser.skipChildren();
         }
       }
-      return members;
+      return Map.copyOf(members);
     } catch (IOException malformed) {
       return Map.of();
     }
