@@ -2,9 +2,11 @@ package io.tern.node;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,10 +37,34 @@ final class CommandPages {
       one line on standard error. Commands that are marked `[COMMON]` accept these options:
       """;
 
+  /** Commands whose long description only repeats a guide. */
+  private static final Map<String, String> GUIDES =
+      Map.of(
+          "tern cluster check", "operation/production.md#check-a-running-cluster",
+          "tern cluster backup", "operation/backup.md",
+          "tern cluster restore", "operation/disaster-recovery.md#restore",
+          "tern cluster rescue", "operation/disaster-recovery.md#rescue-a-cluster-from-one-node",
+          "tern trace", "operation/message-trace.md",
+          "tern stream reset", "streams/consumer-lag.md#reset-an-application",
+          "tern access mode", "security/security.md#access-modes",
+          "tern access apply", "security/security.md#declare-access-in-a-file",
+          "tern import", "start/definitions.md",
+          "tern export", "start/definitions.md#export");
+
+  /** A shorter row is quicker to read again than to look up. */
+  private static final int LONG_ROW_CHARACTERS = 90;
+
+  /** For each long row, a link to the first command that has it. */
+  private final Map<String, String> explained = new HashMap<>();
+
   private CommandPages() {}
 
   /** The whole file. */
   static String of(CommandLine root) {
+    return new CommandPages().page(root);
+  }
+
+  private String page(CommandLine root) {
     StringBuilder page = new StringBuilder(HEAD).append("| Command | Subcommands |\n|---|---|\n");
     for (CommandLine word : root.getSubcommands().values()) {
       List<String> below = word.getSubcommands().values().stream().map(CommandPages::link).toList();
@@ -57,7 +83,7 @@ final class CommandPages {
       List<String> shared = sharedRows(below);
       page.append("\n## ")
           .append(section(word.getCommandSpec(), List.of()))
-          .append(table("Shared argument", shared));
+          .append(arguments(word.getCommandSpec(), "Shared argument", shared));
       below.forEach(each -> page.append("\n### ").append(section(each, shared)));
     }
     return page.toString();
@@ -96,14 +122,13 @@ final class CommandPages {
     return own;
   }
 
-  private static String section(CommandSpec command, List<String> shared) {
-    String[] description = command.usageMessage().description();
+  private String section(CommandSpec command, List<String> shared) {
     String name = command.qualifiedName();
     if (command.name().equals("serve")) {
       return "%s\n\n%s Its options are in [configuration.md](configuration.md).\n%s"
-          .formatted(name, description[0], examples(command));
+          .formatted(name, command.usageMessage().description()[0], examples(command));
     }
-    String head = name + "\n\n" + prose(String.join("\n", description)) + "\n";
+    String head = name + "\n\n" + description(command) + "\n";
     if (!command.subcommands().isEmpty()) {
       return head;
     }
@@ -115,8 +140,34 @@ final class CommandPages {
         + usage(name, own, shared)
         + (asksNode ? " [COMMON]`" : "`")
         + (hasKey ? ", with [the options of the master key](configuration.md#master-key)\n" : "\n")
-        + table("Argument", rows(own).stream().filter(row -> !shared.contains(row)).toList())
+        + arguments(
+            command, "Argument", rows(own).stream().filter(row -> !shared.contains(row)).toList())
         + examples(command);
+  }
+
+  private static String description(CommandSpec command) {
+    String[] lines = command.usageMessage().description();
+    String guide = GUIDES.get(command.qualifiedName());
+    return guide == null
+        ? prose(String.join("\n", lines))
+        : "%s See [the guide](%s).".formatted(prose(lines[0]), guide);
+  }
+
+  /** A table of the new rows, and links for those that an earlier command has explained. */
+  private String arguments(CommandSpec command, String title, List<String> rows) {
+    String here = "[%s](#%s)".formatted(command.qualifiedName(), command.qualifiedName("-"));
+    List<String> fresh = new ArrayList<>();
+    Map<String, String> repeated = new LinkedHashMap<>();
+    for (String row : rows) {
+      String earlier = row.length() < LONG_ROW_CHARACTERS ? null : explained.putIfAbsent(row, here);
+      if (earlier == null) {
+        fresh.add(row);
+      } else {
+        repeated.merge(earlier, row.substring(2, row.indexOf(" | ")), "%s, %s"::formatted);
+      }
+    }
+    repeated.forEach((link, names) -> fresh.add("| %s | As for %s. |\n".formatted(names, link)));
+    return table(title, fresh);
   }
 
   private static String usage(String name, List<ArgSpec> arguments, List<String> shared) {

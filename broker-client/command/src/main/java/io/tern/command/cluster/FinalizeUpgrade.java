@@ -15,7 +15,7 @@ import picocli.CommandLine;
     name = "finalize",
     description = {
       "Completes an upgrade, and enables the features of the new version.",
-      "You need it only if the nodes run with --manual-finalize. It raises the cluster's logic"
+      "You need it only if the nodes run with --manual-finalize. It raises the cluster's feature"
           + " level, so the previous version can no longer run. It is refused until all nodes are"
           + " upgraded."
     },
