@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package release library test-libraries warm run cluster bench viewer
 
 help: ## Lists the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s %s\n", $$1, $$2 }' Makefile
@@ -55,7 +55,7 @@ console: ## Formats the console's sources, and rewrites the files that a node se
 console-pictures: ## Rewrites the pictures of docs/operation/console.md from three nodes that serve a shop.
 	@CONSOLE_CHART_SECONDS=150 $(TEST) 'ConsoleTest#eachOnOneDeployment' $(SHOW) -Dconsole.files=tour -Dconsole.cases=pictures -Dconsole.slow=true && cp chaos-tests/target/console/manual/*.png docs/pictures
 
-manifests: ## Rewrites deploy/kubernetes/install.yaml from the Helm chart.
+manifests: ## Writes the POM's version into the Helm chart, and rewrites deploy/kubernetes/install.yaml.
 	@$(TEST) --no-setup 'InstallManifestTest' $(SHOW) -Dmanifests.rewrite=true $(ARGS)
 
 simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FIRST=1, or SEED=17, or TRACE=17
@@ -123,6 +123,9 @@ image: build ## Builds the image of a node on this machine's JDK: make image TAG
 
 package: build ## Builds the archive, the Debian package, the single jar and the image file, with their checksums.
 	@$(JDK) deploy/package/build.sh $(KINDS)
+
+release: ## Builds all files of a release from the last commit into dist/release, and checks them.
+	@$(JDK) deploy/release/build.sh $(ARGS)
 
 library: ## Writes the Java client to a folder that is a Maven repository: make library FOLDER=target/repository
 	@deploy/local/library.sh "$(or $(FOLDER),target/repository)" $(ARGS)

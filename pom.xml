@@ -95,6 +95,7 @@
     <vertx.version>5.2.5</vertx.version>
 
     <!-- The newest plugins that run on Maven 3.8.7, which Debian 12 has. -->
+    <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
@@ -729,6 +730,8 @@
             <artifactId>maven-source-plugin</artifactId>
             <version>${maven-source-plugin.version}</version>
             <configuration>
+              <!-- The resources of the JUnit extension are the whole server. -->
+              <excludeResources>true</excludeResources>
               <outputDirectory>${project.build.directory}/library</outputDirectory>
             </configuration>
             <executions>
@@ -746,6 +749,7 @@
             <version>${maven-javadoc-plugin.version}</version>
             <configuration>
               <jarOutputDirectory>${project.build.directory}/library</jarOutputDirectory>
+              <bottom>Licensed under the Apache License 2.0.</bottom>
               <doclint>none</doclint>
               <quiet>true</quiet>
               <use>false</use>

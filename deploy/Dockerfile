@@ -29,7 +29,7 @@ HEALTHCHECK --interval=10s --timeout=6s --start-period=60s --retries=3 \
 ENTRYPOINT ["java", "@/opt/tern/jvm.options", "-XX:AOTCache=/opt/tern/tern.aot", "-jar", "/opt/tern/tern.jar"]
 CMD ["serve", "--host", "0.0.0.0", "--data", "/data"]
 # Last, because they change with every build.
-ARG VERSION=0.2.0
+ARG VERSION=unknown
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Tern" \
       org.opencontainers.image.description="A durable, clustered message broker that speaks Amazon SQS, SNS, Kinesis and Firehose" \

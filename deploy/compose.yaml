@@ -1,5 +1,5 @@
-# Three nodes in three zones on one machine. Make the image first (make image TAG=tern:local), or name another in
-# TERN_IMAGE; then, from the root of the repository:
+# Three nodes in three zones on one machine. Load or build the image first, or name another in TERN_IMAGE.
+# Then, in the unpacked archive or a checkout:
 #   docker compose -f deploy/compose.yaml up --detach
 # Any of the nodes takes any request: http://localhost:9324, :9334, :9344. The console is at http://localhost:9325, :9335, :9345.
 # With Prometheus and Grafana on http://localhost:3000:

@@ -184,12 +184,15 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:unless="ant:unless">
+                <!-- A fixed time makes the jars reproducible. Ant then takes them for outdated, so existing ones are skipped. -->
+                <property name="entry.time" value="2000-01-01T00:00:00" />
                 <macrodef name="unsigned">
                   <attribute name="from" />
                   <attribute name="to" />
                   <sequential>
-                    <jar destfile="${project.build.directory}/lib/@{to}-${bouncycastle.version}.jar">
+                    <available file="${project.build.directory}/lib/@{to}-${bouncycastle.version}.jar" property="@{to}.exists" />
+                    <jar destfile="${project.build.directory}/lib/@{to}-${bouncycastle.version}.jar" modificationtime="${entry.time}" unless:set="@{to}.exists">
                       <zipfileset src="@{from}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA,META-INF/*.DSA" />
                       <manifest>
                         <attribute name="Multi-Release" value="true" />
@@ -205,7 +208,8 @@
                 <javac srcdir="${project.build.directory}/picocli/sources" destdir="${project.build.directory}/picocli/classes" release="${maven.compiler.release}" includeantruntime="false" nowarn="true">
                   <compilerarg value="-proc:none" />
                 </javac>
-                <jar destfile="${project.build.directory}/lib/picocli-${picocli.version}.jar" basedir="${project.build.directory}/picocli/classes" />
+                <available file="${project.build.directory}/lib/picocli-${picocli.version}.jar" property="picocli.exists" />
+                <jar destfile="${project.build.directory}/lib/picocli-${picocli.version}.jar" basedir="${project.build.directory}/picocli/classes" modificationtime="${entry.time}" unless:set="picocli.exists" />
                 <!-- A node of make run may have it loaded. -->
                 <unzip src="${org.rocksdb:rocksdbjni:jar}" dest="${project.build.directory}/native" overwrite="false">
                   <patternset includes="librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so" />
@@ -217,4 +221,35 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- Writes target/bom.json for make release. With project.build.outputTimestamp set, it is reproducible. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>${cyclonedx-maven-plugin.version}</version>
+            <configuration>
+              <projectType>application</projectType>
+              <schemaVersion>1.6</schemaVersion>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <skipAttach>true</skipAttach>
+            </configuration>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -19,5 +19,5 @@ trap 'rm -rf "$context"' EXIT
 "$here/context.sh" "$context"
 # The old builder is everywhere; the new one would ask a registry for the base image.
 DOCKER_BUILDKIT=0 docker build -q -t "$tag" --build-arg "BASE_IMAGE=$base" \
-  ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
+  --build-arg "VERSION=$("$here/../local/version.sh")" ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
   --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" "$context"

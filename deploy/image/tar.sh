@@ -28,7 +28,7 @@ echo "Training the JVM of the image: ${TRAINING_SECONDS:-40} seconds of load, pl
 # OCI's own format knows no health checks.
 "${tool[@]}" build -q --isolation chroot --format docker -t "$tag" \
   --build-arg "BASE_IMAGE=$base" --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" \
-  ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
+  --build-arg "VERSION=$("$here/../local/version.sh")" ${TRAINING_SECONDS:+--build-arg "TERN_TRAINING_SECONDS=$TRAINING_SECONDS"} \
   "$store/context" >/dev/null
 rm -f "$file"
 "${tool[@]}" push -q "$tag" "docker-archive:$file:$tag"

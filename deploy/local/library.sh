@@ -16,6 +16,6 @@ mkdir -p target
 # Outside the log, so that it is seen when Maven is fetched.
 ./mvnw --version >/dev/null
 echo "Building the Java libraries with sources and javadoc; the log is target/library.log." >&2
-deploy/local/progress.sh --log target/library.log ./mvnw deploy -Plibrary -Dtern.quick \
+deploy/local/progress.sh --log target/library.log ./mvnw deploy -T1 -Plibrary -Dtern.quick \
   -pl "${MODULES:-:tern-client,:tern-bom}" -am -Dmaven.install.skip -DdeployAtEnd "-DaltDeploymentRepository=tern::$url" "$@"
 echo "The repository is $url"

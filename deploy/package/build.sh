@@ -26,12 +26,16 @@ file_of() {
   esac
 }
 
-# The pages that a node also serves, for reading while none runs.
+# The pages that a node also serves, and the files that they use.
 copy_manual() {
-  find README.md SECURITY.md docs -name target -prune -o -type f -print | while read -r page; do
+  # shellcheck disable=SC2046 # a list of words
+  files=$(find $(grep -v '^#' $here/manual.txt) -name target -prune -o -type f -print)
+  echo "$files" | while read -r page; do
     mkdir -p "$1/$(dirname "$page")"
     install -m 644 "$page" "$1/$page"
   done
+  deploy/monitoring/rules.sh >"$1/deploy/monitoring/tern-alerts.yaml"
+  sed "s/tern:local/tern:$version/" deploy/compose.yaml >"$1/deploy/compose.yaml"
 }
 
 make_jar() { mv "$work/jar/tern.jar" "$1"; }
@@ -41,13 +45,7 @@ make_tar() {
   mkdir "$work/tar/systemd"
   install -m 644 $here/tern.service $here/tern-backup.service $here/tern-backup.timer $here/tern-log-archive.service $here/tern.properties "$work/tar/systemd"
   mv "$work/tar" "$work/tern-$version"
-  case $(tar --version) in
-    *GNU*) alike="--sort=name --mtime=@$SOURCE_DATE_EPOCH --owner=0 --group=0" ;;
-    *) alike="--uid 0 --gid 0 --no-xattrs" ;;
-  esac
-  # shellcheck disable=SC2086 # a list of words
-  COPYFILE_DISABLE=1 tar -c -f "$work/plain.tar" $alike --numeric-owner -C "$work" "tern-$version"
-  gzip -n <"$work/plain.tar" >"$1"
+  $here/archive.sh "$1" -C "$work" "tern-$version"
 }
 
 make_deb() {

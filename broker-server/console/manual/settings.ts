@@ -8,12 +8,12 @@ const NOT_FOUND = '<h1>Page not found</h1><p>Search the manual, or open <a href=
 
 type Hooks = { beforeEach(edit: (markdown: string) => string): void; afterEach(edit: (html: string) => string): void };
 
-/** A node has no source code, so links to it become the file's path. */
+/** A node serves only pages, so a link to another file becomes that file's path. */
 function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
   hooks.beforeEach((markdown) =>
     markdown.replace(RELATIVE_LINK, (link, text: string, target: string) => {
       const path = new URL(target, `file://${site.route.path}`).pathname;
-      return SHIPPED.test(path) ? link : `${text} (\`${path.slice(1)}\` in the source code)`;
+      return SHIPPED.test(path) ? link : `${text} (\`${path.slice(1)}\` in the release archive)`;
     }),
   );
 }

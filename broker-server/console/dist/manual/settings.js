@@ -6,7 +6,7 @@
     hooks.beforeEach(
       (markdown) => markdown.replace(RELATIVE_LINK, (link, text, target) => {
         const path = new URL(target, `file://${site.route.path}`).pathname;
-        return SHIPPED.test(path) ? link : `${text} (\`${path.slice(1)}\` in the source code)`;
+        return SHIPPED.test(path) ? link : `${text} (\`${path.slice(1)}\` in the release archive)`;
       })
     );
   }

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  */
 final class Compose implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final Path FOLDER = Checkout.file("deploy");
   private static final Pattern PORT = Pattern.compile("(?<=\"127\\.0\\.0\\.1:)93\\d4(?=:9324\")");
 
   private final List<String> command;
@@ -44,9 +43,9 @@ final class Compose implements AutoCloseable {
         .findFirst();
   }
 
-  /** Nothing runs yet. */
-  static Compose of(List<String> program) throws IOException {
-    String text = Files.readString(FOLDER.resolve("compose.yaml"));
+  /** For the file in that folder. Nothing runs yet. */
+  static Compose of(List<String> program, Path folder) throws IOException {
+    String text = Files.readString(folder.resolve("compose.yaml"));
     List<String> usual = PORT.matcher(text).results().map(MatchResult::group).toList();
     List<Integer> free = FreePorts.find(usual.size());
     for (int i = 0; i < usual.size(); i++) {
@@ -58,7 +57,7 @@ final class Compose implements AutoCloseable {
     Files.writeString(file, text.replaceAll(":93\\d5:9325", "::9325"));
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("--file", file.toAbsolutePath().toString()));
-    command.addAll(List.of("--project-directory", FOLDER.toString()));
+    command.addAll(List.of("--project-directory", folder.toString()));
     command.addAll(List.of("--project-name", "tern-test-" + free.getFirst()));
     Compose compose =
         new Compose(

@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.container.Shell;
 import io.tern.conformance.PrintedCommands;
+import io.tern.packages.Dist;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * deploy/compose.yaml: three nodes come up with a root file system that nobody can write, and a
- * docker kill of one of them under load costs no message.
+ * The archive's deploy/compose.yaml: three nodes come up with a root file system that nobody can
+ * write, and a docker kill of one of them under load costs no message.
  */
 @Tag("alone")
 @Tag("packages")
@@ -21,12 +24,13 @@ class ComposeTest {
   private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(3);
 
   @Test
-  void survivesDockerKill() throws Exception {
+  void survivesDockerKill(@TempDir Path archive) throws Exception {
     Optional<List<String>> program = Compose.program();
     assumeTrue(program.isPresent(), "no Docker Compose");
     PrintedCommands page = PrintedCommands.of("docs/start/docker.md");
     List<String> killAndStart = page.block("Any of").lines().toList();
-    try (Compose compose = Compose.of(program.orElseThrow())) {
+    Dist.unpackArchive(archive);
+    try (Compose compose = Compose.of(program.orElseThrow(), archive.resolve("deploy"))) {
       compose.runPrinted(page.block("## Three nodes"));
       List.of("n1", "n2", "n3").forEach(node -> awaitHealthy(compose.container(node)));
       try (FaultRun run = FaultRun.start(compose.endpoints())) {

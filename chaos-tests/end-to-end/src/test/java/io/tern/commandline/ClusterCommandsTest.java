@@ -11,6 +11,7 @@ import io.tern.chaos.SdkClient;
 import io.tern.chaos.SnsSdkClient;
 import io.tern.chaos.TernCluster;
 import io.tern.recording.RecordingServer;
+import io.tern.support.Version;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -250,7 +251,7 @@ class ClusterCommandsTest {
 
   @Test
   void helpVersionAndCompletionNeedNoNode() {
-    assertThat(launcher.run("--version").done().out()).isEqualTo("tern 0.2.0\n");
+    assertThat(launcher.run("--version").done().out()).isEqualTo("tern " + Version.NUMBER + "\n");
     assertThat(launcher.run("--help").done().out())
         .contains("serve", "cluster", "queue", "topic", "subscription", "import", "Examples:");
     assertThat(launcher.run("queue", "--help").done().out()).contains("create", "redrive");

@@ -2,13 +2,16 @@ package io.tern.monitoring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tern.chaos.container.Shell;
 import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -51,10 +54,8 @@ final class MonitoringFiles {
 
   /** The alerts as Prometheus reads them. */
   static String rules() throws IOException {
-    return "groups:\n- name: tern\n  rules:\n"
-        + Files.readString(DEPLOY.resolve("helm/tern/alerts.yaml"))
-            .replace("NODES", "job=\"tern\"")
-            .indent(2);
+    return Shell.run(
+        Duration.ofMinutes(1), Map.of(), List.of(DEPLOY.resolve("monitoring/rules.sh").toString()));
   }
 
   /** The same, without the time that a condition must last before the alert fires. */

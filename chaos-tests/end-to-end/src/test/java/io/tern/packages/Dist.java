@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The packages of this build and of a next version, made once in each JVM for the tests here. */
-final class Dist {
+public final class Dist {
   static final String VERSION = Version.NUMBER;
   static final String NEXT = VERSION + ".1";
   static final String JAR = "tern-" + VERSION + ".jar";
@@ -25,6 +25,16 @@ final class Dist {
 
   static Path folder() {
     return Built.FOLDER;
+  }
+
+  /** Unpacks the archive into a folder, without building the other packages. */
+  public static void unpackArchive(Path folder) {
+    String given = System.getProperty("tern.dist");
+    if (given == null) {
+      build(folder, "tar");
+    }
+    Path archive = (given == null ? folder : Path.of(given)).resolve(TAR);
+    host("tar -xf \"$1\" -C \"$2\" --strip-components=1", archive.toString(), folder.toString());
   }
 
   static void build(Path folder, String kinds) {
@@ -50,7 +60,10 @@ final class Dist {
 
   /** The first block of the page after a line that begins so. */
   static String printed(String words) throws IOException {
-    return PrintedCommands.of("docs/start/install.md").block(words);
+    return PrintedCommands.of("docs/start/install.md")
+        .block(words)
+        .replace("${VERSION}", VERSION)
+        .replace("$VERSION", VERSION);
   }
 
   /** The same commands for the next version. */

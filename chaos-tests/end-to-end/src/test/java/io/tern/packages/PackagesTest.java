@@ -89,7 +89,8 @@ class PackagesTest {
         laptop.caller().receive("kept");
       });
       laptop.stop("KILL");
-      takeOverFirstRelease(laptop, "tern serve");
+      takeOverFirstRelease(
+          laptop, PrintedCommands.of("README.md").block("Unpack").replaceAll(" *#.*", ""));
       row.time(() -> laptop.run(printed("Removing the archive")));
       laptop.run("test -s data/node.properties; ! command -v tern");
     }

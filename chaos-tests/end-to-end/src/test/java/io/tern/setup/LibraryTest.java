@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.TernCluster;
 import io.tern.conformance.PrintedCommands;
+import io.tern.support.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * runs on it.
  */
 class LibraryTest {
-  private static final String PRINTED_FOLDER = "/srv/tern-repository";
+  private static final String PAGE = "docs/queues/java-client.md";
+  static final String PRINTED_FOLDER = "/srv/tern-repository";
 
   /** Maven works in a copy, because other tests use this checkout's jars. Its classes are taken. */
   private static final String COPY =
@@ -77,14 +79,13 @@ class LibraryTest {
 
   private static final String BUILD_AND_RUN =
       """
-      plugin() { echo "org.apache.maven.plugins:$1:$(sed -n "s,.*<$1.version>\\(.*\\)<.*,\\1,p" ../tern/pom.xml)"; }
+      plugin() { echo "org.apache.maven.plugins:$1:$(sed -n "s,.*<$1.version>\\(.*\\)<.*,\\1,p" "$CHECKOUT/pom.xml")"; }
       cd shop
-      MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" ../tern/mvnw -B -q "$(plugin maven-compiler-plugin):compile" \\
+      MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" "$CHECKOUT/mvnw" -B -q "$(plugin maven-compiler-plugin):compile" \\
         "$(plugin maven-dependency-plugin):build-classpath" -Dmdep.outputFile=class-path
       "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "target/classes:$(cat class-path)" Shop
       """;
 
-  private final PrintedCommands page = PrintedCommands.of("docs/queues/java-client.md");
   private final Path folder;
   private final Path repository;
   private final Terminal terminal;
@@ -107,8 +108,8 @@ class LibraryTest {
   @Tag("setup")
   void aProjectRunsOnTheFolder() throws Exception {
     terminal.run(
-        "cd tern; export ARGS='-Dmaven.javadoc.skip -Dtern.url=https://ours.invalid/t'\n"
-            + page.block("## Install the library").replace(PRINTED_FOLDER, repository.toString()));
+        "cd tern; make library FOLDER=\"$WORK/repository\""
+            + " ARGS='-Dmaven.javadoc.skip -Dtern.url=https://ours.invalid/t'");
     assertThat(packages(file(repository, "tern-proto", ".jar"))).isEqualTo(publicPackages());
     assertThat(packages(file(repository, "tern-proto", "-sources.jar")))
         .isEqualTo(publicPackages());
@@ -125,8 +126,16 @@ class LibraryTest {
           .doesNotContain("<parent>", "${", "junit", "ratis");
     }
 
+    projectRunsOn(repository, terminal, folder);
+  }
+
+  /** Builds and runs the page's program in the terminal's folder, with libraries from there. */
+  static void projectRunsOn(Path repository, Terminal terminal, Path folder) throws Exception {
+    PrintedCommands page = PrintedCommands.of(PAGE);
     terminal.useRepository("user");
     projectRuns(
+        terminal,
+        folder,
         page.block("## Install the library", "xml", 1)
             .replace(PRINTED_FOLDER, repository.toString()),
         page.block("## Versions", "xml", 1));
@@ -135,21 +144,24 @@ class LibraryTest {
   @Test
   @Tag("setup")
   void aProjectRunsOnWhatIsInstalled() throws Exception {
-    terminal.run("cd tern\n" + page.block("Or install it"));
+    terminal.run("cd tern\n" + PrintedCommands.of(PAGE).block("Or install it"));
     Path installed = folder.resolve("publisher");
     assertThat(packages(file(installed, "tern-proto", "-javadoc.jar"))).isEqualTo(publicPackages());
     assertThat(entries(file(installed, "tern-client", "-javadoc.jar")))
         .contains("io/tern/client/TernClient.html");
-    projectRuns("", "");
+    projectRuns(terminal, folder, "", "");
   }
 
-  private void projectRuns(String repositories, String versions) throws Exception {
+  private static void projectRuns(
+      Terminal terminal, Path folder, String repositories, String versions) throws Exception {
+    PrintedCommands page = PrintedCommands.of(PAGE);
     Path sources = Files.createDirectories(folder.resolve("shop/src/main/java"));
     Files.writeString(
         folder.resolve("shop/pom.xml"),
         POM.replace("REPOSITORIES", repositories)
             .replace("VERSIONS", versions)
-            .replace("DEPENDENCY", page.block("", "xml", 1)));
+            .replace("DEPENDENCY", page.block("", "xml", 1))
+            .replace("${tern.version}", Version.NUMBER));
     try (TernCluster node = TernCluster.start(ClusterSpec.ofNodes("library", 1))) {
       String snippets =
           Stream.of("## Connecting", "## Operations", "## Producer", "## Consumer")

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tern.chaos.container.TernImage;
 import io.tern.conformance.PrintedCommands;
+import io.tern.support.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +161,9 @@ class TestingPageTest {
     Files.createDirectory(project.resolve("tmp"));
     Files.writeString(
         project.resolve("pom.xml"),
-        Files.readString(SOURCES.resolve("pom.xml")).replace("DEPENDENCIES", dependencies));
+        Files.readString(SOURCES.resolve("pom.xml"))
+            .replace("DEPENDENCIES", dependencies)
+            .replace("${tern.version}", Version.NUMBER));
     return project;
   }
 

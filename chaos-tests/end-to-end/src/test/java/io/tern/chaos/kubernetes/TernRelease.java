@@ -27,7 +27,10 @@ final class TernRelease implements AutoCloseable {
   private static final String NAME = "tern";
   private static final int HTTP_PORT = 9324;
   private static final Duration SETTLED_WITHIN = Duration.ofMinutes(10);
-  private static final Path CHART = Checkout.file("deploy", "helm", "tern");
+  private static final Path CHART =
+      Path.of(
+          System.getenv().getOrDefault("UNPACKED_RELEASE", Checkout.ROOT.toString()),
+          "deploy/helm/tern");
   private static final Path VALUES =
       Checkout.tests("end-to-end/src/test/resources", "kubernetes.yaml");
   private static final Path ACCESS = VALUES.resolveSibling("kubernetes-access.yaml");
