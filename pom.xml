@@ -34,6 +34,7 @@
     <revision>0.3.0</revision>
     <!-- Like make test, Surefire leaves the suites out; -Dgroups=NAME selects one. -->
     <groups>smoke|!(connectors|recovery|streams|cluster|limits|security|clients|console|manual|packages|kills|faults|upgrade|setup|benchmarks|kubernetes)</groups>
+    <tern.skipSystemTests>true</tern.skipSystemTests>
     <!-- Tern has no public home, and this name never resolves. Whoever publishes the library gives the real one. -->
     <tern.url>https://tern.invalid/tern</tern.url>
     <maven.compiler.release>25</maven.compiler.release>
@@ -111,6 +112,7 @@
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
     <protobuf-maven-plugin.version>2.13.1</protobuf-maven-plugin.version>
+    <jacoco-maven-plugin.version>0.8.16</jacoco-maven-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
 
     <tern.test.jvm>"@${maven.multiModuleProjectDirectory}/.mvn/test-jvm.options"</tern.test.jvm>
@@ -524,6 +526,9 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <argLine>${tern.test.jvm}</argLine>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- Over a socket: what libraries print would break the events of tests on the standard output, and a
@@ -531,7 +536,7 @@
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
             <systemPropertyVariables>
               <!-- Tells processes apart that run tests at a time, counted from 1. Surefire needs a prefix there. -->
-              <tern.test.fork>0${surefire.forkNumber}</tern.test.fork>
+              <tern.test.fork>+${surefire.forkNumber}</tern.test.fork>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -659,6 +664,91 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Maven 3 would install POMs with the revision property unresolved. -->
+    <profile>
+      <id>resolved-poms</id>
+      <activation>
+        <property>
+          <name>!tern.quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>published-pom</id>
+                <phase>verify</phase>
+                <configuration>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <updatePomFile>true</updatePomFile>
+                  <flattenedPomFilename>resolved.pom</flattenedPomFilename>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Adds the tests that start nodes and clients. They need what make test installs. -->
+    <profile>
+      <id>system-tests</id>
+      <properties>
+        <tern.skipSystemTests>false</tern.skipSystemTests>
+      </properties>
+    </profile>
+    <!-- -Dtest=NAME runs that test, whichever module and suite it is in. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <groups>any()|none()</groups>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <tern.skipSystemTests>false</tern.skipSystemTests>
+      </properties>
+    </profile>
+    <!-- Writes target/site/jacoco in each module that has tests. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco-maven-plugin.version}</version>
+            <configuration>
+              <includes>
+                <include>io/tern/**</include>
+              </includes>
+              <excludes>
+                <exclude>io/tern/proto/**</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{argLine} ${tern.test.jvm}</argLine>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -23,12 +23,11 @@
   </modules>
   <build>
     <plugins>
-      <!-- For one class under Maven. test.sh gives its JVMs the same folder and variables. -->
+      <!-- prepare.sh gives the runner the same variables, and says why. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <workingDirectory>${maven.multiModuleProjectDirectory}/chaos-tests</workingDirectory>
           <environmentVariables>
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>

@@ -7,6 +7,18 @@ on:
 permissions:
   contents: read
 jobs:
+  # What a new contributor runs first, without root or any installation.
+  verify:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: ./mvnw verify
   test:
     runs-on: ubuntu-24.04
     container: debian:13
@@ -22,10 +34,11 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
       - name: Gates and tests
         run: .ci/run
-      - name: Test reports of a failure
-        if: failure()
+      - name: Test reports
+        if: always()
         uses: actions/upload-artifact@v4
         with:
           name: test-reports

@@ -30,9 +30,13 @@ jobs:
         run: make kills KILLS=20
       - name: A minute of the fuzzer for each parser
         run: make fuzz SECONDS=60 SEED=${{ github.run_number }}
-  tests:
+  suite:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [connectors, recovery, streams, cluster, limits, security, clients, console, manual, packages, kills, faults, upgrade, setup, benchmarks]
     steps:
       - name: Prerequisites of CONTRIBUTING.md
         run: |
@@ -48,9 +52,30 @@ jobs:
           java-version: "25"
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
+      - name: The suite
+        run: sudo -E env "PATH=$PATH" make suite NAME=${{ matrix.suite }}
+      - name: Test reports
+        if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.suite }}
+          path: target/test-results
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - name: Prerequisites of CONTRIBUTING.md
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends maven make gcc libc6-dev libfuse3-dev fuse3 libnetfilter-queue-dev pkg-config iptables e2fsprogs buildah prometheus libssl-dev
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
       # Some steps need root, and all write to the same target folders, so all run as root.
-      - name: All suites
-        run: sudo -E env "PATH=$PATH" make test-all
       - name: All conformance cases on one node and on three
         run: sudo -E env "PATH=$PATH" make conformance
       - name: The same, of a closed cluster

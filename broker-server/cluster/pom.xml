@@ -8,6 +8,11 @@
   </parent>
   <artifactId>tern-cluster</artifactId>
   <name>Tern cluster: catalogue, membership, controller</name>
+  <properties>
+    <!-- Most modules wait for this one, so under Maven the cases of GroupChangesTest overlap. -->
+    <forkCount>3</forkCount>
+    <tern.test.jvm>"@${maven.multiModuleProjectDirectory}/.mvn/test-jvm.options" -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=4</tern.test.jvm>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

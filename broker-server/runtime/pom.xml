@@ -8,6 +8,10 @@
   </parent>
   <artifactId>tern-runtime</artifactId>
   <name>Tern runtime: Raft, peers, partitions</name>
+  <properties>
+    <!-- Most modules wait for this one, and its tests mostly wait for elections. -->
+    <forkCount>6</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

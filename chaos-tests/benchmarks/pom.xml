@@ -8,6 +8,9 @@
   </parent>
   <artifactId>tern-benchmarks</artifactId>
   <name>Tern tests: measurements</name>
+  <properties>
+    <skipTests>${tern.skipSystemTests}</skipTests>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

@@ -8,6 +8,9 @@
   </parent>
   <artifactId>tern-chaos</artifactId>
   <name>Tern tests: faults, simulation and fuzzing</name>
+  <properties>
+    <skipTests>${tern.skipSystemTests}</skipTests>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

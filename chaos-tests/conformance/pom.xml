@@ -8,6 +8,9 @@
   </parent>
   <artifactId>tern-conformance</artifactId>
   <name>Tern tests: conformance</name>
+  <properties>
+    <skipTests>${tern.skipSystemTests}</skipTests>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

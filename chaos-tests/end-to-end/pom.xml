@@ -8,6 +8,9 @@
   </parent>
   <artifactId>tern-end-to-end</artifactId>
   <name>Tern tests: end to end</name>
+  <properties>
+    <skipTests>${tern.skipSystemTests}</skipTests>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

@@ -27,9 +27,40 @@
       <version>${nullaway.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the order of the build: LintTest needs every module compiled, and these come last. -->
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-conformance</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-end-to-end</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-gates</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tern</groupId>
+      <artifactId>tern-helm</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <properties>
-    <tern.test.jvm>"@${project.basedir}/test-jvm.options"</tern.test.jvm>
+    <tern.test.jvm>"@${project.basedir}/test-jvm.options" -XX:+UseParallelGC</tern.test.jvm>
     <!-- The two tools bring different versions of Guava, and neither is shipped. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>

@@ -14,5 +14,9 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>compile</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-reporting</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -9,6 +9,9 @@
   </parent>
   <artifactId>tern-sns</artifactId>
   <name>Tern SNS</name>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tern</groupId>

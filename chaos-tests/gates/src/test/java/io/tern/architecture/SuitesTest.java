@@ -56,9 +56,13 @@ class SuitesTest {
   }
 
   @Test
-  void mavenKnowsTheSameSuites() throws IOException {
+  void mavenAndTheNightlyWorkflowKnowTheSameSuites() throws IOException {
     assertThat(Files.readString(repository.root().resolve("pom.xml")))
         .contains("!(" + String.join("|", Suites.NAMES) + ")");
+    List<String> nightly =
+        Suites.NAMES.stream().filter(name -> !name.equals(Suites.KUBERNETES)).toList();
+    assertThat(Files.readString(repository.root().resolve(".github/workflows/nightly.yml")))
+        .contains("suite: " + nightly);
   }
 
   @ParameterizedTest

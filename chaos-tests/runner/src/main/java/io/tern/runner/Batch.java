@@ -75,11 +75,13 @@ record Batch(
         .map(folder -> folder.resolve("test-jvm.options"))
         .filter(Files::exists)
         .forEach(file -> options.add("@" + file));
-    Stream<String> worker = Stream.of(module.root() + "/chaos-tests/runner/target/classes");
+    Stream<String> worker =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
     options.add("-Dtern.sdkProtocol=" + protocol);
     options.add(
         "--class-path="
-            + String.join(File.pathSeparator, Stream.concat(classPath, worker).toList()));
+            + String.join(
+                File.pathSeparator, Stream.concat(classPath, worker).distinct().toList()));
     return options;
   }
 

@@ -22,6 +22,11 @@ record ClassFiles(Path folder, String className) {
     return folder.resolve(className + ".log");
   }
 
+  /** JUnit names its XML report after the engine, so each class needs a folder. */
+  Path xmlFolder() {
+    return folder.resolve(className);
+  }
+
   /** Whether the last run had the same methods and options. */
   boolean wasAsked(String request) {
     return Files.exists(requestFile()) && TextFiles.read(requestFile()).equals(request);
@@ -30,6 +35,7 @@ record ClassFiles(Path folder, String className) {
   void enqueue(String request) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(resultFile());
+    Files.deleteIfExists(xmlFolder().resolve("TEST-junit-jupiter.xml"));
     Files.writeString(requestFile(), request);
     Files.writeString(waiting(), "");
   }

@@ -8,7 +8,7 @@ public final class Suites {
    * Needs a Kubernetes cluster, which {@code make kubernetes} starts; {@code test-all} leaves it
    * out.
    */
-  static final String KUBERNETES = "kubernetes";
+  public static final String KUBERNETES = "kubernetes";
 
   /** A test with one of these tags belongs to that suite, and any other to {@code make test}. */
   public static final List<String> NAMES =

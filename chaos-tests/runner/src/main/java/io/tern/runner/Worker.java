@@ -27,6 +27,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
 
 /**
  * A JVM that runs the classes of a {@link Batch} which no other worker has claimed. They share one
@@ -100,7 +101,10 @@ final class Worker implements TestExecutionListener {
       PrintStream output = Boolean.getBoolean("tern.test.verbose") ? console : log;
       System.setOut(output);
       System.setErr(output);
-      session.getLauncher().execute(request, this);
+      TestExecutionListener xml =
+          new LegacyXmlReportGeneratingListener(
+              files.xmlFolder(), new PrintWriter(console, true, UTF_8));
+      session.getLauncher().execute(request, this, xml);
     }
     reminder.cancel(false);
     ClassResult result =

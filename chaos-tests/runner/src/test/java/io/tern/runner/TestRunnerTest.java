@@ -94,6 +94,9 @@ class TestRunnerTest {
   @Test
   void aResumedRunRepeatsOnlyWhatHasNotPassed() throws Exception {
     assertThat(run("cluster -DATest=fail", 1)).contains("as asked", "1 passed, 1 failed");
+    assertThat(root.resolve("target/test-results/cluster/shop/ATest/TEST-junit-jupiter.xml"))
+        .content()
+        .contains("classname=\"ATest\"", "failures=\"1\"", "as asked");
     assertThat(run("cluster --resume -DATest=fail", 1))
         .contains("kept from unknown  BTest", "FAILED")
         .doesNotContain("unknown  ATest");

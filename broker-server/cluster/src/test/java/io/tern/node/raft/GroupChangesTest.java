@@ -18,10 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas are added to and removed from a partition while its nodes run and write. */
+@Execution(ExecutionMode.CONCURRENT)
 class GroupChangesTest {
   private static final PartitionId NEXT = new PartitionId(2);
 
