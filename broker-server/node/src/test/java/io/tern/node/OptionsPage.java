@@ -1,6 +1,7 @@
 package io.tern.node;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -45,13 +46,13 @@ final class OptionsPage {
     return page.substring(0, page.indexOf(HEADING))
         + HEADING
         + "\n`make cli-docs` generates these tables from the help text of `tern serve`.\n"
-        + "Each option is also [an environment variable and a key in the file](#where-options-come-from).\n"
+        + "Each option is also [a key in the file](#where-options-come-from).\n"
         + String.join("", tables.values());
   }
 
   private static StringBuilder head(String title) {
     return new StringBuilder("\n### " + title)
-        .append("\n\n| Option | Default | Meaning |\n|---|---|---|\n");
+        .append("\n\n| Option | Environment | Default | Meaning |\n|---|---|---|---|\n");
   }
 
   private static String title(CommandSpec serve, OptionSpec option) {
@@ -66,9 +67,10 @@ final class OptionsPage {
     Matcher told = DEFAULT.matcher(String.join(" ", option.description()));
     String usual = told.find() ? told.group(1) : untoldDefault(option);
     String list = option.splitRegex().equals(",") ? " Separate multiple values with commas." : "";
-    return "| `%s` | %s | %s |\n"
+    return "| `%s` | `TERN_%s` | %s | %s |\n"
         .formatted(
             option.longestName(),
+            option.longestName().substring(2).toUpperCase(Locale.ROOT).replace('-', '_'),
             CommandPages.prose(usual),
             CommandPages.prose(told.replaceFirst("")) + list);
   }
