@@ -78,7 +78,8 @@
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <!-- The version that the X-Ray propagator is built for; it calls an internal method that 1.69 lacks. -->
+    <opentelemetry.version>1.66.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <opentelemetry-xray.version>1.61.0-alpha</opentelemetry-xray.version>
     <protobuf.version>4.37.1</protobuf.version>

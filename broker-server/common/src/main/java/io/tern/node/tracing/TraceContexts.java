@@ -7,6 +7,7 @@ import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.context.propagation.TextMapPropagator;
 import io.opentelemetry.contrib.awsxray.propagator.AwsXrayPropagator;
 import io.tern.protocols.WireRequest;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,10 @@ final class TraceContexts {
 
   /** Reads the headers of a request. */
   private static final class HeaderGetter implements TextMapGetter<WireRequest.Headers> {
+    @Override
+    public Iterable<String> keys(WireRequest.Headers headers) {
+      return List.of();
+    }
 
     @Override
     public @Nullable String get(WireRequest.@Nullable Headers headers, String name) {
@@ -76,6 +81,10 @@ final class TraceContexts {
 
   /** Reads a text that stands for the one header which is asked for. */
   private static final class TextGetter implements TextMapGetter<String> {
+    @Override
+    public Iterable<String> keys(String text) {
+      return List.of();
+    }
 
     @Override
     public @Nullable String get(@Nullable String text, String name) {
