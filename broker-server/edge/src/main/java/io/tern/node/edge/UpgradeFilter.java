@@ -50,7 +50,7 @@ final class UpgradeFilter extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  /** Takes the offer out of the first request. */
+  /** Removes the offer from every request: Vert.x accepts the first, and rejects later ones. */
   private static final class Headers extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
@@ -59,7 +59,6 @@ final class UpgradeFilter extends ChannelInboundHandlerAdapter {
         if (headers.containsValue(HttpHeaderNames.UPGRADE, "h2c", true)) {
           headers.remove(HttpHeaderNames.UPGRADE);
         }
-        context.pipeline().remove(this);
       }
       context.fireChannelRead(message);
     }
