@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -125,7 +124,7 @@ final class WebIdentityCredentials implements CredentialsSource {
                   request,
                   BodyHandlers.limiting(
                       BodyHandlers.ofString(), AccessLimits.MASTER_KEY_TEXT_BYTES)),
-              TimeUnit.MILLISECONDS.toSeconds(AccessLimits.KEY_SERVICE_MILLIS),
+              Duration.ofMillis(AccessLimits.KEY_SERVICE_MILLIS).toSeconds(),
               "the call of STS at " + sts);
     }
     Credentials credentials =
