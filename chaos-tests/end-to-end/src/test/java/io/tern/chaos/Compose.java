@@ -2,6 +2,7 @@ package io.tern.chaos;
 
 import io.tern.chaos.container.Shell;
 import io.tern.chaos.container.TernImage;
+import io.tern.packages.Dist;
 import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.URI;
@@ -84,7 +85,9 @@ final class Compose implements AutoCloseable {
   String run(String... words) {
     List<String> line = new ArrayList<>(command);
     line.addAll(List.of(words));
-    return Shell.run(PATIENCE, Map.of("TERN_IMAGE", TernImage.name()), line);
+    // The file of a release must find its image by itself.
+    String image = Dist.given().isPresent() ? "" : TernImage.name();
+    return Shell.run(PATIENCE, Map.of("TERN_IMAGE", image), line);
   }
 
   private boolean closed;

@@ -30,7 +30,8 @@ class ComposeTest {
     PrintedCommands page = PrintedCommands.of("docs/start/docker.md");
     List<String> killAndStart = page.block("Any of").lines().toList();
     Dist.unpackArchive(archive);
-    try (Compose compose = Compose.of(program.orElseThrow(), archive.resolve("deploy"))) {
+    try (AutoCloseable _ = Dist.loadGivenImage();
+        Compose compose = Compose.of(program.orElseThrow(), archive.resolve("deploy"))) {
       compose.runPrinted(page.block("## Three nodes"));
       List.of("n1", "n2", "n3").forEach(node -> awaitHealthy(compose.container(node)));
       try (FaultRun run = FaultRun.start(compose.endpoints())) {

@@ -1,5 +1,7 @@
 package io.tern.packages;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.tern.chaos.container.Shell;
 import io.tern.conformance.PrintedCommands;
 import io.tern.setup.Checkout;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The packages of this build and of a next version, made once in each JVM for the tests here. */
 public final class Dist {
@@ -27,13 +30,31 @@ public final class Dist {
     return Built.FOLDER;
   }
 
+  /** {@code -Dtern.dist} names packages that are there already, as those of a release. */
+  public static Optional<Path> given() {
+    return Optional.ofNullable(System.getProperty("tern.dist"))
+        .map(Path::of)
+        .map(Path::toAbsolutePath);
+  }
+
+  /** Loads the image of the given release, if there is one. Closing the result removes it. */
+  public static AutoCloseable loadGivenImage() {
+    if (given().isEmpty()) {
+      return () -> {};
+    }
+    String tag = "tern:" + VERSION;
+    assumeTrue(
+        !Shell.attempt("docker", "image", "inspect", tag).isOk(), tag + " would be replaced");
+    host("docker load --input \"$1\"", given().orElseThrow().resolve(IMAGE).toString());
+    return () -> host("docker rmi " + tag);
+  }
+
   /** Unpacks the archive into a folder, without building the other packages. */
   public static void unpackArchive(Path folder) {
-    String given = System.getProperty("tern.dist");
-    if (given == null) {
+    if (given().isEmpty()) {
       build(folder, "tar");
     }
-    Path archive = (given == null ? folder : Path.of(given)).resolve(TAR);
+    Path archive = given().orElse(folder).resolve(TAR);
     host("tar -xf \"$1\" -C \"$2\" --strip-components=1", archive.toString(), folder.toString());
   }
 
@@ -75,15 +96,13 @@ public final class Dist {
   private static final class Built {
     static final Path FOLDER = all();
 
-    /** {@code -Dtern.dist} names packages that are there already, as those of a release. */
     private static Path all() {
       Path folder = Checkout.tests("target", "packages");
       host("rm -rf \"$1\"", folder.toString());
-      String given = System.getProperty("tern.dist");
-      if (given == null) {
+      if (given().isEmpty()) {
         build(folder, "jar tar deb");
       } else {
-        host("cp -R \"$1\" \"$2\"", given, folder.toString());
+        host("cp -R \"$1\" \"$2\"", given().orElseThrow().toString(), folder.toString());
       }
       host("end-to-end/src/test/packages/next-version.sh \"$@\"", folder.toString(), VERSION, NEXT);
       return folder;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.marcnuri.helm.Helm;
 import io.tern.conformance.PrintedCommands;
+import io.tern.packages.Dist;
 import io.tern.support.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +38,10 @@ class ReleaseTest {
 
   @BeforeAll
   void build() throws Exception {
-    String given = System.getProperty("tern.dist");
-    if (given == null) {
+    if (Dist.given().isEmpty()) {
       terminal.run(inClone("first") + MAKE + "mv dist/release ..");
     } else {
-      Files.createSymbolicLink(folder.resolve("release"), Path.of(given).toAbsolutePath());
+      Files.createSymbolicLink(folder.resolve("release"), Dist.given().orElseThrow());
     }
     terminal.run("tar -xf release/" + NAME + ".tar.gz");
   }
