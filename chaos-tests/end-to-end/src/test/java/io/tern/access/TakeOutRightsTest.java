@@ -92,29 +92,30 @@ class TakeOutRightsTest {
 
   @Test
   void aRedriveDoesNotLendThePermissionsOfTheRule() throws IOException {
-    node.tern("queue", "create", "lent-dead");
+    node.tern("queue", "create", "late-target-dead");
     node.tern(
         "bus",
         "put-rule",
-        "lent",
-        "{\"source\":[\"lent\"]}",
-        "queue:lent",
+        "late-target",
+        "{\"source\":[\"late-target\"]}",
+        "queue:late-target",
         "--input-path=$.detail",
-        "--dead-letter-queue=lent-dead");
-    node.tern("bus", "send", "default", "{\"cups\":2}", "--source=lent", "--type=Sold");
-    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("lent-dead"));
-    node.tern("queue", "create", "lent");
+        "--dead-letter-queue=late-target-dead");
+    node.tern("bus", "send", "default", "{\"cups\":2}", "--source=late-target", "--type=Sold");
+    await().atMost(ClosedNode.WITHIN).until(() -> hasCups("late-target-dead"));
+    node.tern("queue", "create", "late-target");
 
-    String move = "queue move-messages lent-dead 1 --to-source";
+    String move = "queue move-messages late-target-dead 1 --to-source";
     Visitor keeper =
-        node.user(ClosedNode.A, "letter_keeper", "arn:aws:sqs:*:*:lent-dead", List.of("sqs:*"));
+        node.user(
+            ClosedNode.A, "letter_keeper", "arn:aws:sqs:*:*:late-target-dead", List.of("sqs:*"));
     assertThat(node.awaitOutput(keeper, move, "moved"))
         .contains("moved 0", "you need sqs:SendMessage");
-    assertThat(hasCups("lent")).isFalse();
+    assertThat(hasCups("late-target")).isFalse();
     Visitor sender = node.user(ClosedNode.A, "letter_sender", "*", List.of("sqs:*"));
     assertThat(node.awaitOutput(sender, move, "moved")).contains("moved 1");
-    assertThat(hasCups("lent")).isTrue();
-    node.tern("bus", "delete-rule", "lent");
+    assertThat(hasCups("late-target")).isTrue();
+    node.tern("bus", "delete-rule", "late-target");
   }
 
   private boolean hasCups(String queue) throws IOException {
