@@ -410,7 +410,7 @@ function Graph({ graph, overview }) {
       ),
       folds && a("div", { class: "end", children: a(Button, { onClick: folding.toggleAll, children: all ? "Collapse healthy topics" : "Expand all" }) })
     ] }),
-    graph.cut && a(Beyond, { find, shown: graph.places.length }),
+    graph.cut && a(Beyond, { find, shown: graph.places.filter(({ noun }) => !noun).length }),
     !find && !around && overview && a(Care, { overview }),
     a(Card, { flush: !0, footer: !asList && !around && ways.length > 0 && a(Legend, {}), children: ways.length === 0 ? a(Empty, { icon: "search", title: "No results", children: "A queue appears here if it is subscribed to a topic, has a connector or a dead-letter queue, or is one." }) : asList ? a(LinkTable, { ways: groups.flatMap((group) => group.ways) }) : a(
       Picture,

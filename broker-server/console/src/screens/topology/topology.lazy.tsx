@@ -115,7 +115,7 @@ function Graph({ graph, overview }: GraphProps) {
           </div>
         )}
       </div>
-      {graph.cut && <Beyond find={find} shown={graph.places.length} />}
+      {graph.cut && <Beyond find={find} shown={graph.places.filter(({ noun }) => !noun).length} />}
       {!find && !around && overview && <Care overview={overview} />}
       <Card flush footer={!asList && !around && ways.length > 0 && <Legend />}>
         {ways.length === 0 ? (
