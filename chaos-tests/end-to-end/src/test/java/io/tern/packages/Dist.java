@@ -59,7 +59,9 @@ public final class Dist {
   }
 
   static void build(Path folder, String kinds) {
-    host("DIST=$1 ../deploy/package/build.sh " + kinds, folder.toString());
+    // Given packages have the default date.
+    String date = given().isPresent() ? "SOURCE_DATE_EPOCH= " : "";
+    host(date + "DIST=$1 ../deploy/package/build.sh " + kinds, folder.toString());
   }
 
   /** Runs commands on this machine; all must succeed. */
