@@ -2,6 +2,7 @@ package io.tern.node.events;
 
 import io.tern.node.api.Replies;
 import io.tern.node.targets.DeadLetter;
+import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.TargetKind;
 import io.tern.proto.buses.StoredTarget;
 import io.tern.proto.timers.Delivery;
@@ -68,9 +69,9 @@ final class RuleRedrive {
             .orElseThrow(() -> Replies.invalid("its rule " + name.path() + " no longer exists"));
     RuleTarget target = target(rule, letter.targetArn(), letter.origin().getTargetId());
     String error = letter.attribute("ERROR_CODE");
-    boolean wasForwarded = error.equals("THIRD_ACCOUNT_HOP_DETECTED");
+    boolean wasForwarded = error.equals(TargetFailure.SECOND_HOP);
     // Only these errors leave the event as it was. Any other body must not be transformed again.
-    boolean isTransformed = !wasForwarded && !error.equals("INVALID_JSON");
+    boolean isTransformed = !wasForwarded && !error.equals(TargetFailure.INVALID_JSON);
     StoredTarget.Builder settings = target.stored().toBuilder();
     if (isTransformed) {
       settings.getSettingsBuilder().clearInput().clearInputPath().clearInputTransformer();
