@@ -45,6 +45,10 @@ public record ClusterOptions(
     return new ClusterOptions(name, zones, List.copyOf(flags), jvmFlags, diskBytes, security);
   }
 
+  public ClusterOptions withDiskBytes(long bytes) {
+    return new ClusterOptions(name, zones, nodeFlags, jvmFlags, bytes, security);
+  }
+
   public ClusterOptions withSecurity(Security features) {
     return new ClusterOptions(name, zones, nodeFlags, jvmFlags, diskBytes, features);
   }

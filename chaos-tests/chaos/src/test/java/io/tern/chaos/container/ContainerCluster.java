@@ -158,11 +158,11 @@ public final class ContainerCluster implements AutoCloseable {
     return targets;
   }
 
-  /** The node that leads the most partitions, as the nodes themselves say; of those that answer. */
+  /** The target that leads the most partitions, according to the nodes that answer. */
   public ContainerNode leader() {
     Map<ContainerNode, Integer> led = new HashMap<>();
     nodes.forEach(node -> led.put(node, node.led().size()));
-    return Collections.max(nodes, Comparator.comparing(led::get));
+    return Collections.max(targets(), Comparator.comparing(led::get));
   }
 
   /** What is not yet where the controller is to bring it: replicas first, then leaders. */

@@ -15,8 +15,12 @@ final class Chance {
   static ContainerNode node(ContainerCluster cluster, Random chance) {
     boolean leader = chance.nextBoolean();
     ContainerNode any = of(cluster.targets(), chance);
-    ContainerNode chosen = leader ? cluster.leader() : any;
-    return cluster.targets().contains(chosen) ? chosen : any;
+    return leader ? cluster.leader() : any;
+  }
+
+  /** Another node that is not spared. */
+  static ContainerNode otherTarget(ContainerCluster cluster, ContainerNode node, Random chance) {
+    return of(cluster.targets().stream().filter(other -> other != node).toList(), chance);
   }
 
   static <T> T of(List<T> all, Random chance) {

@@ -56,7 +56,7 @@ final class SecondFault implements Nemesis {
     String when =
         " %d ms after %s was alone for %d ms".formatted(calmMillis, node.nodeId(), cutMillis);
     if (kills) {
-      ContainerNode second = Chance.of(others, chance);
+      ContainerNode second = Chance.otherTarget(cluster, node, chance);
       second.kill();
       return Fault.at(second, "killed" + when, second::start);
     }

@@ -29,7 +29,7 @@ final class VanishedMachine implements Nemesis {
   @Override
   public Fault inject(ContainerCluster cluster, Random chance) {
     // A leader has to remain, because it is the leaders that keep connections to the old address.
-    ContainerNode node = Chance.of(Chance.others(cluster, cluster.leader()), chance);
+    ContainerNode node = Chance.otherTarget(cluster, cluster.leader(), chance);
     cluster.links().abandonAddress(node);
     node.kill();
     return Fault.at(

@@ -23,11 +23,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A long run in rounds of five minutes. Each has one fault and one backup, while the log is
+ * A long run in rounds of five minutes. Each has three faults and one backup, while the log is
  * archived. The first node is spared from restarts, and is measured.
  */
 final class Soak implements ChaosRun.Procedure {
   static final Duration ROUND = Duration.ofMinutes(5);
+  static final int FAULTS_IN_A_ROUND = 3;
 
   /** Shorter runs are still filling caches and compiling code in their second half. */
   private static final int ROUNDS_FOR_TRENDS = 12;
@@ -38,16 +39,18 @@ final class Soak implements ChaosRun.Procedure {
   private static final long DISTURBED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RunPlan plan;
+  private final int rounds;
   private final Path folder;
   private final List<NodeUsage> usage = new ArrayList<>();
   private long nextSampleNanos;
 
   /**
-   * @param plan has one step for each round
+   * @param plan has the steps of all rounds
    * @param folder an empty one, for the backups
    */
   Soak(RunPlan plan, Path folder) {
     this.plan = plan;
+    this.rounds = plan.steps().size() / FAULTS_IN_A_ROUND;
     this.folder = folder;
   }
 
@@ -65,17 +68,18 @@ final class Soak implements ChaosRun.Procedure {
     List<String> problems = new ArrayList<>();
     try {
       nextSampleNanos = System.nanoTime();
-      for (int round = 0; round < plan.steps().size(); round++) {
+      for (int round = 0; round < rounds; round++) {
+        for (int fault = 0; fault < FAULTS_IN_A_ROUND; fault++) {
+          measure(watched, 1);
+          faults.pass(plan.steps().get(round * FAULTS_IN_A_ROUND + fault));
+        }
         measure(watched, 1);
-        faults.pass(plan.steps().get(round));
-        measure(watched, 2);
         problems.addAll(failure(tern, "cluster", "backup", backups, "--keep=2", "--verify"));
-        if (round == plan.steps().size() / 3) {
+        if (round == rounds / 3) {
           problems.addAll(failure(tern, "encryption", "rotate"));
         }
-        measure(watched, SAMPLES_IN_A_ROUND - 3);
-        System.out.printf(
-            "  round %d of %d: %s%n", round + 1, plan.steps().size(), usage.getLast());
+        measure(watched, SAMPLES_IN_A_ROUND - FAULTS_IN_A_ROUND - 1);
+        System.out.printf("  round %d of %d: %s%n", round + 1, rounds, usage.getLast());
       }
       if (!archiver.isAlive() || !isArchiveComplete(cluster)) {
         problems.add("the log archive has stopped or has a gap; see " + folder);
@@ -87,9 +91,7 @@ final class Soak implements ChaosRun.Procedure {
     if (watched.pid() != pid) {
       problems.add(watched.nodeId() + " was restarted");
     }
-    return List.of(
-        new Verdict("operation", plan.steps().size(), problems.size(), problems, Map.of()),
-        growth());
+    return List.of(new Verdict("operation", rounds, problems.size(), problems, Map.of()), growth());
   }
 
   private Process startArchiver(Tern tern, String backups) {
@@ -129,7 +131,7 @@ final class Soak implements ChaosRun.Procedure {
 
   private Verdict growth() {
     List<Trend> judged =
-        plan.steps().size() < ROUNDS_FOR_TRENDS
+        rounds < ROUNDS_FOR_TRENDS
             ? List.of()
             : NodeUsage.trends(usage).stream().filter(Trend::mustLevelOff).toList();
     List<String> rising = judged.stream().filter(Trend::keepsRising).map(Trend::summary).toList();

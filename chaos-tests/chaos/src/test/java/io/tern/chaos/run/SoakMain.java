@@ -11,6 +11,7 @@ import io.tern.chaos.workload.Workloads;
 import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -22,16 +23,20 @@ public final class SoakMain {
   private static final int CALLS_PER_SECOND = 133;
   private static final int FAULT_MILLIS = 8_000;
 
-  /** None of these restarts a spared node. */
-  private static final List<String> FAULTS =
+  /** Streams retain their records for the whole run. */
+  private static final long DISK_BYTES = 4L << 30;
+
+  /** These follow the gray failures. No fault of either list restarts a spared node. */
+  private static final List<String> CLEAN_FAULTS =
       List.of("kill", "stop", "pause", "partition-one", "partition-one-way", "partition-bridge");
 
   private SoakMain() {}
 
   public static void main(String[] unused) throws IOException {
     Machine machine = Machine.probe();
-    List<Nemesis> faults = Nemeses.possible(machine, FAULTS);
-    if (!machine.has(Capability.DOCKER) || faults.size() < FAULTS.size()) {
+    List<Nemesis> faults = new ArrayList<>(Nemeses.gray());
+    Nemeses.all().stream().filter(each -> CLEAN_FAULTS.contains(each.name())).forEach(faults::add);
+    if (!machine.has(Capability.DOCKER) || !Nemeses.needs(faults).stream().allMatch(machine::has)) {
       System.out.println("This machine cannot run the soak: " + machine.missing());
       System.exit(2);
     }
@@ -41,14 +46,15 @@ public final class SoakMain {
         RunPlan.each(
             "soak-" + seed,
             seed,
-            IntStream.range(0, rounds)
-                .mapToObj(round -> faults.get(round % faults.size()))
+            IntStream.range(0, rounds * Soak.FAULTS_IN_A_ROUND)
+                .mapToObj(step -> faults.get(step % faults.size()))
                 .toList(),
             Workloads.namesForSoak(),
             Integer.getInteger("chaos.rate", CALLS_PER_SECOND),
             FAULT_MILLIS);
     ClusterOptions options =
         ClusterOptions.of(plan.name())
+            .withDiskBytes(DISK_BYTES)
             .withSecurity(Security.ALL)
             .withJvmFlag("-Xmx512m")
             .withJvmFlag("-XX:TieredStopAtLevel=4");
