@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,12 +143,15 @@ public final class ServedStream implements StreamObserver<PeerCall> {
     return PeerCodec.failure(id, callFailure(failure)).toBuilder();
   }
 
-  private static RaftFailure callFailure(Throwable failure) {
+  static RaftFailure callFailure(Throwable failure) {
     Throwable cause = RaftFailure.causeOf(failure);
     if (cause instanceof RaftFailure told) {
       return told;
     }
-    LOG.error("a peer's call failed", cause);
+    // Timeouts are expected while a node is cut off, which the watchdog reports.
+    if (!(cause instanceof TimeoutException)) {
+      LOG.error("a peer's call failed", cause);
+    }
     return RaftFailure.unknown("The other node gave no answer");
   }
 }
