@@ -4,6 +4,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +17,13 @@ public final class HostNames extends InetAddressResolverProvider {
 
   static String of(String address) {
     return address.replace('.', '-') + DOMAIN;
+  }
+
+  /** Writes these nodes' names to a hosts file, and returns the option that makes a JVM use it. */
+  public static String jvmOption(List<ContainerNode> nodes, Path file) {
+    HostsFile hosts = new HostsFile(file);
+    nodes.forEach(node -> hosts.put(of(node.address()), node.address()));
+    return "\"-Djdk.net.hosts.file=" + file + "\"";
   }
 
   @Override

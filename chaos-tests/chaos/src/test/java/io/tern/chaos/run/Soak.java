@@ -3,6 +3,7 @@ package io.tern.chaos.run;
 import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
+import io.tern.chaos.container.HostNames;
 import io.tern.chaos.history.Call;
 import io.tern.chaos.history.History;
 import io.tern.chaos.history.Operation;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -59,16 +61,13 @@ final class Soak implements ChaosRun.Procedure {
     ContainerNode watched = cluster.nodes().getFirst();
     cluster.spare(watched);
     long pid = watched.pid();
-    Tern tern =
-        new Tern(
-            cluster.secrets().rootClients().environment(cluster.grpcTargets().values()),
-            ROUND.toSeconds());
+    Tern tern = command(cluster);
     String backups = folder.resolve("backups").toString();
     Process archiver = startArchiver(tern, backups);
     List<String> problems = new ArrayList<>();
     try {
       nextSampleNanos = System.nanoTime();
-      for (int round = 0; round < rounds; round++) {
+      for (int round = 0; round < rounds && problems.isEmpty(); round++) {
         for (int fault = 0; fault < FAULTS_IN_A_ROUND; fault++) {
           measure(watched, 1);
           faults.pass(plan.steps().get(round * FAULTS_IN_A_ROUND + fault));
@@ -92,6 +91,14 @@ final class Soak implements ChaosRun.Procedure {
       problems.add(watched.nodeId() + " was restarted");
     }
     return List.of(new Verdict("operation", rounds, problems.size(), problems, Map.of()), growth());
+  }
+
+  private Tern command(ContainerCluster cluster) {
+    Map<String, String> environment =
+        new HashMap<>(cluster.secrets().rootClients().environment(cluster.grpcTargets().values()));
+    // A backup calls each leader by its host name.
+    environment.put("JDK_JAVA_OPTIONS", HostNames.jvmOption(cluster.nodes(), folder.resolve("hosts")));
+    return new Tern(environment, ROUND.toSeconds());
   }
 
   private Process startArchiver(Tern tern, String backups) {
