@@ -4,6 +4,7 @@
 # Any of the nodes takes any request: http://localhost:9324, :9334, :9344. The console is at http://localhost:9325, :9335, :9345.
 # With Prometheus and Grafana on http://localhost:3000:
 #   docker compose -f deploy/compose.yaml --profile monitoring up --detach
+# If you have only this file, that profile needs the release's monitoring archive unpacked beside it.
 x-node: &node
   image: ${TERN_IMAGE:-tern:local}
   read_only: true
@@ -41,7 +42,7 @@ services:
     profiles: [monitoring]
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
     ports: ["127.0.0.1:9090:9090"]
-    volumes: [./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro]
+    volumes: [./monitoring:/etc/prometheus:ro]
   grafana:
     profiles: [monitoring]
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.0}

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -62,8 +63,28 @@ final class BillOfMaterials {
       throw new IOException("the bill of materials lacks " + unlisted);
     }
     components.removeIf(component -> omitted.contains(component.required("bom-ref")));
-    dependencies.removeIf(dependency -> omitted.contains(dependency.required("ref")));
-    dependencies.forEach(each -> each.withArrayProperty("dependsOn").removeIf(omitted::contains));
+    omitted.forEach(this::removeFromGraph);
+  }
+
+  /** Whatever depended on the component now depends on its dependencies. */
+  private void removeFromGraph(JsonNode reference) {
+    List<JsonNode> inherited =
+        dependencies
+            .valueStream()
+            .filter(each -> each.required("ref").equals(reference))
+            .flatMap(each -> each.path("dependsOn").valueStream())
+            .toList();
+    dependencies.removeIf(each -> each.required("ref").equals(reference));
+    for (JsonNode each : dependencies) {
+      ArrayNode dependsOn = each.withArrayProperty("dependsOn");
+      List<JsonNode> replaced =
+          dependsOn
+              .valueStream()
+              .flatMap(one -> one.equals(reference) ? inherited.stream() : Stream.of(one))
+              .distinct()
+              .toList();
+      dependsOn.removeAll().addAll(replaced);
+    }
   }
 
   private static String fileName(JsonNode component) {

@@ -91,7 +91,12 @@ class ReleaseTest {
         for path in $(grep -v '^#' "$CHECKOUT/deploy/package/manual.txt"); do
           diff -r tern-*/"$path" "deb/usr/share/doc/tern/$path"
         done
+        for part in chart.tgz maven.tar.gz monitoring.tar.gz protos.tar.gz; do
+          tar -tf release/*-$part | grep /LICENSE
+        done
+        gzip -dc release/*-image.tar.gz | grep -ac usr/share/doc/libc6/copyright
         promtool check rules release/tern-alerts.yaml
+        promtool check config tern-*/deploy/monitoring/prometheus.yml | grep '1 rule files'
         cat release/compose.yaml
         """;
     assertThat(terminal.run(script))
@@ -135,10 +140,10 @@ class ReleaseTest {
         terminal.run("sha256sum " + NAME + "/lib/* | cut -c 1-64").lines().toList();
     assertThat(bom.required("components").findValuesAsText("content"))
         .containsExactlyInAnyOrderElementsOf(hashes);
-    assertThat(bom.findValuesAsText("bom-ref"))
+    assertThat(bom.required("components").findValuesAsText("bom-ref"))
         .anyMatch(reference -> reference.startsWith("pkg:npm/preact@"))
         .noneMatch(reference -> reference.contains("esbuild"))
-        .containsAll(
+        .hasSameElementsAs(
             bom.findValues("dependsOn").stream()
                 .flatMap(JsonNode::valueStream)
                 .map(JsonNode::asText)
