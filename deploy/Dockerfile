@@ -32,7 +32,7 @@ CMD ["serve", "--host", "0.0.0.0", "--data", "/data"]
 ARG VERSION=unknown
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Tern" \
-      org.opencontainers.image.description="A durable, clustered message broker that speaks Amazon SQS, SNS, Kinesis and Firehose" \
+      org.opencontainers.image.description="A durable, clustered message broker that speaks Amazon SQS, SNS, Kinesis, Firehose and EventBridge" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"

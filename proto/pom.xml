@@ -7,7 +7,7 @@
     <version>${revision}</version>
   </parent>
   <artifactId>tern-proto</artifactId>
-  <name>Tern proto: the words</name>
+  <name>Tern Protobuf messages</name>
   <description>The messages and gRPC services of Tern's API</description>
   <properties>
     <!-- The client library has them too. -->

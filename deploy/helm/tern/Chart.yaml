@@ -1,6 +1,6 @@
 apiVersion: v2
 name: tern
-description: A durable, clustered message broker that speaks Amazon SQS, SNS, Kinesis and Firehose
+description: A durable, clustered message broker that speaks Amazon SQS, SNS, Kinesis, Firehose and EventBridge
 type: application
 version: 0.3.0
 appVersion: "0.3.0"
