@@ -97,7 +97,8 @@ final class Soak implements ChaosRun.Procedure {
     Map<String, String> environment =
         new HashMap<>(cluster.secrets().rootClients().environment(cluster.grpcTargets().values()));
     // A backup calls each leader by its host name.
-    environment.put("JDK_JAVA_OPTIONS", HostNames.jvmOption(cluster.nodes(), folder.resolve("hosts")));
+    environment.put(
+        "JDK_JAVA_OPTIONS", HostNames.jvmOption(cluster.nodes(), folder.resolve("hosts")));
     return new Tern(environment, ROUND.toSeconds());
   }
 
