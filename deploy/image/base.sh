@@ -28,10 +28,11 @@ chown 10001:10001 "$root/data" 2>/dev/null || true
 # For the first line of the command tern.
 copy /usr/bin/env
 # On Debian and Ubuntu: the licences of those files, and their versions where vulnerability scanners look for them.
-if command -v dpkg-query >/dev/null; then
+if [ -e /etc/debian_version ]; then
   mkdir -p "$root/var/lib/dpkg/status.d"
-  for package in coreutils libc6 libgcc-s1 libstdc++6 zlib1g; do
-    dpkg-query --status "$package:$(dpkg --print-architecture)" >"$root/var/lib/dpkg/status.d/$package"
+  for name in coreutils {libc6,libgcc-s1,libstdc++6,zlib1g}:"$(dpkg --print-architecture)"; do
+    package=${name%:*}
+    dpkg-query --status "$name" >"$root/var/lib/dpkg/status.d/$package"
     if [ -e "/usr/share/doc/$package/copyright" ]; then copy "/usr/share/doc/$package/copyright"; fi
   done
   for file in /etc/os-release /usr/share/common-licenses/*GPL*; do copy "$file"; done
