@@ -34,4 +34,4 @@ trap '$here/cluster.sh down; wait' EXIT
 $here/cluster.sh load "${images[@]}"
 $here/cluster.sh tag "docker.io/library/tern:$version" docker.io/library/tern:next "registry.example.org/tern:$version"
 TERN_IMAGE=tern:$version TERN_FIRST_IMAGE=tern:90938bb5 $here/cluster.sh run \
-  chaos-tests/test.sh --no-setup "${classes:-WalksTest#ownKubernetes*,VanishedPodTest,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"
+  chaos-tests/test.sh --no-setup "${classes:-WalksTest#kubernetes+ownKubernetes*,VanishedPodTest,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"

@@ -4,8 +4,8 @@ import { test } from "./harness.mjs";
 
 test("the owner signs in, sees the nodes, and reads a message", async ({ page, open }) => {
   await open("#/cluster");
-  await page.getByLabel("Access key").fill(process.env.AWS_ACCESS_KEY_ID);
-  await page.getByLabel("Secret").fill(process.env.AWS_SECRET_ACCESS_KEY);
+  await page.getByLabel("Access key ID").fill(process.env.AWS_ACCESS_KEY_ID);
+  await page.getByLabel("Secret access key").fill(process.env.AWS_SECRET_ACCESS_KEY);
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByRole("region", { name: "tern-2", exact: true }).getByText("Ready", { exact: true }).waitFor();
   await open("#/queues/orders/messages");
