@@ -5,10 +5,10 @@ import "./guards.mjs";
 import { certified, forward, nginx, site } from "./fronts.mjs";
 import { axe, nodes, picture, test, unique, until } from "./harness.mjs";
 import { Cluster } from "./nodes.mjs";
+import { button, signIn } from "./steps.mjs";
 
 const OWNER = { accessKey: "test", secret: "test" };
 const BODY = "one tea, please";
-const button = (page, name) => page.getByRole("button", { name, exact: true });
 const heading = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 const status = async (answer) => (await answer).status;
 
@@ -36,12 +36,6 @@ async function reader(all, policy = ["--policy", "TernReadOnly"]) {
   const printed = await all[0].tern("key", "create", "--user", name);
   for (const node of all) await node.tern("key", "list");
   return { name, accessKey: /KEY_ID=(\S+)/.exec(printed)[1], secret: /ACCESS_KEY=(\S+)/.exec(printed)[1] };
-}
-
-async function signIn(page, { accessKey, secret }) {
-  await page.getByLabel("Access key ID").fill(accessKey);
-  await page.getByLabel("Secret access key").fill(secret);
-  await button(page, "Sign in").click();
 }
 
 const cookieOf = async (context) => ({

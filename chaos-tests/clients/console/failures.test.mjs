@@ -5,7 +5,7 @@ import { Agent, request } from "node:http";
 import { arnOf, backlogAlarm, dialog, edit, fill, finish, MARKUP, scheduleTo } from "./event-steps.mjs";
 import { site } from "./fronts.mjs";
 import { axe, test, until } from "./harness.mjs";
-import { button, link, refreshedUntil, title } from "./steps.mjs";
+import { button, link, refreshedUntil, signIn, title } from "./steps.mjs";
 
 const SCHEDULES = Number(process.env.CONSOLE_SCHEDULES ?? 300);
 const PARALLEL_CALLS = 128;
@@ -172,20 +172,18 @@ test(
   async ({ page, context, open, startCluster, tolerate }) => {
     tolerate(/status of 400.*DescribeRule/);
     const [node] = (await startCluster(1, "--access=closed", "--root-access-key=test", "--root-secret-key=test")).nodes;
-    async function signIn(key, secret) {
+    async function switchTo(accessKey, secret) {
       await page.goto("about:blank");
       await context.clearCookies();
       await open("#/", node);
-      await page.getByLabel("Access key ID").fill(key);
-      await page.getByLabel("Secret access key").fill(secret);
-      await button(page, "Sign in").click();
+      await signIn(page, { accessKey, secret });
     }
     const pages = [
       ["Schedules", "schedule", { Expression: "at(2090-01-01T00:00:00)", Target: "none" }, "text=Retries"],
       ["Buses", "rule", { "Event pattern": '{"source":["till"]}', Target: "none" }, "text=The whole event"],
       ["Alarms", "alarm", { Value: "none", "On ALARM": "none" }, "table[aria-label=History]"],
     ];
-    await signIn("test", "test");
+    await switchTo("test", "test");
     for (const [list, noun, values] of pages) {
       await link(page, list).click();
       await button(page, `Create ${noun}`).click();
@@ -199,7 +197,7 @@ test(
     }
     await node.tern("user", "create", "reader", "--policy", "TernReadOnly");
     const printed = await node.tern("key", "create", "--user", "reader");
-    await signIn(/KEY_ID=(\S+)/.exec(printed)[1], /ACCESS_KEY=(\S+)/.exec(printed)[1]);
+    await switchTo(/KEY_ID=(\S+)/.exec(printed)[1], /ACCESS_KEY=(\S+)/.exec(printed)[1]);
     for (const [list, noun, , sign] of pages) {
       await link(page, list).click();
       await link(page, noun).click();

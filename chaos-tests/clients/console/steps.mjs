@@ -1,4 +1,4 @@
-// Small steps that the cases of the overview, of queues and of the tour share.
+// Small steps that the cases of several files share.
 import { sqs, until } from "./harness.mjs";
 
 export const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -6,6 +6,12 @@ export const link = (within, name) => within.getByRole("link", { name, exact: tr
 export const field = (within, label) => within.getByLabel(label, { exact: true });
 export const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true });
 export const said = (page, text) => page.getByRole("status").getByText(text).waitFor();
+
+export async function signIn(page, { accessKey, secret }) {
+  await page.getByLabel("Access key ID").fill(accessKey);
+  await page.getByLabel("Secret access key").fill(secret);
+  await button(page, "Sign in").click();
+}
 
 /** Presses the key for a refresh until something is there, which spares waiting for the page's next poll. */
 export function refreshedUntil(locator) {
