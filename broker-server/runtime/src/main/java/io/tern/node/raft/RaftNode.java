@@ -1,6 +1,7 @@
 package io.tern.node.raft;
 
 import io.tern.disk.MessageReader;
+import io.tern.node.config.WallClock;
 import io.tern.node.raft.checkpoints.PinnedCheckpoint;
 import io.tern.node.raft.disk.DiskProbe;
 import io.tern.node.raft.log.GroupFile;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
@@ -36,6 +38,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -275,8 +278,24 @@ public final class RaftNode implements Replication, AutoCloseable {
     return caretaker.takeCheckpoint(partition);
   }
 
-  /** For the caretaker. */
+  /**
+   * For the caretaker. Ratis never cancels the timeout of a request, which then fails whichever
+   * request is pending. So one that times out early is repeated.
+   */
   CompletableFuture<Void> askForSnapshot(PartitionId partition, long timeoutMillis) {
+    long beganNanos = WallClock.system().monotonicNanos();
+    return requestSnapshot(partition, timeoutMillis)
+        .exceptionallyComposeAsync(failure -> {
+          long tookNanos = WallClock.system().monotonicNanos() - beganNanos;
+          long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(tookNanos);
+          return leftMillis > 0
+                  && RaftFailure.causeOf(failure).getCause() instanceof TimeoutIOException
+              ? askForSnapshot(partition, leftMillis)
+              : CompletableFuture.failedFuture(failure);
+        });
+  }
+
+  private CompletableFuture<Void> requestSnapshot(PartitionId partition, long timeoutMillis) {
     RaftServer running = hosted.server();
     if (running == null) {
       return CompletableFuture.failedFuture(RaftFailure.unavailable("not started"));

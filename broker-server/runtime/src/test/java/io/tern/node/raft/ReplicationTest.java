@@ -74,6 +74,21 @@ class ReplicationTest {
   }
 
   @Test
+  void theTimeoutOfAnEarlierCheckpointFailsNoLaterOne() throws Exception {
+    try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
+      TestNode node = cluster.leader();
+      fill(cluster, 1, 100);
+      for (int i = 0; i < 40; i++) {
+        more(cluster, 1, 100);
+        node.raft().askForSnapshot(TestNode.PARTITION, 100).exceptionally(_ -> null).join();
+        more(cluster, 1, 100);
+        assertThat(node.raft().askForSnapshot(TestNode.PARTITION, 60_000))
+            .succeedsWithin(1, TimeUnit.MINUTES);
+      }
+    }
+  }
+
+  @Test
   void aNodeThatStopsLeavesNoLongLogToReplay() throws Exception {
     try (TestCluster cluster = TestCluster.of(folder, 1).startAll()) {
       TestNode node = cluster.leader();
