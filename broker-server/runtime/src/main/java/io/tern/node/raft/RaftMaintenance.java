@@ -103,8 +103,8 @@ final class RaftMaintenance implements AutoCloseable {
           .helpStuckFollower(
               partition, followers.computeIfAbsent(partition, _ -> new StuckFollowers()));
       checkLog(partition);
+      node.replica(partition).checkProgress();
       long nowNanos = clock.monotonicNanos();
-      node.replica(partition).checkProgress(nowNanos);
       long sinceNanos = nowNanos - takenNanos.getOrDefault(partition, startNanos);
       boolean intervalOver =
           sinceNanos >= TimeUnit.MILLISECONDS.toNanos(settings.snapshotIntervalMillis());

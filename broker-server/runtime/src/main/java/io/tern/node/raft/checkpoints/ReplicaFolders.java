@@ -5,7 +5,6 @@ import io.tern.disk.CheckpointManifest;
 import io.tern.disk.Checkpoints;
 import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.SegmentStore;
-import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.disk.FileTrees;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +34,12 @@ public final class ReplicaFolders {
   /** A checkpoint may be replaced while it is being linked; the next newest is then taken. */
   private static final int PIN_ATTEMPTS = 3;
 
-  private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(30);
-
   private final PartitionId partition;
   private final Path live;
   private final Path incoming;
   private final Path outgoing;
   private final Checkpoints checkpoints;
   private final CheckpointFetcher fetcher;
-  private final WallClock clock;
   private final AtomicInteger pins = new AtomicInteger();
   private final AtomicBoolean hasOldCheckpoints = new AtomicBoolean();
   private final OutgoingTransfers transfers;
@@ -63,8 +58,8 @@ public final class ReplicaFolders {
   /** While the replica is healed: its last checkpoint, which says what its segments hold. */
   private volatile @Nullable Path putAside;
 
-  /** A checkpoint that came and that Ratis has not yet had opened; a monotonic time, or null. */
-  private volatile @Nullable Long adoptedNanos;
+  /** Whether a checkpoint has arrived that Ratis has not opened yet. */
+  private volatile boolean hasUnopened;
 
   public ReplicaFolders(PartitionId partition, Path folder, RaftPorts ports) {
     this.partition = partition;
@@ -73,8 +68,7 @@ public final class ReplicaFolders {
     this.outgoing = folder.resolve("outgoing");
     this.checkpoints = new Checkpoints(folder.resolve("checkpoints"));
     this.fetcher = ports.fetcher();
-    this.clock = ports.clock();
-    this.transfers = new OutgoingTransfers(clock);
+    this.transfers = new OutgoingTransfers(ports.clock());
     this.catchUp =
         new SegmentCatchUp(
             partition, folder.resolve(SegmentStore.FOLDER), ports, folder.toFile()::getUsableSpace);
@@ -99,19 +93,13 @@ public final class ReplicaFolders {
   public void restored(AppliedIndex index) {
     previous = checkpoints.before(index).map(Checkpoints.Kept::applied).orElse(AppliedIndex.NONE);
     newest = index;
-    adoptedNanos = null;
+    hasUnopened = false;
   }
 
   /** The same after a fetch. No log leads from older checkpoints to this one, so they go. */
   public void installed(AppliedIndex index) {
     checkpoints.deleteBefore(index);
     restored(index);
-  }
-
-  /** Ratis forgets a checkpoint that came when the leader changes at the wrong moment. */
-  public boolean isForgotten(long nowNanos) {
-    Long since = adoptedNanos;
-    return since != null && nowNanos - since > FORGOTTEN_NANOS;
   }
 
   /** Whether there is any checkpoint, sound or not. */
@@ -191,7 +179,7 @@ public final class ReplicaFolders {
 
   /** Whether a checkpoint is arriving, or waits to be opened. */
   public boolean isFetching() {
-    return usingIncoming.availablePermits() == 0 || adoptedNanos != null;
+    return usingIncoming.availablePermits() == 0 || hasUnopened;
   }
 
   /** Ends a transfer for good, because the replica closes. It writes no segment after this. */
@@ -301,7 +289,7 @@ public final class ReplicaFolders {
     FileTrees.publish(fetched.directory(), place);
     FileTrees.delete(incoming);
     catchUp.forget();
-    adoptedNanos = clock.monotonicNanos();
+    hasUnopened = true;
     return fetched.applied();
   }
 

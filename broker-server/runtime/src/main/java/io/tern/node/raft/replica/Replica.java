@@ -115,6 +115,7 @@ public final class Replica extends BaseStateMachine {
   /** Only says so: the apply thread may be in the middle of an entry. */
   @Override
   public void pause() {
+    installation.end();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -297,9 +298,9 @@ public final class Replica extends BaseStateMachine {
     });
   }
 
-  /** From the timer: ends a node that waits for Ratis to open the checkpoint it fetched. */
-  public void checkProgress(long nowNanos) {
-    if (shelf.isForgotten(nowNanos)) {
+  /** From the timer: ends a node whose leader does not let it open the checkpoint it fetched. */
+  public void checkProgress() {
+    if (installation.isIgnored()) {
       fail(new IllegalStateException("A fetched checkpoint is not opened"));
     }
   }

@@ -7,6 +7,7 @@ import io.tern.node.raft.workarounds.WakeSignal;
 import io.tern.state.limits.CatchUpLimits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -38,6 +39,7 @@ final class PeerAppender extends GrpcLogAppender {
   private final @Nullable AppendThrottle pace;
   private final HeartbeatTicks ticks;
   private final PeerAppenders.Term term;
+  private final AtomicBoolean checkpointWaits = new AtomicBoolean();
 
   /** Used by the thread of the appender alone. */
   private boolean asked;
@@ -112,8 +114,13 @@ final class PeerAppender extends GrpcLogAppender {
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {
     boolean should = super.shouldInstallSnapshot(hasSnapshot);
-    asked = should && !(asked && goesOnFromItsCheckpoint());
+    asked = checkpointWaits.getAndSet(false) || (should && !(asked && goesOnFromItsCheckpoint()));
     return asked;
+  }
+
+  /** The follower has fetched a checkpoint, and opens it at the next request to install one. */
+  void askToInstallAgain() {
+    checkpointWaits.set(true);
   }
 
   private boolean goesOnFromItsCheckpoint() {
@@ -227,9 +234,9 @@ final class PeerAppender extends GrpcLogAppender {
   /** Called by the threads of both streams of answers. */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    // During an installation a follower names the end of its own log, which may be beyond ours.
+    long next = Math.min(replyNextIndex, getRaftLog().getNextIndex());
     return nextIndex.afterInconsistency(
-        requestFirstIndex,
-        replyNextIndex,
-        super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex));
+        requestFirstIndex, next, super.getNextIndexForInconsistency(requestFirstIndex, next));
   }
 }

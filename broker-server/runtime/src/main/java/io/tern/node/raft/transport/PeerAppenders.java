@@ -1,5 +1,6 @@
 package io.tern.node.raft.transport;
 
+import io.tern.node.raft.workarounds.InstallationReply;
 import io.tern.node.raft.workarounds.LeadershipCheck;
 import io.tern.node.raft.workarounds.RoleChanges;
 import java.util.List;
@@ -81,6 +82,9 @@ public final class PeerAppenders extends GrpcFactory {
     @Override
     public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
       leadership.answered(appender, reply);
+      if (InstallationReply.isReminder(reply)) {
+        ((PeerAppender) appender).askToInstallAgain();
+      }
       ratis.onAppendEntriesReply(appender, reply);
     }
 

@@ -5,6 +5,7 @@ import io.tern.node.raft.replica.Replica;
 import io.tern.node.raft.workarounds.ConfirmedReads;
 import io.tern.node.raft.workarounds.ElectionTrigger;
 import io.tern.node.raft.workarounds.FirstVote;
+import io.tern.node.raft.workarounds.Installation;
 import io.tern.node.raft.workarounds.InstallationReply;
 import io.tern.node.raft.workarounds.RaftConnections;
 import io.tern.node.raft.workarounds.RoleChanges;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -100,7 +102,8 @@ public final class PeersOnly
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String service = call.getMethodDescriptor().getServiceName();
     if (service != null && service.endsWith(REPLICATION)) {
-      InstallationReply<Q, A> replies = new InstallationReply<>(new FirstVote<>(call, replicas));
+      InstallationReply<Q, A> replies =
+          new InstallationReply<>(new FirstVote<>(call, replicas), this::installation);
       ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(replies, headers), replies);
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
           ? new QuickAppends<>(own, replicas, lostLeaders)
@@ -147,11 +150,15 @@ public final class PeersOnly
     if (!(request instanceof InstallSnapshotRequestProto install)) {
       return request;
     }
-    RaftServer.Division division =
-        replicas.apply(ProtoUtils.toRaftGroupId(install.getServerRequest().getRaftGroupId()));
+    Installation installation = installation(install.getServerRequest().getRaftGroupId());
+    return installation == null ? request : (Q) installation.continuedBy(install);
+  }
+
+  private @Nullable Installation installation(RaftGroupIdProto group) {
+    RaftServer.Division division = replicas.apply(ProtoUtils.toRaftGroupId(group));
     return division != null && division.getStateMachine() instanceof Replica replica
-        ? (Q) replica.installation().continuedBy(install)
-        : request;
+        ? replica.installation()
+        : null;
   }
 
   private void prepareVote(RaftRpcRequestProto head) {

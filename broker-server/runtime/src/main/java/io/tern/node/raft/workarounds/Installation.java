@@ -1,7 +1,10 @@
 package io.tern.node.raft.workarounds;
 
 import io.tern.disk.AppliedIndex;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
@@ -16,8 +19,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So the first entry that was named stands while the installation does. What comes before it is
  * committed, and in the checkpoint.
+ *
+ * <p>Ratis refuses all entries until it has opened the checkpoint, and opens it only when a leader
+ * asks once more. A leader whose log overlaps the replica's stops asking, so {@link
+ * InstallationReply} reminds it.
  */
 public final class Installation {
+  /** Of a second each. Only a leader of version 0.2.0 or earlier ignores reminders. */
+  private static final int IGNORED_ROUNDS = 30;
+
+  /** A checkpoint that waits for the leader's next request. */
+  private record Fetched(long index, AtomicBoolean reminded, AtomicInteger ignoredRounds) {}
+
+  private volatile @Nullable Fetched waiting;
+
   /** Also after success, when the replica has what it names. */
   private volatile @Nullable TermIndex first;
 
@@ -41,12 +56,51 @@ public final class Installation {
     this.first = first;
     return fetch
         .get()
-        .whenComplete((_, failure) -> {
-          if (failure != null) {
+        .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()))
+        .thenCompose(last -> truncateConflict(replica, last).thenApply(_ -> last))
+        .whenComplete((last, failure) -> {
+          if (failure == null) {
+            waiting = new Fetched(last.getIndex(), new AtomicBoolean(), new AtomicInteger());
+          } else {
             this.first = null;
           }
-        })
-        .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()));
+        });
+  }
+
+  /**
+   * Ratis discards a log only if it ends within the checkpoint. Otherwise a former leader would
+   * keep its uncommitted entries in the places of committed ones.
+   */
+  private static CompletableFuture<?> truncateConflict(
+      RaftServer.@Nullable Division replica, TermIndex last) {
+    return replica == null
+            || replica.getRaftLog().getTermIndex(last.getIndex()) == null
+            || replica.getRaftLog().contains(last)
+        ? CompletableFuture.completedFuture(null)
+        : replica.getRaftLog().truncate(last.getIndex());
+  }
+
+  /** The last index of a checkpoint that waits, which the caller reports to the leader. */
+  OptionalLong remind() {
+    Fetched fetched = waiting;
+    if (fetched == null) {
+      return OptionalLong.empty();
+    }
+    fetched.reminded().set(true);
+    return OptionalLong.of(fetched.index());
+  }
+
+  /** Ratis is about to open the checkpoint. */
+  public void end() {
+    waiting = null;
+  }
+
+  /** Called once a second: whether only a restart will open the checkpoint. */
+  public boolean isIgnored() {
+    Fetched fetched = waiting;
+    return fetched != null
+        && fetched.reminded().getAndSet(false)
+        && fetched.ignoredRounds().incrementAndGet() >= IGNORED_ROUNDS;
   }
 
   /** The request as Ratis can take it. */

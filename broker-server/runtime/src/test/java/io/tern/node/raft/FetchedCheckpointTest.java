@@ -1,0 +1,116 @@
+package io.tern.node.raft;
+
+import static io.tern.node.raft.TestCluster.until;
+import static io.tern.node.raft.TestNode.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A follower opens the checkpoint that it fetched, even if its log overlaps the leader's. */
+@Tag("cluster")
+class FetchedCheckpointTest {
+  private final CompletableFuture<Void> arrival = new CompletableFuture<>();
+
+  @TempDir Path folder;
+
+  /** With few entries its log ends before the checkpoint, and with many after it. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 40})
+  void aFormerLeaderDiscardsItsUncommittedEntries(int entries) throws Exception {
+    try (TestCluster cluster = patientCluster()) {
+      cluster.write(TestNode::installQueue);
+      cluster.writeMegabytes(1);
+      cluster.untilEqual();
+      TestNode former = cluster.leader();
+      var others = cluster.followers(former);
+      others.forEach(cluster::stop);
+      long next = log(former).getNextIndex();
+      for (int i = 0; i < entries; i++) {
+        var _ = former.send(new byte[10]);
+      }
+      until(() -> log(former).getFlushIndex() == next + entries - 1);
+      TermIndex uncommitted = log(former).getTermIndex(next);
+      cluster.stop(former);
+      others.forEach(node -> cluster.start(node.id));
+      for (int i = 0; i < 5; i++) {
+        cluster.write(leader -> leader.send(new byte[10]));
+        cluster.checkpointAll();
+      }
+      until(() -> cluster.leader().firstLogged() == next);
+
+      TestNode back = startFetching(cluster, former.id);
+      until(() -> sendsEntriesToAll(cluster.leader()));
+      arrival.complete(null);
+
+      assertCatchesUp(cluster, back);
+      assertThat(log(back).contains(uncommitted)).isFalse();
+    }
+  }
+
+  @Test
+  void theNextLeaderHasALongerLog() throws Exception {
+    try (TestCluster cluster = patientCluster()) {
+      cluster.write(TestNode::installQueue);
+      cluster.untilEqual();
+      TestNode first = cluster.leader();
+      TestNode late = cluster.followers(first).getFirst();
+      TestNode second = cluster.followers(first).getLast();
+      cluster.stop(late);
+      while (first.firstLogged() == 0) {
+        cluster.writeMegabytes(4);
+        first.checkpoint();
+      }
+
+      TestNode back = startFetching(cluster, late.id);
+      first.raft().handovers().transfer(PARTITION, second.id).join();
+      until(second::leads);
+      cluster.stop(first);
+      arrival.complete(null);
+
+      assertCatchesUp(cluster, back);
+      assertThat(second.firstLogged()).isZero();
+    }
+  }
+
+  /** Its leader takes entries for a while after it has lost its followers. */
+  private TestCluster patientCluster() {
+    return new TestCluster(
+            folder,
+            3,
+            usual -> new RaftSettings(usual.data(), 1_000, 10_000, 50, 300, 64 << 20, 600_000),
+            MachineFactory::real)
+        .startAll();
+  }
+
+  private TestNode startFetching(TestCluster cluster, String id) {
+    cluster.transfer = () -> arrival;
+    TestNode node = cluster.start(id);
+    until(() -> arrival.getNumberOfDependents() > 0);
+    return node;
+  }
+
+  private static boolean sendsEntriesToAll(TestNode leader) {
+    long[] next =
+        leader.raft().division(PARTITION).orElseThrow().getInfo().getFollowerNextIndices();
+    return next != null && Math.min(next[0], next[1]) > log(leader).getStartIndex();
+  }
+
+  private static void assertCatchesUp(TestCluster cluster, TestNode back) throws Exception {
+    until(() -> back.opened.get() == 2);
+    cluster.write(leader -> leader.send(new byte[10]));
+    cluster.untilEqual();
+    assertThat(back.fatal).isEmpty();
+  }
+
+  private static RaftLog log(TestNode node) {
+    return node.raft().division(PARTITION).orElseThrow().getRaftLog();
+  }
+}
