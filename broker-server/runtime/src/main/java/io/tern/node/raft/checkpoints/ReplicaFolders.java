@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,8 +198,10 @@ public final class ReplicaFolders {
    * right after.
    *
    * @param atLeast a checkpoint of an earlier entry would leave a gap
+   * @param beforeStoring gets the last entry of the verified checkpoint, and may block
    */
-  public CompletableFuture<AppliedIndex> fetch(String leader, long atLeast) {
+  public CompletableFuture<AppliedIndex> fetch(
+      String leader, long atLeast, Consumer<AppliedIndex> beforeStoring) {
     LOG.info(
         "Partition {} asks {} for a checkpoint of entry {} or later",
         partition.number(),
@@ -210,7 +213,8 @@ public final class ReplicaFolders {
     }
     // Ratis calls with its lock held, and the folder may hold gigabytes.
     return CompletableFuture.supplyAsync(
-            () -> transfer(leader, atLeast), Thread.ofPlatform().daemon().name("catch-up")::start)
+            () -> transfer(leader, atLeast, beforeStoring),
+            Thread.ofPlatform().daemon().name("catch-up")::start)
         .whenComplete((index, failure) -> {
           usingIncoming.release();
           if (failure != null) {
@@ -233,7 +237,7 @@ public final class ReplicaFolders {
    * The leader cannot retain its log for the time that many segments take. So each long round is
    * followed by a newer checkpoint, and only the log after the last one is needed.
    */
-  private AppliedIndex transfer(String leader, long atLeast) {
+  private AppliedIndex transfer(String leader, long atLeast, Consumer<AppliedIndex> beforeStoring) {
     try {
       for (int round = 0; ; round++) {
         Checkpoints.Kept fetched = fetchVerified(leader, atLeast);
@@ -243,6 +247,7 @@ public final class ReplicaFolders {
         boolean again =
             done.bytes() > CatchUpLimits.LAST_ROUND_BYTES || (done.incomplete() > 0 && round == 0);
         if (!again || round + 1 == CatchUpLimits.ROUNDS) {
+          beforeStoring.accept(fetched.applied());
           return adopt(fetched);
         }
       }

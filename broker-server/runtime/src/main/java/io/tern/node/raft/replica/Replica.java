@@ -337,7 +337,7 @@ public final class Replica extends BaseStateMachine {
     return installation.begin(
         firstInLeadersLog,
         RatisNames.division(getServer().join(), partition),
-        () -> shelf.fetch(leader, firstInLeadersLog.getIndex() - 1));
+        beforeStoring -> shelf.fetch(leader, firstInLeadersLog.getIndex() - 1, beforeStoring));
   }
 
   public Installation installation() {

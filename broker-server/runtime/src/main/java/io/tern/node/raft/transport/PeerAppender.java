@@ -234,6 +234,9 @@ final class PeerAppender extends GrpcLogAppender {
   /** Called by the threads of both streams of answers. */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    if (!isRunning()) {
+      return replyNextIndex; // The log may be closed.
+    }
     // During an installation a follower names the end of its own log, which may be beyond ours.
     long next = Math.min(replyNextIndex, getRaftLog().getNextIndex());
     return nextIndex.afterInconsistency(

@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
@@ -42,12 +43,13 @@ public final class Installation {
    * replica's log does.
    *
    * @param first the first entry of the leader's log
+   * @param fetch takes a step to run before the checkpoint is stored
    * @return the last entry of the checkpoint; null if none is needed, see {@link InstallationReply}
    */
   public CompletableFuture<@Nullable TermIndex> begin(
       TermIndex first,
       RaftServer.@Nullable Division replica,
-      Supplier<CompletableFuture<AppliedIndex>> fetch) {
+      Function<Consumer<AppliedIndex>, CompletableFuture<AppliedIndex>> fetch) {
     if (replica != null
         && replica.getRaftLog().contains(first)
         && replica.getRaftLog().getFlushIndex() >= first.getIndex()) {
@@ -55,9 +57,8 @@ public final class Installation {
     }
     this.first = first;
     return fetch
-        .get()
+        .apply(fetched -> truncateConflict(replica, fetched))
         .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()))
-        .thenCompose(last -> truncateConflict(replica, last).thenApply(_ -> last))
         .whenComplete((last, failure) -> {
           if (failure == null) {
             waiting = new Fetched(last.getIndex(), new AtomicBoolean(), new AtomicInteger());
@@ -69,15 +70,17 @@ public final class Installation {
 
   /**
    * Ratis discards a log only if it ends within the checkpoint. Otherwise a former leader would
-   * keep its uncommitted entries in the places of committed ones.
+   * keep its uncommitted entries in the places of committed ones. This comes before the checkpoint
+   * is stored, so that no crash leaves both.
    */
-  private static CompletableFuture<?> truncateConflict(
-      RaftServer.@Nullable Division replica, TermIndex last) {
-    return replica == null
-            || replica.getRaftLog().getTermIndex(last.getIndex()) == null
-            || replica.getRaftLog().contains(last)
-        ? CompletableFuture.completedFuture(null)
-        : replica.getRaftLog().truncate(last.getIndex());
+  private static void truncateConflict(RaftServer.@Nullable Division replica, AppliedIndex last) {
+    if (replica == null) {
+      return;
+    }
+    TermIndex own = replica.getRaftLog().getTermIndex(last.index());
+    if (own != null && own.getTerm() != last.term()) {
+      var _ = replica.getRaftLog().truncate(last.index()).join();
+    }
   }
 
   /** The last index of a checkpoint that waits, which the caller reports to the leader. */

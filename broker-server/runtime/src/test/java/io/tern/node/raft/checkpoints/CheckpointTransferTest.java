@@ -135,7 +135,7 @@ class CheckpointTransferTest {
 
   private AppliedIndex fetch(ReplicaFolders shelf) throws Exception {
     sentTables.clear();
-    return shelf.fetch("source", 0).get(30, TimeUnit.SECONDS);
+    return shelf.fetch("source", 0, _ -> {}).get(30, TimeUnit.SECONDS);
   }
 
   /** Its path is not in the shortest form, like the default data directory, ./data. */
