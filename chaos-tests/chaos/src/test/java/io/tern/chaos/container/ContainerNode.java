@@ -35,7 +35,7 @@ public final class ContainerNode {
   private static final int ADMIN_PORT = 9325;
   private static final int GRPC_PORT = 9328;
   private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
-  private static final int STOP_SECONDS = 20;
+  private static final int STOP_SECONDS = 30;
 
   /** Where and what a node is. */
   record Place(String nodeId, String zone, String address, String scheme, Path folder) {}
