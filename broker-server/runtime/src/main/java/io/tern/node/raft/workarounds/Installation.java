@@ -58,14 +58,14 @@ public final class Installation {
     this.first = first;
     return fetch
         .apply(fetched -> truncateConflict(replica, fetched))
-        .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()))
         .whenComplete((last, failure) -> {
           if (failure == null) {
-            waiting = new Fetched(last.getIndex(), new AtomicBoolean(), new AtomicInteger());
+            waiting = new Fetched(last.index(), new AtomicBoolean(), new AtomicInteger());
           } else {
             this.first = null;
           }
-        });
+        })
+        .thenApply(fetched -> TermIndex.valueOf(fetched.term(), fetched.index()));
   }
 
   /**
