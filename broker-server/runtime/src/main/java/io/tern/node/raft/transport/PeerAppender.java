@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * that one to name, asks it to get a checkpoint, hears that it has one, and asks again, until the
  * leader changes. The other is {@link NextIndex}.
  *
+ * <p>It also repeats the request to install a checkpoint, see {@link #askToInstallAgain}.
+ *
  * <p>It is woken only when there is something to send, and no more often than its {@link
  * AppendThrottle} says. Followers of the catalogue have none: callers wait for their mirrors.
  */

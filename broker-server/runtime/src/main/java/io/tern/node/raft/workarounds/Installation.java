@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * InstallationReply} reminds it.
  */
 public final class Installation {
-  /** Of a second each. Only a leader of version 0.2.0 or earlier ignores reminders. */
+  /** A round is one second. Only a leader of version 0.2.0 or earlier ignores reminders. */
   private static final int IGNORED_ROUNDS = 30;
 
   /** A checkpoint that waits for the leader's next request. */
