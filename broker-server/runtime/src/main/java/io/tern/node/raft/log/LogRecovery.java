@@ -1,6 +1,7 @@
 package io.tern.node.raft.log;
 
 import io.tern.node.raft.RaftSettings;
+import io.tern.node.raft.disk.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -68,11 +69,30 @@ public final class LogRecovery {
         cut.get().make();
       }
       if (cut.isPresent() || !leftovers.isEmpty()) {
-        force(current);
+        FileTrees.force(current);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot examine the log in " + current, e);
     }
+  }
+
+  /**
+   * Whether an examined log ends before that entry. A crash leaves such a log between storing a
+   * fetched checkpoint and opening it, and Ratis would refuse every later entry.
+   */
+  public boolean endsBefore(Path current, long checkpointIndex) throws IOException {
+    return hasSegments(current)
+        && segments(current).getLast().read(largestEntryBytes)
+            instanceof SegmentFile.Finding.Whole last
+        && last.lastIndex() < checkpointIndex;
+  }
+
+  /** Deletes the oldest file first, so that a crash leaves a log without a gap. */
+  public static void discard(Path current) throws IOException {
+    for (SegmentFile segment : segments(current)) {
+      Files.delete(segment.path());
+    }
+    FileTrees.force(current);
   }
 
   /** The first damage in segments that are complete; changes nothing, while Ratis runs. */
@@ -214,12 +234,6 @@ public final class LogRecovery {
             broken.lastIndex(),
             broken.what());
       }
-    }
-  }
-
-  private static void force(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }

@@ -142,6 +142,12 @@ public final class PartitionVerifier {
       if (hasLog || marks(partition).find(PartitionMarks.Mark.JOINING).isEmpty()) {
         doctor.examine(current, replica.newestCheckpoint().index());
       }
+      if (doctor.endsBefore(current, replica.newestCheckpoint().index())) {
+        LOG.info("Partition {} finishes installing a fetched checkpoint", partition.number());
+        // Without the log, an older checkpoint would lack acknowledged entries.
+        replica.shelf().installed(replica.newestCheckpoint());
+        LogRecovery.discard(current);
+      }
       GroupFile group = new GroupFile(settings, partition);
       if (group.read().isEmpty()) {
         MembersFile.check(current, founders);
