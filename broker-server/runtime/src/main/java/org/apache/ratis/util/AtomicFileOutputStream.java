@@ -1,21 +1,24 @@
 package org.apache.ratis.util;
 
+import io.tern.node.raft.disk.FileTrees;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Replaces a file as a whole and durably: temporary file, force, rename, force of the folder. The
- * file of the vote gets a checksum as its last line.
+ * Replaces a small file as a whole and durably: temporary file, force, rename, force of the folder.
+ * The file of the vote gets a checksum as its last line.
  *
  * <p>Written by Tern to stand before the class of the same name in Ratis, which leaves out the last
  * step, so that a power cut can take back a vote. Ratis calls it for its term and vote; {@code
@@ -29,11 +32,12 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
 
   public static final String CHECKSUM_MARK = "# crc32c ";
 
-  private final CRC32C checksum = new CRC32C();
-  private final FileOutputStream file;
+  /** Ratis writes the file of the members from two threads, which share one temporary file. */
+  private static final List<Object> LOCKS = Stream.generate(Object::new).limit(1_024).toList();
+
+  private final ByteArrayOutputStream content;
   private final Path target;
   private final Path temporary;
-  private boolean broken;
   private boolean closed;
 
   public AtomicFileOutputStream(File target) throws IOException {
@@ -41,17 +45,10 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
   }
 
   public AtomicFileOutputStream(File target, File temporary) throws IOException {
-    this(
-        new FileOutputStream(temporary),
-        target.getAbsoluteFile().toPath(),
-        temporary.getAbsoluteFile().toPath());
-  }
-
-  private AtomicFileOutputStream(FileOutputStream file, Path target, Path temporary) {
-    super(file);
-    this.file = file;
-    this.target = target;
-    this.temporary = temporary;
+    super(new ByteArrayOutputStream());
+    this.content = (ByteArrayOutputStream) out;
+    this.target = target.getAbsoluteFile().toPath();
+    this.temporary = temporary.getAbsoluteFile().toPath();
   }
 
   /** Where the content of the target waits until it is complete. */
@@ -65,19 +62,8 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
   }
 
   @Override
-  public void write(int octet) throws IOException {
-    write(new byte[] {(byte) octet}, 0, 1);
-  }
-
-  @Override
-  public void write(byte[] octets, int offset, int length) throws IOException {
-    try {
-      file.write(octets, offset, length);
-      checksum.update(octets, offset, length);
-    } catch (IOException e) {
-      broken = true;
-      throw e;
-    }
+  public void write(byte[] octets, int offset, int length) {
+    content.write(octets, offset, length);
   }
 
   public boolean isClosed() {
@@ -91,53 +77,36 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
       return;
     }
     closed = true;
-    boolean renamed = false;
-    try (FileOutputStream closing = file) {
-      if (broken) {
-        throw new IOException("An earlier write to " + temporary + " failed");
-      }
-      if (target.endsWith(VOTE_FILE)) {
-        // A flipped bit may leave a vote that reads well and was never given.
-        closing.write(checksumLine(checksum.getValue()).getBytes(StandardCharsets.US_ASCII));
-      }
-      closing.getChannel().force(true);
+    if (target.endsWith(VOTE_FILE)) {
+      // A flipped bit may leave a vote that reads well and was never given.
+      CRC32C checksum = new CRC32C();
+      checksum.update(content.toByteArray());
+      content.writeBytes(checksumLine(checksum.getValue()).getBytes(StandardCharsets.US_ASCII));
+    }
+    synchronized (LOCKS.get(Math.floorMod(temporary.hashCode(), LOCKS.size()))) {
+      replace();
+    }
+    FileTrees.force(Objects.requireNonNull(target.getParent()));
+  }
+
+  private void replace() throws IOException {
+    try (FileOutputStream file = new FileOutputStream(temporary.toFile())) {
+      content.writeTo(file);
+      file.getChannel().force(true);
       Files.move(
           temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      renamed = true;
-      forceFolder();
     } finally {
-      if (!renamed) {
-        Files.deleteIfExists(temporary);
-      }
+      Files.deleteIfExists(temporary);
     }
   }
 
   /** Gives up: the target stays as it was. */
   public void abort() {
-    if (closed) {
-      return;
-    }
     closed = true;
-    try {
-      file.close();
-      Files.deleteIfExists(temporary);
-    } catch (IOException ignored) {
-      // The next writer of the same target overwrites what is left behind.
-    }
   }
 
   /** What follows content with this checksum. */
   public static String checksumLine(long checksum) {
     return CHECKSUM_MARK + HexFormat.of().toHexDigits((int) checksum) + "\n";
-  }
-
-  private void forceFolder() throws IOException {
-    Path folder = target.getParent();
-    if (folder == null) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

@@ -10,9 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What replication does with whole folders of checkpoints. */
 public final class FileTrees {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FileTrees.class);
 
   private FileTrees() {}
 
@@ -59,11 +63,12 @@ public final class FileTrees {
     force(parent);
   }
 
-  /** Forces a file or the names in a folder. */
+  /** Forces a file or the names in a folder. {@code RandomRaftTest} crashes nodes at the trace. */
   public static void force(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
+    LOG.trace("Synced {}", path);
   }
 
   /** Children before their folders. */
