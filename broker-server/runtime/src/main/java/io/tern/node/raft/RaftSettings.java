@@ -42,13 +42,16 @@ public record RaftSettings(
   private static final long MOST_LOG_BYTES = 256 * MEBIBYTE;
 
   /** Small, because Ratis keeps whole segments in the heap, where each collection copies them. */
-  public static final long SEGMENT_BYTES = 4 * MEBIBYTE;
+  private static final long SEGMENT_BYTES = 4 * MEBIBYTE;
 
   /**
    * Ratis refuses a larger entry and deposes the leader. An entry of ours is at most {@link
    * Limits#ENTRY_BYTES}, and Ratis adds less than the difference.
    */
   public static final int APPEND_BYTES = (int) (3 * MEBIBYTE);
+
+  /** The deadline of a call to another node. */
+  public static final long REQUEST_MILLIS = 3_000;
 
   /** What Ratis adds to an entry: term, index, client and call. */
   static final int ENTRY_OVERHEAD_BYTES = 1_024;
@@ -62,7 +65,7 @@ public record RaftSettings(
     check(
         firstElectionMinMillis > 0 && firstElectionMinMillis < firstElectionMaxMillis,
         "timeouts of the first election");
-    check(snapshotLogBytes >= MEBIBYTE, "log bytes between checkpoints, at least 1 MiB");
+    check(snapshotLogBytes >= 4_096, "log bytes between checkpoints, at least 4 KiB");
     check(snapshotIntervalMillis >= 1_000, "time between checkpoints, at least 1 s");
   }
 
@@ -145,6 +148,11 @@ public record RaftSettings(
     check(
         least <= MOST_LOG_BYTES,
         "memory for the log: " + partitions + " partitions need " + least + " bytes");
+  }
+
+  /** Only whole files are purged, so checkpoints less than 1 MiB apart get files of that size. */
+  public long logFileBytes() {
+    return snapshotLogBytes < MEBIBYTE ? snapshotLogBytes : SEGMENT_BYTES;
   }
 
   public Path raftFolder() {

@@ -32,9 +32,6 @@ public final class RatisProperties {
   /** A leader that has lost its majority waits this long before it stands for election again. */
   private static final TimeDuration STEP_DOWN = millis(2_000);
 
-  /** The deadline of a call to another node. */
-  public static final long REQUEST_MILLIS = 3_000;
-
   private RatisProperties() {}
 
   static RaftProperties of(RaftSettings settings, Peer self) {
@@ -52,7 +49,7 @@ public final class RatisProperties {
     GrpcConfigKeys.Server.setWorkerGroupSize(p, loops);
     GrpcConfigKeys.Client.setWorkerGroupSize(p, loops);
     elections(p, settings);
-    log(p);
+    log(p, settings.logFileBytes());
     purge(p);
     reads(p);
     writes(p);
@@ -79,7 +76,7 @@ public final class RatisProperties {
         p, millis(settings.firstElectionMinMillis()));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
         p, millis(settings.firstElectionMaxMillis()));
-    RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(REQUEST_MILLIS));
+    RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(RaftSettings.REQUEST_MILLIS));
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, STEP_DOWN);
     RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
     RaftServerConfigKeys.setSleepDeviationThreshold(p, millis(1_000));
@@ -87,17 +84,16 @@ public final class RatisProperties {
     RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(365, TimeUnit.DAYS));
   }
 
-  private static void log(RaftProperties p) {
+  private static void log(RaftProperties p, long fileBytes) {
     Log.setUseMemory(p, false);
     Log.setCorruptionPolicy(p, Log.CorruptionPolicy.EXCEPTION);
     Log.setUnsafeFlushEnabled(p, false);
     Log.setAsyncFlushEnabled(p, false);
     Log.setLogMetadataEnabled(p, false);
     Log.setAppendEntriesComposeEnabled(p, false);
-    Log.setSegmentSizeMax(p, bytes(RaftSettings.SEGMENT_BYTES));
+    Log.setSegmentSizeMax(p, bytes(fileBytes));
     Log.setSegmentCacheNumMax(p, RaftSettings.CACHED_SEGMENTS);
-    Log.setSegmentCacheSizeMax(
-        p, bytes(RaftSettings.SEGMENT_BYTES * (RaftSettings.CACHED_SEGMENTS + 1)));
+    Log.setSegmentCacheSizeMax(p, bytes(fileBytes * (RaftSettings.CACHED_SEGMENTS + 1)));
     Log.setPreallocatedSize(p, bytes(LogPreallocation.USUAL_BYTES));
     Log.setForceSyncNum(p, WAITING_ENTRIES);
     Log.setQueueElementLimit(p, 16 * WAITING_ENTRIES);

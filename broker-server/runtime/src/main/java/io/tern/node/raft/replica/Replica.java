@@ -40,6 +40,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One node's copy of a partition as Ratis sees it: log entries in, machine, one batch of rows out.
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * the node looking well.
  */
 public final class Replica extends BaseStateMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
   private static final CompletableFuture<Message> EMPTY =
       CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -264,6 +267,13 @@ public final class Replica extends BaseStateMachine {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Written by the apply thread alone.
   private void countLogBytes(int bytes) {
     logBytesSinceCheckpoint += bytes;
+  }
+
+  /** Ratis removes entries that conflict with the leader's. */
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    LOG.info("Partition {} truncates its log from entry {}", partition.number(), index);
+    return CompletableFuture.completedFuture(null);
   }
 
   /** A read point: by the time Ratis asks, everything committed before is applied. */

@@ -1,8 +1,8 @@
 package io.tern.node.raft.workarounds;
 
 import io.tern.node.raft.RaftFailure;
+import io.tern.node.raft.RaftSettings;
 import io.tern.node.raft.SharedBarrier;
-import io.tern.node.raft.ratis.RatisProperties;
 import io.tern.node.raft.transport.PeerAppenders;
 import io.tern.node.raft.transport.StreamSteps;
 import java.util.Collection;
@@ -87,7 +87,7 @@ public final class LeadershipCheck {
     settle(begun);
     return begun
         .done()
-        .orTimeout(RatisProperties.REQUEST_MILLIS, TimeUnit.MILLISECONDS)
+        .orTimeout(RaftSettings.REQUEST_MILLIS, TimeUnit.MILLISECONDS)
         .handleAsync(
             (_, failure) -> {
               if (failure != null) {
