@@ -227,7 +227,8 @@ public final class TernNode {
         this::fail,
         memory,
         config.security().tls(),
-        peers.gate());
+        peers.gate(),
+        peers.names());
   }
 
   private Departure departure(StopTimes times) {

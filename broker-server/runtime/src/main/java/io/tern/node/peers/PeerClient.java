@@ -13,6 +13,7 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.tls.Certificates;
 import io.tern.proto.peer.AdmissionGrpc;
@@ -54,6 +55,7 @@ public final class PeerClient implements AutoCloseable {
   private final @Nullable Certificates certificates;
   private final Executor afterTurn;
   private final PeerGate gate;
+  private final PeerNames names = PeerNames.system();
 
   /** One that calls without TLS. */
   public PeerClient(WallClock clock) {
@@ -114,12 +116,14 @@ public final class PeerClient implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("deprecation") // The replacement is a registry for the whole process.
   private ManagedChannel connect(String address, EventLoop loop) {
     int colon = address.lastIndexOf(':');
     NettyChannelBuilder channel =
         NettyChannelBuilder.forAddress(
             address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     return (certificates == null ? channel.usePlaintext() : GrpcTls.call(channel, certificates))
+        .nameResolverFactory(new GrpcNames(names))
         .disableRetry()
         .intercept(new IndependentCalls(), new GrpcIdentity(gate))
         .eventLoopGroup(loop)
@@ -135,6 +139,11 @@ public final class PeerClient implements AutoCloseable {
   /** What these calls pass through; the node's servers use it too. */
   public PeerGate gate() {
     return gate;
+  }
+
+  /** Resolves the names of the other nodes; the Raft port uses it too. */
+  public PeerNames names() {
+    return names;
   }
 
   /** The nodes that can be called. */

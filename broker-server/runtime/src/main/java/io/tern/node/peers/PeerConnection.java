@@ -127,7 +127,6 @@ final class PeerConnection {
    * as often: left alone, gRPC would wait up to two minutes between tries.
    */
   void endOverdue() {
-    // It also resolves the name, and a failure of DNS would end a connection that works.
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }

@@ -13,6 +13,7 @@ import io.tern.node.raft.recovery.Healings;
 import io.tern.node.raft.recovery.PartitionVerifier;
 import io.tern.node.raft.replica.Proposal;
 import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.transport.RaftIdentity;
 import io.tern.node.raft.workarounds.DurableVotes;
 import io.tern.node.raft.workarounds.LeadershipCheck;
 import io.tern.state.AppliedEntry;
@@ -102,7 +103,13 @@ public final class RaftNode implements Replication, AutoCloseable {
             selfId,
             founders,
             exam,
-            new RatisHost(settings, self, clientId, calls, ports.tls(), ports.gate()),
+            new RatisHost(
+                settings,
+                self,
+                clientId,
+                calls,
+                ports.tls(),
+                new RaftIdentity(ports.gate(), ports.names())),
             healings,
             founding);
     this.handovers = new Handovers(hosted, clientId, this::nextCall);

@@ -4,6 +4,7 @@ import io.tern.disk.RocksSettings;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.state.EntryRunner.RuleFailures;
 import java.util.function.Consumer;
@@ -25,4 +26,5 @@ public record RaftPorts(
     Consumer<Throwable> fatal,
     NodeMemory memory,
     TlsConfig tls,
-    PeerGate gate) {}
+    PeerGate gate,
+    PeerNames names) {}

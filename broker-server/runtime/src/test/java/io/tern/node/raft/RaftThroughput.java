@@ -8,6 +8,7 @@ import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.partition.CommandBatcher;
 import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.node.raft.recovery.Standing;
@@ -115,7 +116,8 @@ final class RaftThroughput implements TermListener {
         },
         new NodeMemory(HeapBudget.ofThisNode()),
         TlsConfig.NONE,
-        PeerGate.open());
+        PeerGate.open(),
+        PeerNames.system());
   }
 
   private static final class NothingToFetch implements CheckpointFetcher {

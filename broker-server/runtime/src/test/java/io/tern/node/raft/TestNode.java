@@ -8,6 +8,7 @@ import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.node.raft.log.LogRecovery;
 import io.tern.node.raft.log.SegmentFile;
@@ -92,7 +93,8 @@ public final class TestNode implements AutoCloseable, TermListener {
             fatal::add,
             new NodeMemory(HeapBudget.ofThisNode()),
             TlsConfig.NONE,
-            PeerGate.open());
+            PeerGate.open(),
+            PeerNames.system());
     this.raft = new RaftNode(this.settings, id, peers, founding, ports);
   }
 
@@ -112,7 +114,8 @@ public final class TestNode implements AutoCloseable, TermListener {
         ports.fatal(),
         ports.memory(),
         ports.tls(),
-        ports.gate());
+        ports.gate(),
+        ports.names());
   }
 
   public TestNode start() {

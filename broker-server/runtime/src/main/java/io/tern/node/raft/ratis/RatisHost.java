@@ -1,7 +1,6 @@
 package io.tern.node.raft.ratis;
 
 import io.tern.node.config.TlsConfig;
-import io.tern.node.identity.PeerGate;
 import io.tern.node.raft.Peer;
 import io.tern.node.raft.RaftSettings;
 import io.tern.node.raft.disk.FileTrees;
@@ -62,13 +61,13 @@ public final class RatisHost {
       ClientId clientId,
       AtomicLong calls,
       TlsConfig tls,
-      PeerGate gate) {
+      RaftIdentity identity) {
     this.settings = settings;
     this.self = self;
     this.clientId = clientId;
     this.calls = calls;
     this.tls = tls;
-    this.identity = new RaftIdentity(gate);
+    this.identity = identity;
     this.timeouts = new ElectionTimeouts(settings);
     this.lostLeaders = new ElectionTrigger(settings, timeouts);
   }

@@ -1,6 +1,7 @@
 package io.tern.node.raft.transport;
 
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -26,8 +27,9 @@ import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the calls and answers of the Raft port through the {@link PeerGate}. It repeats {@code
- * GrpcIdentity}, because Ratis brings its own copy of gRPC.
+ * Passes the calls and answers of the Raft port through the {@link PeerGate}, and gives its
+ * channels the node's {@link PeerNames}. It repeats {@code GrpcIdentity}, because Ratis brings its
+ * own copy of gRPC.
  */
 public final class RaftIdentity implements ClientInterceptor, ServerInterceptor {
   private static final Metadata.Key<byte[]> KEY =
@@ -35,9 +37,11 @@ public final class RaftIdentity implements ClientInterceptor, ServerInterceptor 
   private static final ScopedValue<RaftIdentity> CONNECTING = ScopedValue.newInstance();
 
   private final PeerGate gate;
+  private final PeerNames names;
 
-  public RaftIdentity(PeerGate gate) {
+  public RaftIdentity(PeerGate gate, PeerNames names) {
     this.gate = gate;
+    this.names = names;
   }
 
   /**
@@ -60,9 +64,11 @@ public final class RaftIdentity implements ClientInterceptor, ServerInterceptor 
   }
 
   /** Called for every channel that is built in this process. */
+  @SuppressWarnings("deprecation") // The replacement is a registry for the whole process.
   static void configure(ManagedChannelBuilder<?> channel) {
     if (CONNECTING.isBound()) {
-      channel.intercept(CONNECTING.get());
+      RaftIdentity node = CONNECTING.get();
+      channel.intercept(node).nameResolverFactory(new RaftNames(node.names));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.tern.disk.Segment;
 import io.tern.node.config.TlsConfig;
 import io.tern.node.identity.PeerGate;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.FirstAnswer;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.Peer;
@@ -17,6 +18,7 @@ import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.node.raft.ratis.RatisHost;
 import io.tern.node.raft.ratis.RatisNames;
 import io.tern.node.raft.recovery.Standing;
+import io.tern.node.raft.transport.RaftIdentity;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import java.io.IOException;
@@ -74,7 +76,7 @@ class InstallationTest {
             ClientId.randomId(),
             new AtomicLong(),
             TlsConfig.NONE,
-            PeerGate.open());
+            new RaftIdentity(PeerGate.open(), PeerNames.system()));
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", self.raftPort()).usePlaintext().build();
     try (RaftServer server = host.build(_ -> new SlowToOpen());
