@@ -80,6 +80,30 @@ class FetchedCheckpointTest {
     }
   }
 
+  @Test
+  void aReplicaThatStopsBeforeOpeningItsCheckpointCanFormAMajority() throws Exception {
+    try (TestCluster cluster = TestCluster.withSnapshotsEvery(folder, 3, 65_536).startAll()) {
+      cluster.write(TestNode::installQueue);
+      cluster.untilEqual();
+      TestNode leader = cluster.leader();
+      TestNode late = cluster.followers(leader).getFirst();
+      cluster.stop(late);
+      cluster.purgeBeyond(leader.applied() + 1);
+      TestNode back = startFetching(cluster, late.id);
+      cluster.followers(back).forEach(cluster::stop);
+      arrival.complete(null);
+      until(() -> !back.raft().replica(PARTITION).shelf().isTransferring());
+      assertThat(back.opened).hasValue(1);
+      cluster.stop(back);
+
+      cluster.start(late.id);
+      cluster.start(leader.id);
+
+      cluster.write(next -> next.send(new byte[10]));
+      cluster.untilEqual();
+    }
+  }
+
   /** Its leader takes entries for a while after it has lost its followers. */
   private TestCluster patientCluster() {
     return new TestCluster(

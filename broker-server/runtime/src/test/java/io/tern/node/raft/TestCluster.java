@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.disk.Segment;
 import io.tern.disk.SegmentCopies;
+import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.checkpoints.CheckpointFetcher;
 import io.tern.node.raft.checkpoints.PinnedCheckpoint;
 import io.tern.node.raft.disk.FileTrees;
@@ -31,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -48,7 +50,6 @@ public final class TestCluster implements AutoCloseable {
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(2_000 + 2_000 * Integer.getInteger("tern.test.fork", 1));
 
-  private final Path root;
   private final List<Peer> peers;
   private final UnaryOperator<RaftSettings> settings;
   private final MachineFactory machines;
@@ -64,15 +65,29 @@ public final class TestCluster implements AutoCloseable {
   /** Gets each piece of a segment before it arrives; it may alter it, wait or throw. */
   public volatile UnaryOperator<Bytes> onTheWay = frames -> frames;
 
+  /** Gives a node that starts its data folder. */
+  public volatile Function<String, Path> folders;
+
+  /** Gives a node that starts its name resolver. */
+  public volatile Function<String, PeerNames> names = _ -> PeerNames.system();
+
+  /** Whether one node can ask another for a checkpoint. */
+  public volatile BiPredicate<String, String> connected = (_, _) -> true;
+
   /** The bytes of segments that have arrived. */
   public final AtomicLong segmentBytes = new AtomicLong();
 
   public TestCluster(
       Path root, int nodes, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
-    this.root = root;
+    this(root, peers(nodes), settings, machines);
+  }
+
+  public TestCluster(
+      Path root, List<Peer> peers, UnaryOperator<RaftSettings> settings, MachineFactory machines) {
+    this.folders = root::resolve;
     this.settings = settings;
     this.machines = machines;
-    this.peers = peers(nodes);
+    this.peers = peers;
   }
 
   public static TestCluster of(Path root, int nodes) {
@@ -144,7 +159,7 @@ public final class TestCluster implements AutoCloseable {
     return newcomer(newcomer).start();
   }
 
-  TestNode newcomer(Peer newcomer) {
+  public TestNode newcomer(Peer newcomer) {
     List<Peer> known = new ArrayList<>(peers);
     if (!known.contains(newcomer)) {
       known.add(newcomer);
@@ -156,11 +171,31 @@ public final class TestCluster implements AutoCloseable {
 
   private TestNode node(String id, List<Peer> known, List<PartitionId> founding) {
     return new TestNode(
-        id, root.resolve(id), known, founding, settings, new FolderFetcher(), machines);
+        id,
+        folders.apply(id),
+        known,
+        founding,
+        settings,
+        new FolderFetcher(id),
+        machines,
+        names.apply(id));
   }
 
   /** Brings checkpoints from the folders of the other nodes. */
   private final class FolderFetcher implements CheckpointFetcher {
+    private final String self;
+
+    FolderFetcher(String self) {
+      this.self = self;
+    }
+
+    private <T> T from(String node, T answer) {
+      if (!connected.test(self, node)) {
+        throw RaftFailure.unavailable(node + " cannot be reached");
+      }
+      return answer;
+    }
+
     @Override
     public CompletableFuture<Path> fetch(PartitionId partition, String leader, Path into) {
       beforeFetch.run();
@@ -169,10 +204,13 @@ public final class TestCluster implements AutoCloseable {
         return CompletableFuture.failedFuture(new IllegalStateException(leader + " is not there"));
       }
       try {
-        PinnedCheckpoint pinned = source.raft().pinCheckpoint(partition);
+        PinnedCheckpoint pinned = from(leader, source).raft().pinCheckpoint(partition);
         Path place = into.resolve(String.valueOf(pinned.folder().getFileName()));
         FileTrees.link(pinned.folder(), place);
-        return transfer.get().thenRun(pinned::close).thenApply(_ -> place);
+        return transfer
+            .get()
+            .whenComplete((_, _) -> pinned.close())
+            .thenApply(_ -> from(leader, place));
       } catch (IOException | RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
@@ -196,15 +234,15 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public CompletableFuture<Standing> prepare(PartitionId partition, String node) {
       TestNode asked = running.get(node);
-      return asked == null
+      return asked == null || !connected.test(self, node)
           ? CompletableFuture.failedFuture(new IllegalStateException(node + " is not there"))
-          : asked.standing();
+          : asked.standing().thenApply(standing -> from(node, standing));
     }
   }
 
   public void stop(TestNode node) {
     node.close();
-    running.remove(node.id);
+    running.remove(node.id, node);
   }
 
   public TestNode running(String id) {

@@ -40,11 +40,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 
 /** One node of a cluster inside the test's own process, with one data partition. */
 public final class TestNode implements AutoCloseable, TermListener {
   public static final PartitionId PARTITION = new PartitionId(1);
-  static final QueueId QUEUE = new QueueId(1);
+  public static final QueueId QUEUE = new QueueId(1);
   private static final QueueName NAME = new QueueName("000000000000", "orders");
 
   public final String id;
@@ -61,6 +63,12 @@ public final class TestNode implements AutoCloseable, TermListener {
   private final RaftNode raft;
   private volatile ReplicatedMachine machine;
 
+  /** Gets each term in which this node begins to lead. */
+  public volatile LongConsumer onTerm = _ -> {};
+
+  /** Gets each applied entry with the hash after it, on the apply thread. */
+  public volatile ObjLongConsumer<AppliedIndex> onEntry = (_, _) -> {};
+
   /**
    * @param founding partitions that it is a member of since its first start
    */
@@ -71,7 +79,8 @@ public final class TestNode implements AutoCloseable, TermListener {
       List<PartitionId> founding,
       Function<RaftSettings, RaftSettings> settings,
       CheckpointFetcher fetcher,
-      MachineFactory machines) {
+      MachineFactory machines,
+      PeerNames names) {
     this.id = id;
     this.data = data;
     RaftSettings base =
@@ -94,7 +103,7 @@ public final class TestNode implements AutoCloseable, TermListener {
             new NodeMemory(HeapBudget.ofThisNode()),
             TlsConfig.NONE,
             PeerGate.open(),
-            PeerNames.system());
+            names);
     this.raft = new RaftNode(this.settings, id, peers, founding, ports);
   }
 
@@ -217,6 +226,7 @@ public final class TestNode implements AutoCloseable, TermListener {
       PartitionId partition, long term, EntryTime last, ReplicatedMachine leading) {
     queueMillis.accumulateAndGet(last.queueMillis(), Math::max);
     events.add("began " + term);
+    onTerm.accept(term);
   }
 
   @Override
@@ -228,6 +238,7 @@ public final class TestNode implements AutoCloseable, TermListener {
       ReplicatedMachine applying) {
     appliedCommands.addAndGet(entry.replies().size());
     events.add("applied " + index.index());
+    onEntry.accept(index, applying.hash());
   }
 
   @Override

@@ -68,6 +68,17 @@ class DurableVotesTest {
   }
 
   @Test
+  void twoWritersOfOneFileBothSucceed() throws IOException {
+    File file = folder.resolve("members").toFile();
+    try (AtomicFileOutputStream slow = new AtomicFileOutputStream(file)) {
+      slow.write("one".getBytes(StandardCharsets.UTF_8));
+      write(file, "two, longer");
+    }
+
+    assertThat(file).hasContent("one");
+  }
+
+  @Test
   void an_aborted_write_leaves_the_old_content() throws IOException {
     File file = folder.resolve("vote").toFile();
     write(file, "one");

@@ -115,7 +115,8 @@ class InstallationTest {
             List.of(),
             UnaryOperator.identity(),
             new Fetches(fetches),
-            MachineFactory::real)) {
+            MachineFactory::real,
+            PeerNames.system())) {
       node.start().raft().changes().make(TestNode.PARTITION, 1);
       assertThat(result(channel, self, 5, 7)).isEqualTo(InstallSnapshotResult.IN_PROGRESS);
       assertThat(result(channel, self, 6, 0)).isEqualTo(InstallSnapshotResult.IN_PROGRESS);
