@@ -4,11 +4,11 @@ import io.tern.node.connections.ConnectionLimiter;
 import io.tern.node.raft.replica.Replica;
 import io.tern.node.raft.workarounds.ConfirmedReads;
 import io.tern.node.raft.workarounds.ElectionTrigger;
-import io.tern.node.raft.workarounds.FirstVote;
 import io.tern.node.raft.workarounds.Installation;
 import io.tern.node.raft.workarounds.InstallationReply;
 import io.tern.node.raft.workarounds.RaftConnections;
 import io.tern.node.raft.workarounds.RoleChanges;
+import io.tern.node.raft.workarounds.VoteReplies;
 import io.tern.node.tls.PortTls;
 import io.tern.state.limits.ConnectionLimits;
 import java.util.EnumSet;
@@ -103,7 +103,7 @@ public final class PeersOnly
     String service = call.getMethodDescriptor().getServiceName();
     if (service != null && service.endsWith(REPLICATION)) {
       InstallationReply<Q, A> replies =
-          new InstallationReply<>(new FirstVote<>(call, replicas), this::installation);
+          new InstallationReply<>(new VoteReplies<>(call, replicas), this::installation);
       ServerCall.Listener<Q> own = new OwnRequests<>(next.startCall(replies, headers), replies);
       return StreamSteps.isOfAppends(call.getMethodDescriptor())
           ? new QuickAppends<>(own, replicas, lostLeaders)
