@@ -85,6 +85,11 @@
   labels: {severity: warning}
   annotations:
     summary: Node {{ or $labels.pod $labels.instance }} is stuck, unreachable or much slower than the others.
+- alert: TernReplicaStalled
+  expr: tern_replicas_stalled{NODES} > 0
+  labels: {severity: warning}
+  annotations:
+    summary: A replica on {{ or $labels.pod $labels.instance }} has stopped following its partition.
 - alert: TernSegmentDamaged
   expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
   for: 10m

@@ -42,6 +42,7 @@ class MonitoringTest {
           "TernMetricsDropped",
           "TernSegmentDamaged",
           "TernNodeStalled",
+          "TernReplicaStalled",
           "TernStreamReaderBehind",
           "TernApplicationBehind",
           "TernMappingFailing",

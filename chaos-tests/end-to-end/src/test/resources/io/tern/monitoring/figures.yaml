@@ -42,9 +42,17 @@ tests:
         values: 1+1x20
       - series: cloudwatch_dropped_points_no_room_total{job="tern",instance="n1"}
         values: 0 1x20
+      - series: tern_replicas_stalled{job="tern",instance="n1"}
+        values: 0 1x20
       - series: tern_replicas_differing{job="tern",instance="n1"}
         values: 0 1x20
     alert_rule_test:
+      - alertname: TernReplicaStalled
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tern, instance: n1}
+            exp_annotations:
+              summary: A replica on n1 has stopped following its partition.
       - alertname: TernReplicasDiffer
         eval_time: 0m
       - alertname: TernReplicasDiffer

@@ -8,6 +8,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -139,6 +141,28 @@ final class LayerRules {
    */
   static ArchRule noCycles(String packageName) {
     return slices().matching(packageName + ".(*)..").should().beFreeOfCycles();
+  }
+
+  /** The same for the classes in and below the package, except those with these simple names. */
+  static ArchRule noClassCycles(String packageName, List<String> except) {
+    return slices()
+        .assignedFrom(
+            new SliceAssignment() {
+              @Override
+              public SliceIdentifier getIdentifierOf(JavaClass type) {
+                String file = type.getName().replaceAll(".*\\.|\\$.*", "");
+                return type.getName().startsWith(packageName + ".") && !except.contains(file)
+                    ? SliceIdentifier.of(file)
+                    : SliceIdentifier.ignore();
+              }
+
+              @Override
+              public String getDescription() {
+                return "the classes of " + packageName;
+              }
+            })
+        .should()
+        .beFreeOfCycles();
   }
 
   /** The package and those below it. */

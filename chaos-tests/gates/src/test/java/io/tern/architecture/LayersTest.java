@@ -143,6 +143,12 @@ class LayersTest {
     noCycles(STATE).check(shipped);
   }
 
+  /** The node and the factory of appenders own parts that call them back. */
+  @Test
+  void theClassesOfRaftFormNoCircle() {
+    LayerRules.noClassCycles(NODE + ".raft", List.of("RaftNode", "PeerAppenders")).check(shipped);
+  }
+
   @Test
   void everyPackageOfTheNodeHasItsPlace() {
     TreeSet<String> places = new TreeSet<>(List.of(NODE));
@@ -200,6 +206,7 @@ class LayersTest {
   @Test
   void aCircleIsFound() {
     fails(noCycles(OurClasses.fixture("state")), "Cycle detected", "crossing", "queue");
+    fails(LayerRules.noClassCycles(OurClasses.fixture("state"), List.of()), "Ahead", "Back");
   }
 
   private DynamicTest holds(ArchRule rule) {

@@ -111,6 +111,14 @@ enum Alert {
               "Node {node} is stuck, unreachable or much slower than the others.",
               "Search the node's log for \"node stalled\", which names the cause. Do not stop any other node."),
           new AlertRule(
+              "TernReplicaStalled",
+              MeterName.REPLICAS_STALLED,
+              0,
+              0,
+              "node {node}",
+              "A replica on {node} has stopped following its partition.",
+              "Search the node's log for \"replica stalled\", which names the remedy. Do not stop any other node."),
+          new AlertRule(
               "TernSegmentDamaged",
               MeterName.SEGMENTS_DAMAGED,
               0,

@@ -201,6 +201,7 @@ class GroupChangesTest {
         until(() -> node.raft().barrier(PARTITION).handle((_, lost) -> lost == null).join());
       }
       assertThat(changes.listeners(PARTITION)).containsExactly("m0", "m1");
+      assertThat(cluster.leader().raft().handovers().successor(PARTITION, Set.of())).isEmpty();
       promote(cluster, newcomers);
       cluster.write(leader -> leader.send(new byte[1_000]));
       cluster.untilEqual();

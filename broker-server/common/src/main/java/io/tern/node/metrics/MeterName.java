@@ -42,6 +42,9 @@ public enum MeterName implements MetricName {
   NODES_REACHED("tern_nodes_reached", "Nodes that this node can reach, including itself"),
   STALLED(
       "tern_node_stalled", "1 while this node is stuck, unreachable or much slower than others"),
+  REPLICAS_STALLED(
+      "tern_replicas_stalled",
+      "Replicas on this node that made no progress while their group did, in the last ten minutes"),
   REPLICAS_DIFFERING(
       "tern_replicas_differing",
       "Replicas on this node that differ from another replica at the same log entry"),

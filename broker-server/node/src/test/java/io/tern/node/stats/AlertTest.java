@@ -91,6 +91,7 @@ class AlertTest {
     "tern_tier_failing, 1, 0, 55, ''",
     "SEGMENTS_DAMAGED, 1, 0, 600, TernSegmentDamaged",
     "STALLED, 1, 0, 60, TernNodeStalled",
+    "REPLICAS_STALLED, 1, 0, 0, TernReplicaStalled",
     "SEGMENTS_DAMAGED, 1, 0, 595, ''",
     "kinesis_iterator_age_ratio, 0.81, 0, 300, TernStreamReaderBehind",
     "kinesis_iterator_age_ratio, 0.8, 0, 300, ''",

@@ -1,6 +1,5 @@
 package io.tern.node.raft;
 
-import io.tern.node.raft.disk.FileTrees;
 import io.tern.node.raft.log.VoteFile;
 import io.tern.node.raft.ratis.RatisHost;
 import io.tern.node.raft.ratis.RatisNames;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,10 +27,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,8 +43,6 @@ import org.slf4j.LoggerFactory;
 final class HostedReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(HostedReplicas.class);
 
-  private static final String REMOVED_PREFIX = "removed-";
-
   private final RaftSettings settings;
   private final String self;
   private final List<RaftPeer> founders;
@@ -56,6 +52,7 @@ final class HostedReplicas {
   private final Map<PartitionId, Replica> replicas = new ConcurrentSkipListMap<>();
   private final Map<PartitionId, RaftServer.Division> divisions = new ConcurrentHashMap<>();
   private volatile @Nullable RaftServer server;
+  private volatile boolean stopping;
 
   /** Known before their files are looked at. */
   private volatile Collection<PartitionId> opening;
@@ -80,7 +77,7 @@ final class HostedReplicas {
   /** Examines and opens what is there and what is founded, and begins to heal what is damaged. */
   void start() throws IOException {
     Set<PartitionId> partitions = new TreeSet<>(opening);
-    partitions.addAll(onDisk());
+    partitions.addAll(StoredReplicas.list(settings));
     opening = partitions;
     List<PartitionId> here = new ArrayList<>();
     for (PartitionId partition : partitions) {
@@ -108,25 +105,7 @@ final class HostedReplicas {
     replicas.keySet().forEach(partition -> groups.put(partition, groupAtStart(partition)));
     host.add(built, groups);
     opening = List.of();
-    healings.start(this::join);
-  }
-
-  private Set<PartitionId> onDisk() throws IOException {
-    Path folder = settings.partitionsFolder();
-    Set<PartitionId> found = new TreeSet<>();
-    if (Files.isDirectory(folder)) {
-      try (Stream<Path> entries = Files.list(folder)) {
-        for (Path entry : entries.toList()) {
-          String name = String.valueOf(entry.getFileName());
-          if (name.startsWith(REMOVED_PREFIX)) {
-            FileTrees.delete(entry);
-          } else if (name.matches("\\d{1,9}")) {
-            found.add(new PartitionId(Integer.parseInt(name)));
-          }
-        }
-      }
-    }
-    return found;
+    healings.partitions().forEach(partition -> healings.start(partition, this::join));
   }
 
   private void heal(PartitionId partition, RuntimeException reason) throws IOException {
@@ -216,19 +195,55 @@ final class HostedReplicas {
     if (replica.end().isOver()
         || (listens && division.getInfo().getCurrentRole() != RaftPeerRole.LISTENER)) {
       LOG.info("Reopening the replica of partition {}", partition.number());
-      replica.leaves(true);
-      try {
-        close(partition);
-        examineAgain(partition);
-        open(partition, groupAtStart(partition));
-      } catch (IOException | RuntimeException failure) {
-        // The node heals it, or opens it, at its next start. It may be about to stop.
-        if (!Thread.currentThread().isInterrupted()) {
-          replica.fail(failure);
-        }
-        throw failure;
-      }
+      reopen(partition);
     }
+  }
+
+  /** Closes the replica, and opens it from its files as a start would. */
+  synchronized void reopen(PartitionId partition) throws IOException {
+    replace(
+        partition,
+        () -> {
+          examineAgain(partition);
+          open(partition, groupAtStart(partition));
+        });
+  }
+
+  /** Closes the replica, and begins to heal it from the others. */
+  synchronized void rebuild(PartitionId partition, String reason) throws IOException {
+    replace(
+        partition,
+        () -> {
+          marks(partition).set(Mark.HEALING, reason);
+          marks(partition).set(Mark.REBUILT, reason);
+          healings.add(partition, reason);
+          healings.start(partition, this::join);
+        });
+  }
+
+  private void replace(PartitionId partition, CheckedRunnable<IOException> then)
+      throws IOException {
+    Replica replica = replicas.get(partition);
+    if (replica == null || stopping) {
+      return;
+    }
+    replica.leaves(true);
+    try {
+      close(partition);
+      then.run();
+    } catch (IOException | RuntimeException failure) {
+      // The node heals it, or opens it, at its next start. It may be about to stop.
+      if (!Thread.currentThread().isInterrupted()) {
+        replica.fail(failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** From now on no replica is healed or reopened. */
+  synchronized void stopHealing() {
+    stopping = true;
+    healings.close();
   }
 
   /** Makes the replica of a new partition with these members. */
@@ -244,11 +259,7 @@ final class HostedReplicas {
   }
 
   private void prepare(PartitionId partition) throws IOException {
-    Path current = settings.logFolder(partition);
-    Files.createDirectories(current);
-    FileTrees.force(current);
-    FileTrees.force(settings.partitionFolder(partition.number()));
-    FileTrees.force(settings.partitionsFolder());
+    StoredReplicas.create(settings, partition);
     examineAgain(partition);
   }
 
@@ -281,16 +292,7 @@ final class HostedReplicas {
       replica.leaves(true);
       close(partition);
     }
-    Path log = settings.logFolder(partition).getParent();
-    if (log != null) {
-      FileTrees.delete(log);
-    }
-    // At once: a folder that lost half of its files could be taken for a replica.
-    Path removed = folder.resolveSibling(REMOVED_PREFIX + partition.number());
-    FileTrees.delete(removed);
-    Files.move(folder, removed, StandardCopyOption.ATOMIC_MOVE);
-    FileTrees.force(settings.partitionsFolder());
-    FileTrees.delete(removed);
+    StoredReplicas.delete(settings, partition);
     LOG.info("Deleted this node's former replica of partition {}", partition.number());
   }
 
@@ -313,7 +315,7 @@ final class HostedReplicas {
     }
   }
 
-  private PartitionMarks marks(PartitionId partition) {
+  PartitionMarks marks(PartitionId partition) {
     return new PartitionMarks(settings.partitionFolder(partition.number()));
   }
 

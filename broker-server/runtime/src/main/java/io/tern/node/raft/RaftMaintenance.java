@@ -75,6 +75,7 @@ final class RaftMaintenance implements AutoCloseable {
               rounds++;
               repairs.beginRound();
               retention.retainOnly(node.partitions());
+              node.stalls().retainOnly(node.partitions());
               node.partitions().forEach(partition -> look(partition, startNanos));
             },
             ROUND_MILLIS,
@@ -96,6 +97,7 @@ final class RaftMaintenance implements AutoCloseable {
         return;
       }
       node.settle(partition);
+      node.stalls().look(node.status(partition));
       if (!node.isOpen(partition)) {
         return;
       }
@@ -103,7 +105,6 @@ final class RaftMaintenance implements AutoCloseable {
           .helpStuckFollower(
               partition, followers.computeIfAbsent(partition, _ -> new StuckFollowers()));
       checkLog(partition);
-      node.replica(partition).checkProgress();
       long nowNanos = clock.monotonicNanos();
       long sinceNanos = nowNanos - takenNanos.getOrDefault(partition, startNanos);
       boolean intervalOver =

@@ -13,9 +13,10 @@ import io.tern.node.raft.recovery.Healings;
 import io.tern.node.raft.recovery.PartitionVerifier;
 import io.tern.node.raft.replica.Proposal;
 import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.replica.ReplicaStatuses;
 import io.tern.node.raft.transport.RaftIdentity;
+import io.tern.node.raft.workarounds.ConfirmedReads;
 import io.tern.node.raft.workarounds.DurableVotes;
-import io.tern.node.raft.workarounds.LeadershipCheck;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
@@ -59,6 +60,7 @@ public final class RaftNode implements Replication, AutoCloseable {
   private final Healings healings;
   private final HostedReplicas hosted;
   private final Handovers handovers;
+  private final StalledReplicas stalls;
   final RaftMaintenance caretaker;
 
   /**
@@ -113,6 +115,7 @@ public final class RaftNode implements Replication, AutoCloseable {
             healings,
             founding);
     this.handovers = new Handovers(hosted, clientId, this::nextCall);
+    this.stalls = new StalledReplicas(selfId, hosted, ports);
     this.caretaker = new RaftMaintenance(settings, this, ports);
   }
 
@@ -177,7 +180,7 @@ public final class RaftNode implements Replication, AutoCloseable {
    */
   public CompletableFuture<Void> barrier(PartitionId partition) {
     return division(partition)
-        .map(LeadershipCheck::beforeRead)
+        .map(ConfirmedReads::beforeRead)
         .orElseGet(() -> CompletableFuture.completedFuture(null))
         .thenCompose(_ ->
             RaftErrors.succeeded(
@@ -229,7 +232,7 @@ public final class RaftNode implements Replication, AutoCloseable {
     Replica replica = hosted.find(partition);
     return replica == null || isHealing(partition)
         ? ReplicaStatus.healing(partition)
-        : RatisNames.status(partition, hosted.division(partition), replica, probe.isLow());
+        : ReplicaStatuses.of(partition, hosted.division(partition), replica, probe.isLow());
   }
 
   /** How large the log of this node's replica is, and how fast; empty while it is not open. */
@@ -250,6 +253,10 @@ public final class RaftNode implements Replication, AutoCloseable {
 
   public RaftProgress progress() {
     return new RaftProgress(hosted, probe);
+  }
+
+  public StalledReplicas stalls() {
+    return stalls;
   }
 
   public Handovers handovers() {
@@ -353,7 +360,7 @@ public final class RaftNode implements Replication, AutoCloseable {
     if (closing.getAndSet(true)) {
       return;
     }
-    healings.close();
+    hosted.stopHealing();
     caretaker.close();
     try {
       // A replica that is being opened must not lose its database to whoever closes us.

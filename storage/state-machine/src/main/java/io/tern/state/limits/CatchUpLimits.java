@@ -63,5 +63,17 @@ public final class CatchUpLimits {
   /** The longest pause between two attempts to repair a segment. */
   public static final long REPAIR_PAUSE_SECONDS = 60;
 
+  /**
+   * A replica that is behind and applies nothing for so many rounds of a second is reopened. After
+   * as many more it is rebuilt.
+   */
+  public static final int STALL_ROUNDS = 30;
+
+  /** The alert for a stalled replica lasts for so many rounds after the stall. */
+  public static final int STALL_ALERT_ROUNDS = 600;
+
+  /** A rebuilt replica must advance in so many rounds before it may be rebuilt again. */
+  public static final int SOUND_ROUNDS = 600;
+
   private CatchUpLimits() {}
 }

@@ -180,7 +180,11 @@ public final class ReplicaFolders {
 
   /** Whether a checkpoint is arriving, or waits to be opened. */
   public boolean isFetching() {
-    return usingIncoming.availablePermits() == 0 || hasUnopened;
+    return isTransferring() || hasUnopened;
+  }
+
+  public boolean isTransferring() {
+    return usingIncoming.availablePermits() == 0;
   }
 
   /** Ends a transfer for good, because the replica closes. It writes no segment after this. */

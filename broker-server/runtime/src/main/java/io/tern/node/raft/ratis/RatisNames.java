@@ -1,10 +1,6 @@
 package io.tern.node.raft.ratis;
 
 import io.tern.node.raft.Peer;
-import io.tern.node.raft.ReplicaStatus;
-import io.tern.node.raft.ReplicaStatus.Role;
-import io.tern.node.raft.replica.AppliedState;
-import io.tern.node.raft.replica.Replica;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +17,6 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -107,52 +102,6 @@ public final class RatisNames {
     }
   }
 
-  public static ReplicaStatus status(
-      PartitionId partition,
-      RaftServer.@Nullable Division division,
-      Replica replica,
-      boolean diskIsLow) {
-    long checkpoint = replica.newestCheckpoint().index();
-    AppliedState applied = replica.applied();
-    if (division == null || !isOpen(division.getInfo())) {
-      return new ReplicaStatus(
-          partition,
-          Role.STOPPED,
-          false,
-          0,
-          null,
-          RaftLog.INVALID_LOG_INDEX,
-          RaftLog.INVALID_LOG_INDEX,
-          applied.index().index(),
-          applied.hash(),
-          checkpoint,
-          List.of(),
-          diskIsLow,
-          replica.memory.isLow());
-    }
-    DivisionInfo info = division.getInfo();
-    RaftPeerId leader = info.getLeaderId();
-    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    return new ReplicaStatus(
-        partition,
-        role(info.getCurrentRole()),
-        info.isLeaderReady(),
-        info.getCurrentTerm(),
-        leader == null ? null : leader.toString(),
-        last == null ? checkpoint : last.getIndex(),
-        division.getRaftLog().getLastCommittedIndex(),
-        applied.index().index(),
-        applied.hash(),
-        checkpoint,
-        division.getRaftConf().getCurrentPeers().stream()
-            .map(voter -> voter.getId().toString())
-            .toList(),
-        diskIsLow,
-        replica.memory.isLow(),
-        false,
-        replica.meter.traffic());
-  }
-
   /** Before that, Ratis has no log to speak of. */
   public static boolean isOpen(DivisionInfo info) {
     LifeCycle.State state = info.getLifeCycleState();
@@ -160,7 +109,7 @@ public final class RatisNames {
   }
 
   /**
-   * The follower that answers and has most of the log, or null when none answers.
+   * The voter that answers and has most of the log, or null when none answers.
    *
    * @param excluded none of these
    */
@@ -195,21 +144,12 @@ public final class RatisNames {
       String follower = followers.get(i).getId().getId().toStringUtf8();
       boolean answers =
           followers.get(i).getLastRpcElapsedTimeMs() < division.properties().maxRpcTimeoutMs();
-      if (answers && matches[i] > bestMatch && !excluded.test(follower)) {
+      boolean votes = division.getRaftConf().getPeer(RaftPeerId.valueOf(follower)) != null;
+      if (answers && votes && matches[i] > bestMatch && !excluded.test(follower)) {
         best = follower;
         bestMatch = matches[i];
       }
     }
     return best;
-  }
-
-  private static Role role(RaftPeerRole role) {
-    return switch (role) {
-      case LEADER -> Role.LEADER;
-      case CANDIDATE -> Role.CANDIDATE;
-      case FOLLOWER -> Role.FOLLOWER;
-      case LISTENER -> Role.LISTENER;
-      case UNRECOGNIZED -> Role.STOPPED;
-    };
   }
 }

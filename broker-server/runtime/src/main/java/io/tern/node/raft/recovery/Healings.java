@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The damaged partitions of a node while they are brought back, each on a thread of its own; the
- * sound ones serve meanwhile. {@code RaftNode} fills it at start and closes it.
+ * sound ones serve meanwhile. {@code RaftNode} adds them at its start and when they stall.
  */
 public final class Healings implements AutoCloseable {
   private static final long CLOSE_MILLIS = 10_000;
@@ -105,12 +106,12 @@ public final class Healings implements AutoCloseable {
     return damaged.containsKey(partition);
   }
 
-  public void start(Healed healed) {
-    damaged.forEach((partition, damage) -> {
-      Treatment treatment = new Treatment();
-      underWay.put(partition, treatment);
-      treatment.begin(threads.newThread(() -> heal(partition, damage, treatment, healed)));
-    });
+  /** Begins to heal a partition that was added. */
+  public void start(PartitionId partition, Healed healed) {
+    String damage = Objects.requireNonNull(damaged.get(partition));
+    Treatment treatment = new Treatment();
+    underWay.put(partition, treatment);
+    treatment.begin(threads.newThread(() -> heal(partition, damage, treatment, healed)));
   }
 
   private void heal(PartitionId partition, String damage, Treatment treatment, Healed healed) {

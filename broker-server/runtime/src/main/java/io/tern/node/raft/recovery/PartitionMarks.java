@@ -23,6 +23,8 @@ public final class PartitionMarks {
     SUSPECT,
     /** What is here is no replica until healing has ended. */
     HEALING,
+    /** The replica was rebuilt because it was stalled, and has not worked for long since. */
+    REBUILT,
     /** The replica was made empty and is no member yet. */
     JOINING,
     /** The partition was new, with the members that stand here; nobody has led it yet. */

@@ -17,6 +17,7 @@ public final class PauseMeter {
   }
 
   private final LongSupplier clockNanos;
+  private volatile boolean inStep;
   private long window;
   private long longestNanos;
   private long previousLongestNanos;
@@ -27,9 +28,18 @@ public final class PauseMeter {
 
   <T extends @Nullable Object> T time(Step<T> step) throws IOException {
     long startNanos = clockNanos.getAsLong();
-    T result = step.run();
-    ended(startNanos);
-    return result;
+    inStep = true;
+    try {
+      T result = step.run();
+      ended(startNanos);
+      return result;
+    } finally {
+      inStep = false;
+    }
+  }
+
+  public boolean isInStep() {
+    return inStep;
   }
 
   /** From any thread: the longest step that ended in this window or the previous one. */

@@ -308,13 +308,6 @@ public final class Replica extends BaseStateMachine {
     });
   }
 
-  /** From the timer: ends a node whose leader does not let it open the checkpoint it fetched. */
-  public void checkProgress() {
-    if (installation.isIgnored()) {
-      fail(new IllegalStateException("A fetched checkpoint is not opened"));
-    }
-  }
-
   /** From the timer: is it time, or did the log grow by that much? */
   public boolean checkpointIsDue(long logBytes, boolean intervalOver) {
     long sinceCheckpoint = logBytesSinceCheckpoint;

@@ -1,11 +1,18 @@
 package io.tern.node.raft.workarounds;
 
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.raft.transport.PeerAppenders;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -15,12 +22,47 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a follower's request for the read index until the {@link LeadershipCheck} has passed. */
+/**
+ * Holds a barrier, and a follower's request for the read index, until the {@link LeadershipCheck}
+ * has passed.
+ */
 public final class ConfirmedReads implements ServerInterceptor {
   private final Function<RaftGroupId, RaftServer.@Nullable Division> replicas;
 
   public ConfirmedReads(Function<RaftGroupId, RaftServer.@Nullable Division> replicas) {
     this.replicas = replicas;
+  }
+
+  /**
+   * Completes when Ratis may serve a read here. It fails for a leader that no majority confirms.
+   */
+  public static CompletableFuture<Void> beforeRead(RaftServer.Division replica) {
+    RaftConfiguration members = replica.getRaftConf();
+    Set<RaftPeerId> self = Set.of(replica.getId());
+    // While the members change too: a new leader completes that change before its first commit.
+    if (LeadershipCheck.agree(members.getCurrentPeers(), self) && !hasCommittedInItsTerm(replica)) {
+      return CompletableFuture.failedFuture(RaftFailure.notLeader(null));
+    }
+    if (LeadershipCheck.isMajority(members, self)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (!replica.getInfo().isLeader()) {
+      // Ratis asks the leader. Should this replica be elected first, Ratis awaits its first commit.
+      return CompletableFuture.completedFuture(null);
+    }
+    return PeerAppenders.leadershipOf(replica)
+        .map(LeadershipCheck::confirm)
+        .orElseGet(() -> CompletableFuture.failedFuture(RaftFailure.notLeader(null)));
+  }
+
+  /** Until then its commit index is too low. Ratis waits for that, except in a group of one. */
+  private static boolean hasCommittedInItsTerm(RaftServer.Division replica) {
+    if (replica.getInfo().isLeaderReady() || !replica.getInfo().isLeader()) {
+      return replica.getInfo().isLeaderReady();
+    }
+    RaftLog log = replica.getRaftLog();
+    TermIndex committed = log.isOpened() ? log.getTermIndex(log.getLastCommittedIndex()) : null;
+    return committed != null && committed.getTerm() == replica.getInfo().getCurrentTerm();
   }
 
   @Override
@@ -39,7 +81,7 @@ public final class ConfirmedReads implements ServerInterceptor {
         var group = ((ReadIndexRequestProto) request).getServerRequest().getRaftGroupId();
         RaftServer.Division replica = replicas.apply(ProtoUtils.toRaftGroupId(group));
         if (replica != null) {
-          confirmed = LeadershipCheck.beforeRead(replica);
+          confirmed = beforeRead(replica);
         }
         ratis.onMessage(request);
       }

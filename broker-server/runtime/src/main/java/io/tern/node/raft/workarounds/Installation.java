@@ -3,8 +3,6 @@ package io.tern.node.raft.workarounds;
 import io.tern.disk.AppliedIndex;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -23,16 +21,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Ratis refuses all entries until it has opened the checkpoint, and opens it only when a leader
  * asks once more. A leader whose log overlaps the replica's stops asking, so {@link
- * InstallationReply} reminds it.
+ * InstallationReply} reminds it. A leader of version 0.2.0 ignores that; the replica then stalls,
+ * and is reopened.
  */
 public final class Installation {
-  /** A round is one second. Only a leader of version 0.2.0 or earlier ignores reminders. */
-  private static final int IGNORED_ROUNDS = 30;
-
-  /** A checkpoint that waits for the leader's next request. */
-  private record Fetched(long index, AtomicBoolean reminded, AtomicInteger ignoredRounds) {}
-
-  private volatile @Nullable Fetched waiting;
+  /** The last index of a checkpoint that waits for the leader's next request. */
+  private volatile OptionalLong waiting = OptionalLong.empty();
 
   /** Also after success, when the replica has what it names. */
   private volatile @Nullable TermIndex first;
@@ -60,7 +54,7 @@ public final class Installation {
         .apply(fetched -> truncateConflict(replica, fetched))
         .whenComplete((last, failure) -> {
           if (failure == null) {
-            waiting = new Fetched(last.index(), new AtomicBoolean(), new AtomicInteger());
+            waiting = OptionalLong.of(last.index());
           } else {
             this.first = null;
           }
@@ -84,26 +78,13 @@ public final class Installation {
   }
 
   /** The last index of a checkpoint that waits, which the caller reports to the leader. */
-  OptionalLong remind() {
-    Fetched fetched = waiting;
-    if (fetched == null) {
-      return OptionalLong.empty();
-    }
-    fetched.reminded().set(true);
-    return OptionalLong.of(fetched.index());
+  OptionalLong waiting() {
+    return waiting;
   }
 
   /** Ratis is about to open the checkpoint. */
   public void end() {
-    waiting = null;
-  }
-
-  /** Called once a second: whether only a restart will open the checkpoint. */
-  public boolean isIgnored() {
-    Fetched fetched = waiting;
-    return fetched != null
-        && fetched.reminded().getAndSet(false)
-        && fetched.ignoredRounds().incrementAndGet() >= IGNORED_ROUNDS;
+    waiting = OptionalLong.empty();
   }
 
   /** The request as Ratis can take it. */

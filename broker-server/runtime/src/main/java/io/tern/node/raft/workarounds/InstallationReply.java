@@ -60,7 +60,7 @@ public final class InstallationReply<Q, A> extends SimpleForwardingServerCall<Q,
     AppendEntriesReplyProto.Builder reply = rejection.toBuilder();
     Installation installation = installations.apply(rejection.getServerReply().getRaftGroupId());
     if (installation != null) {
-      installation.remind().ifPresent(reply::setMatchIndex);
+      installation.waiting().ifPresent(reply::setMatchIndex);
     }
     return reply.build();
   }

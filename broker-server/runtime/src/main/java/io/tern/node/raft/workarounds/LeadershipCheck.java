@@ -3,7 +3,6 @@ package io.tern.node.raft.workarounds;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftSettings;
 import io.tern.node.raft.SharedBarrier;
-import io.tern.node.raft.transport.PeerAppenders;
 import io.tern.node.raft.transport.StreamSteps;
 import java.util.Collection;
 import java.util.Map;
@@ -19,8 +18,6 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,32 +45,9 @@ public final class LeadershipCheck {
     this.term = replica.getInfo().getCurrentTerm();
   }
 
-  /**
-   * Completes when Ratis may serve a read here. It fails for a leader that no majority confirms.
-   */
-  public static CompletableFuture<Void> beforeRead(RaftServer.Division replica) {
-    if (isMajority(replica.getRaftConf(), Set.of(replica.getId()))) {
-      return hasCommittedInItsTerm(replica)
-          ? CompletableFuture.completedFuture(null)
-          : CompletableFuture.failedFuture(RaftFailure.notLeader(null));
-    }
-    if (!replica.getInfo().isLeader()) {
-      // Ratis asks the leader. Should this replica be elected first, Ratis awaits its first commit.
-      return CompletableFuture.completedFuture(null);
-    }
-    return PeerAppenders.leadershipOf(replica)
-        .map(check -> check.rounds.pass().copy())
-        .orElseGet(() -> CompletableFuture.failedFuture(RaftFailure.notLeader(null)));
-  }
-
-  /** Until then its commit index is too low. Ratis waits for that, except in a group of one. */
-  private static boolean hasCommittedInItsTerm(RaftServer.Division replica) {
-    if (replica.getInfo().isLeaderReady() || !replica.getInfo().isLeader()) {
-      return replica.getInfo().isLeaderReady();
-    }
-    RaftLog log = replica.getRaftLog();
-    TermIndex committed = log.isOpened() ? log.getTermIndex(log.getLastCommittedIndex()) : null;
-    return committed != null && committed.getTerm() == replica.getInfo().getCurrentTerm();
+  /** Completes when a majority has answered a heartbeat that was sent after this call. */
+  CompletableFuture<Void> confirm() {
+    return rounds.pass().copy();
   }
 
   private CompletableFuture<Void> beginRound() {
@@ -140,12 +114,12 @@ public final class LeadershipCheck {
   }
 
   /** While the members change, both the old and the new voters must agree. */
-  private static boolean isMajority(RaftConfiguration members, Set<RaftPeerId> answered) {
+  static boolean isMajority(RaftConfiguration members, Set<RaftPeerId> answered) {
     return agree(members.getCurrentPeers(), answered)
         && agree(members.getPreviousPeers(), answered);
   }
 
-  private static boolean agree(Collection<RaftPeer> voters, Set<RaftPeerId> answered) {
+  static boolean agree(Collection<RaftPeer> voters, Set<RaftPeerId> answered) {
     int count = 0;
     for (RaftPeer voter : voters) {
       count += answered.contains(voter.getId()) ? 1 : 0;

@@ -1,0 +1,151 @@
+package io.tern.node.raft;
+
+import io.tern.node.raft.recovery.PartitionMarks;
+import io.tern.node.raft.recovery.PartitionMarks.Mark;
+import io.tern.node.raft.recovery.StallRule;
+import io.tern.node.raft.recovery.Standing;
+import io.tern.node.raft.replica.Replica;
+import io.tern.node.raft.replica.ReplicaFailure;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.CatchUpLimits;
+import io.tern.state.limits.HealthLimits;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.ratis.util.function.CheckedRunnable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reopens, and then rebuilds, the replicas of this node that make no progress while their group
+ * does (decision 0126). {@link RaftMaintenance} calls it once a second, from one thread.
+ */
+public final class StalledReplicas {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StalledReplicas.class);
+
+  /** The answer of a leader that was asked to commit an entry before a rebuild. */
+  private record Proof(long stalledAt, CompletableFuture<Standing> answer) {}
+
+  private final String self;
+  private final HostedReplicas hosted;
+  private final RaftPorts ports;
+  private final Map<PartitionId, StallRule> rules = new HashMap<>();
+
+  private final Map<PartitionId, Proof> proofs = new HashMap<>();
+
+  private volatile Function<PartitionId, Map<String, ReplicaStatus>> others = _ -> Map.of();
+  private volatile int patienceRounds = CatchUpLimits.STALL_ROUNDS;
+  private volatile int alerting;
+
+  StalledReplicas(String self, HostedReplicas hosted, RaftPorts ports) {
+    this.self = self;
+    this.hosted = hosted;
+    this.ports = ports;
+  }
+
+  /**
+   * @param others the replicas of a partition by node, without the nodes that cannot be reached on
+   *     both ports: a new replica would not repair the network. It must not block.
+   */
+  public void compareWith(
+      Function<PartitionId, Map<String, ReplicaStatus>> others, int patienceRounds) {
+    this.patienceRounds = patienceRounds;
+    this.others = others;
+  }
+
+  /** How many replicas are stalled, or were so recently. */
+  public int alerting() {
+    return alerting;
+  }
+
+  /** Forgets replicas that have left this node. */
+  void retainOnly(Set<PartitionId> partitions) {
+    rules.keySet().retainAll(partitions);
+    proofs.keySet().retainAll(partitions);
+    alerting = (int) rules.values().stream().filter(StallRule::raisesAlert).count();
+  }
+
+  void look(ReplicaStatus own) throws IOException {
+    PartitionId partition = own.partition();
+    Replica replica = hosted.require(partition);
+    Map<String, ReplicaStatus> group = others.apply(partition);
+    StallRule rule = rules.computeIfAbsent(partition, _ -> new StallRule(self));
+    boolean isBusy = replica.shelf().isTransferring() || replica.pauses.isInStep();
+    if (isProven(own, isBusy) && rule.leaderWithMajority(own, group).isPresent()) {
+      orExit(
+          partition,
+          () -> hosted.rebuild(partition, "it stalled after entry " + own.appliedIndex()));
+      return;
+    }
+    switch (rule.look(own, isBusy, group, patienceRounds)) {
+      case NONE -> {}
+      case REOPEN -> {
+        warn(own, "it is reopened");
+        orExit(partition, () -> hosted.reopen(partition));
+      }
+      case REBUILD -> askForProof(own, rule.leaderWithMajority(own, group));
+      case ALLOW_REBUILD -> hosted.marks(partition).clear(Mark.REBUILT);
+    }
+  }
+
+  /** Only a restart helps if Ratis cannot close the replica. */
+  private void orExit(PartitionId partition, CheckedRunnable<IOException> remedy)
+      throws IOException {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    var _ =
+        done.orTimeout(HealthLimits.WORKER_EXIT_MILLIS, TimeUnit.MILLISECONDS)
+            .exceptionally(late -> {
+              var stuck = new IllegalStateException("A stalled replica cannot be closed", late);
+              ports.fatal().accept(new ReplicaFailure(partition, stuck));
+              return null;
+            });
+    try {
+      remedy.run();
+    } finally {
+      done.complete(null);
+    }
+  }
+
+  /** The statuses are some seconds old, so the leader has to commit an entry now. */
+  private void askForProof(ReplicaStatus own, Optional<String> leader) {
+    PartitionId partition = own.partition();
+    PartitionMarks marks = hosted.marks(partition);
+    if (marks.find(Mark.REBUILT).isPresent()) {
+      warn(own, "a rebuild has not helped, and is not repeated");
+    } else if (leader.isEmpty()) {
+      warn(own, "it is not rebuilt while the other replicas are no majority");
+    } else {
+      warn(own, "it is rebuilt if " + leader.get() + " can commit without it");
+      proofs.put(
+          partition,
+          new Proof(own.appliedIndex(), ports.fetcher().prepare(partition, leader.get())));
+    }
+  }
+
+  private boolean isProven(ReplicaStatus own, boolean isBusy) {
+    Proof proof = proofs.get(own.partition());
+    if (proof == null || !proof.answer().isDone()) {
+      return false;
+    }
+    proofs.remove(own.partition());
+    return !isBusy
+        && own.appliedIndex() == proof.stalledAt()
+        && proof.answer().state() == Future.State.SUCCESS
+        && proof.answer().resultNow().leads();
+  }
+
+  private static void warn(ReplicaStatus own, String remedy) {
+    LOG.warn(
+        "replica stalled partition={} applied={} remedy={}",
+        own.partition().number(),
+        own.appliedIndex(),
+        remedy);
+  }
+}

@@ -1,0 +1,91 @@
+package io.tern.node.raft.recovery;
+
+import static io.tern.node.raft.TestNode.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.node.raft.ReplicaStatus;
+import io.tern.node.raft.ReplicaStatus.Role;
+import io.tern.node.raft.recovery.StallRule.Action;
+import io.tern.state.limits.CatchUpLimits;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Which replicas count as stalled, and who may replace them. */
+class StallRuleTest {
+
+  private static final int PATIENCE_ROUNDS = 3;
+  private static final Map<String, ReplicaStatus> AHEAD =
+      Map.of("a", status(Role.LEADER, 10_000), "b", status(Role.FOLLOWER, 9_999));
+
+  private final StallRule rule = new StallRule("c");
+
+  @Test
+  void aReplayAfterTheReopeningIsNoProgress() {
+    assertThat(actions(Role.FOLLOWER, 5, 5, 5, 5, 1, 2, 3, 4, 5, 5, 5, 5))
+        .containsExactly(Action.REOPEN, Action.REBUILD);
+  }
+
+  @Test
+  void aNewStallBeginsWithAReopening() {
+    assertThat(actions(Role.FOLLOWER, 5, 5, 5, 5, 6, 6, 6, 6))
+        .containsExactly(Action.REOPEN, Action.REOPEN);
+  }
+
+  @Test
+  void aSlowOrIdleReplicaIsLeftAlone() {
+    assertThat(actions(Role.FOLLOWER, 5, 5, 5, 6, 6, 6, 10_000, 10_000, 10_000, 10_000)).isEmpty();
+    assertThat(rule.raisesAlert()).isFalse();
+  }
+
+  @Test
+  void ofTheReplicasWithoutAVoteOnlyListenersStall() {
+    StallRule stranger = new StallRule("d");
+    assertThat(actions(stranger, Role.FOLLOWER, 5, 5, 5, 5, 5)).isEmpty();
+    assertThat(actions(stranger, Role.LISTENER, 5, 5, 5)).containsExactly(Action.REOPEN);
+  }
+
+  @Test
+  void longProgressEndsTheAlertAndAllowsAnotherRebuild() {
+    assertThat(actions(Role.FOLLOWER, 0, 0, 0, 0)).containsExactly(Action.REOPEN);
+    assertThat(rule.raisesAlert()).isTrue();
+
+    long[] progress = LongStream.rangeClosed(1, CatchUpLimits.SOUND_ROUNDS).toArray();
+
+    assertThat(actions(Role.FOLLOWER, progress)).containsExactly(Action.ALLOW_REBUILD);
+    assertThat(rule.raisesAlert()).isFalse();
+  }
+
+  @Test
+  void aRebuildNeedsAMajorityThatIsAhead() {
+    ReplicaStatus own = status(Role.FOLLOWER, 5);
+    ReplicaStatus leader = status(Role.LEADER, 9);
+
+    assertThat(rule.leaderWithMajority(own, AHEAD)).contains("a");
+    assertThat(rule.leaderWithMajority(own, Map.of("a", leader))).isEmpty();
+    assertThat(rule.leaderWithMajority(own, Map.of("a", leader, "b", own))).isEmpty();
+    assertThat(rule.leaderWithMajority(own, Map.of("a", leader, "b", status(Role.STOPPED, 9))))
+        .isEmpty();
+    assertThat(rule.leaderWithMajority(own, Map.of("a", leader, "d", status(Role.LISTENER, 9))))
+        .isEmpty();
+  }
+
+  private List<Action> actions(Role role, long... applied) {
+    return actions(rule, role, applied);
+  }
+
+  private static List<Action> actions(StallRule rule, Role role, long... applied) {
+    return LongStream.of(applied)
+        .mapToObj(index -> rule.look(status(role, index), false, AHEAD, PATIENCE_ROUNDS))
+        .filter(action -> action != Action.NONE)
+        .toList();
+  }
+
+  private static ReplicaStatus status(Role role, long applied) {
+    List<String> voters = List.of("a", "b", "c");
+    boolean leads = role == Role.LEADER;
+    return new ReplicaStatus(
+        PARTITION, role, leads, 1, "a", applied, applied, applied, 0, -1, voters, false, false);
+  }
+}
