@@ -6,7 +6,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package release library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate random-raft kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package release library test-libraries warm run cluster bench viewer
 
 ##@ Build and run
 
@@ -78,6 +78,9 @@ manifests: ## Writes the POM's version into the Helm chart, and rewrites deploy/
 
 simulate: ## Runs the whole cluster in one thread: make simulate SEEDS=100000 FIRST=1, or SEED=17, or TRACE=17
 	@$(TEST) --no-setup 'ClusterSimulatorTest#promisesHold,StreamSimulatorTest#promisesHold' $(SHOW) $(if $(SEED)$(TRACE),,'HealingSimulatorTest#promisesHold') -Dsimulator.seeds=$(or $(SEEDS),10000) -Dsimulator.first=$(or $(FIRST),1) $(if $(SEED),-Dsimulator.seed=$(SEED)) $(if $(TRACE),-Dsimulator.trace=$(TRACE)) $(ARGS)
+
+random-raft: ## Runs real Ratis and RocksDB through seeded faults in one JVM: make random-raft MINUTES=60 SEED=1000
+	@$(TEST) --no-setup 'RandomRaftTest' $(SHOW) -Dtern.raft.minutes=$(or $(MINUTES),10) -Dtern.raft.seed=$(or $(SEED),1) $(ARGS)
 
 kills: ## Kills nodes under load: make kills KILLS=20
 	@$(TEST) 'KillTest,FanOutTest' $(SHOW) -Dtern.chaos.kills=$(or $(KILLS),10) -Dtern.chaos.fanOutKills=$(or $(KILLS),10) $(ARGS)
