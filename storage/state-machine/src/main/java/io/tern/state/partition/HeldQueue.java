@@ -24,6 +24,7 @@ final class HeldQueue {
   private final Place byVisible;
   private final Place byExpiry;
   private final Place byForgetting;
+  private final Place byAttempts;
   private boolean changed;
   private long heldBytes;
   private long hidden;
@@ -33,6 +34,7 @@ final class HeldQueue {
     this.byVisible = new Place(this);
     this.byExpiry = new Place(this);
     this.byForgetting = new Place(this);
+    this.byAttempts = new Place(this);
   }
 
   MessageQueue queue() {
@@ -49,6 +51,10 @@ final class HeldQueue {
 
   Place byForgetting() {
     return byForgetting;
+  }
+
+  Place byAttempts() {
+    return byAttempts;
   }
 
   long heldBytes() {

@@ -218,9 +218,9 @@ public final class PartitionMachine implements ReplicatedMachine {
   }
 
   /**
-   * Queue time when a tick would expire messages, forget sends or look for bodies that nobody
-   * needs, or {@link Long#MAX_VALUE}. The slew of the retention clock may move it a little; an
-   * early tick does nothing.
+   * Queue time when a tick would expire messages, forget sends or receive attempts, or look for
+   * bodies that nobody needs, or {@link Long#MAX_VALUE}. The slew of the retention clock may move
+   * it a little; an early tick does nothing.
    */
   @Override
   public long nextWakeUpMillis() {
@@ -239,7 +239,8 @@ public final class PartitionMachine implements ReplicatedMachine {
         state.hasIndexRows() && state.times().hasManyHidden()
             ? nextVisibleAtMillis()
             : Long.MAX_VALUE;
-    return Math.min(Math.min(expireAt, forgetAt), Math.min(checkAt, releaseAt));
+    long dueAt = Math.min(Math.min(expireAt, forgetAt), Math.min(checkAt, releaseAt));
+    return Math.min(dueAt, state.times().nextAttemptsMillis());
   }
 
   @Override

@@ -223,6 +223,7 @@ final class PartitionState implements PartitionView {
     retentionMillis = change.retentionMillis();
     cache.advance(now());
     releaseDue();
+    times.forgetAttempts(now());
   }
 
   private void releaseDue() {

@@ -2,6 +2,8 @@ package io.tern.state.partition;
 
 import io.tern.state.index.IndexCache;
 import io.tern.state.limits.IndexLimits;
+import io.tern.state.limits.Limits;
+import io.tern.state.queue.FifoQueue;
 import io.tern.state.queue.MessageQueue;
 import io.tern.state.queue.QueueView;
 import io.tern.state.queue.TimeHeap;
@@ -16,13 +18,13 @@ final class QueueTimes {
   private final TimeHeap<HeldQueue.Place> byVisible = new TimeHeap<>();
   private final TimeHeap<HeldQueue.Place> byExpiry = new TimeHeap<>();
   private final TimeHeap<HeldQueue.Place> byForgetting = new TimeHeap<>();
+  private final TimeHeap<HeldQueue.Place> byAttempts = new TimeHeap<>();
   private final IndexCache cache;
   private final Consumer<HeldQueue> released;
   private long hiddenMessages;
 
   /**
-   * @param released hears of each queue in which messages have become visible, and must update it
-   *     here
+   * @param released hears of each queue that time has changed, and must update it here
    */
   QueueTimes(IndexCache cache, Consumer<HeldQueue> released) {
     this.cache = cache;
@@ -34,6 +36,9 @@ final class QueueTimes {
     byVisible.set(held.byVisible(), held.queue().nextVisibleAtMillis());
     byExpiry.set(held.byExpiry(), held.queue().nextExpiryMillis());
     byForgetting.set(held.byForgetting(), held.queue().nextForgettingMillis());
+    if (held.queue() instanceof FifoQueue fifo) {
+      byAttempts.set(held.byAttempts(), fifo.nextAttemptsMillis());
+    }
     hiddenMessages += held.hiddenChange();
   }
 
@@ -54,6 +59,25 @@ final class QueueTimes {
         released.accept(place.held());
       }
     }
+  }
+
+  /**
+   * Frees the expired receive attempts of a bounded number of queues. Rules ignore such attempts,
+   * so this needs no change, and replicas that keep them have the same hash.
+   */
+  void forgetAttempts(long nowMillis) {
+    if (nextAttemptsMillis() > nowMillis) {
+      return;
+    }
+    for (HeldQueue.Place place : byAttempts.due(nowMillis, Limits.TICK_QUEUES)) {
+      ((FifoQueue) place.held().queue()).forgetAttempts(nowMillis);
+      released.accept(place.held());
+    }
+  }
+
+  /** Queue time when the receive attempts of any queue should be forgotten. */
+  long nextAttemptsMillis() {
+    return byAttempts.firstAtMillis();
   }
 
   /** Queue time when the next hidden message of any queue becomes visible. */

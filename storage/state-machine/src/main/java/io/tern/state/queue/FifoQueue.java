@@ -274,6 +274,15 @@ public final class FifoQueue extends MessageQueue {
     attempts.remember(attempt);
   }
 
+  public void forgetAttempts(long nowMillis) {
+    attempts.forgetExpired(nowMillis);
+  }
+
+  /** Queue time when expired receive attempts should be forgotten. */
+  public long nextAttemptsMillis() {
+    return attempts.nextForgettingMillis();
+  }
+
   /** Puts the group among the available ones, or takes it out, as its messages are now. */
   private void refresh(FifoGroup group) {
     groupsInFlight += group.inFlightChange();

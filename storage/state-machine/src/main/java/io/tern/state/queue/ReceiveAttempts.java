@@ -25,11 +25,31 @@ final class ReceiveAttempts {
   void remember(Attempt attempt) {
     attempts.remove(attempt.attemptId());
     attempts.putLast(attempt.attemptId(), attempt);
-    while (attempts.size() > Limits.RECEIVE_ATTEMPTS
-        || attempts.firstEntry().getValue().atMillis() + Limits.ATTEMPT_MILLIS
-            <= attempt.atMillis()) {
+    while (attempts.size() > Limits.RECEIVE_ATTEMPTS) {
       attempts.pollFirstEntry();
     }
+    forgetExpired(attempt.atMillis());
+  }
+
+  /**
+   * Forgets expired attempts, from the front only. The limit on their number then evicts the same
+   * valid attempts on every replica, whether or not it has called this.
+   */
+  void forgetExpired(long nowMillis) {
+    while (firstExpiryMillis() <= nowMillis) {
+      attempts.pollFirstEntry();
+    }
+  }
+
+  /** Somewhat after the first attempt expires, so that one tick forgets many. */
+  long nextForgettingMillis() {
+    return attempts.isEmpty() ? TimeHeap.NEVER : firstExpiryMillis() + Limits.FORGETTING_MILLIS;
+  }
+
+  private long firstExpiryMillis() {
+    return attempts.isEmpty()
+        ? TimeHeap.NEVER
+        : attempts.firstEntry().getValue().atMillis() + Limits.ATTEMPT_MILLIS;
   }
 
   int size() {
