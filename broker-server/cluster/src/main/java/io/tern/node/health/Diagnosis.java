@@ -119,10 +119,23 @@ record Diagnosis(
             switch (problem.symptom()) {
               case STUCK_DISK, STUCK_LOOP, STUCK_WORKER, SLOW_DISK ->
                   peer.getDelayMillis() * HealthLimits.SLOWER_FACTOR < problem.millis();
-              case UNREACHABLE, BROKEN_LINK ->
-                  peer.getBrokenLinks() < own.getBrokenLinks()
+              case UNREACHABLE ->
+                  (peer.hasCutOff() ? !peer.getCutOff() : hasFewerBrokenLinks(peer))
+                      && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
+              case BROKEN_LINK ->
+                  hasFewerBrokenLinks(peer)
+                      && !isSick(peer)
                       && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
               case OUTDATED -> peer.getCatalogueIndex() > own.getCatalogueIndex();
             });
+  }
+
+  private boolean hasFewerBrokenLinks(HealthReport peer) {
+    return peer.getBrokenLinks() < own.getBrokenLinks();
+  }
+
+  /** Whether the peer blames itself for its broken links. Older versions report only a stall. */
+  static boolean isSick(HealthReport peer) {
+    return peer.hasCutOff() ? peer.getCutOff() : peer.getStalled();
   }
 }

@@ -6,7 +6,6 @@ import io.tern.state.limits.HealthLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,10 +27,12 @@ final class HealthMonitor {
   // times.
   private final RecentMaximum delay = new RecentMaximum(HealthLimits.REPORT_MILLIS);
   private final RecentMaximum brokenLinks = new RecentMaximum(HealthLimits.REPORT_MILLIS);
+  private final RecentMaximum cutOff = new RecentMaximum(HealthLimits.REPORT_MILLIS);
   private final RecentMaximum loopDelay = new RecentMaximum(HealthLimits.OVERLOAD_MILLIS);
   private final RecentMaximum sharedLoopDelay = new RecentMaximum(HealthLimits.OVERLOAD_MILLIS);
 
   private volatile HealthReport report = HealthReport.getDefaultInstance();
+  private volatile Set<String> failingPeers = Set.of();
   private long unfitUntilMillis;
   private long exitMillis;
   private @Nullable Problem fatal;
@@ -62,16 +63,24 @@ final class HealthMonitor {
             .collect(Collectors.toSet()),
         nowMillis);
     List<Problem> problems = new ArrayList<>(local.look(replicas, isAnyDelayed(), nowMillis));
-    Map<String, Long> broken = peers.brokenMillis(self);
+    failingPeers = peers.failing(self, nowMillis);
+    Links links = peers.links(self, groups);
+    Optional<Problem> separation = links.cutOff();
     HealthReport.Builder own =
-        describe(problems, broken.size(), nowMillis).setCatalogueIndex(catalogueIndex(replicas));
-    problems.addAll(ofLinks(broken));
+        describe(problems, links.brokenMillis().size(), nowMillis)
+            .setCutOff(cutOff.with(separation.isPresent() ? 1 : 0, nowMillis) > 0)
+            .setCatalogueIndex(catalogueIndex(replicas));
+    separation.or(() -> links.unexplained(this::isSick)).ifPresent(problems::add);
     // A node that starts is cold, and the others have yet to reconnect.
     long toleranceMillis =
         Math.max(toleranceMillis(nowMillis), hasCaughtUp ? 0 : HealthLimits.LONG_STALL_MILLIS);
     problems.removeIf(
         problem -> !problem.symptom().isOfDisk() && problem.millis() < toleranceMillis);
-    boolean isUrgent = problems.stream().anyMatch(HealthMonitor::isNew);
+    // A node that is cut off needs to know at once whether the others are too.
+    boolean isUrgent =
+        problems.stream().anyMatch(HealthMonitor::isNew)
+            || links.brokenMillis().values().stream()
+                .anyMatch(millis -> millis >= toleranceMillis && isNew(millis));
     long lagMillis = lagMillis(own.getCatalogueIndex(), hasCaughtUp, nowMillis);
     problems.add(new Problem(Symptom.OUTDATED, "the catalogue", lagMillis));
     problems.sort(Comparator.comparing(Problem::symptom));
@@ -128,9 +137,11 @@ final class HealthMonitor {
 
   /** Whether a handover may be about to begin, which needs the newest reports. */
   private static boolean isNew(Problem problem) {
-    return problem.symptom() != Symptom.SLOW_DISK
-        && problem.millis() >= HealthLimits.SLOW_MILLIS
-        && problem.millis() <= HealthLimits.LONG_STALL_MILLIS;
+    return problem.symptom() != Symptom.SLOW_DISK && isNew(problem.millis());
+  }
+
+  private static boolean isNew(long millis) {
+    return millis >= HealthLimits.SLOW_MILLIS && millis <= HealthLimits.LONG_STALL_MILLIS;
   }
 
   /** After a stall that all shared, disks and threads do not resume in the same moment. */
@@ -144,6 +155,11 @@ final class HealthMonitor {
   /** Why the node must exit now. */
   Optional<Problem> fatal() {
     return Optional.ofNullable(fatal);
+  }
+
+  /** Whether no call to or from that peer was failing in the last round; on any thread. */
+  boolean canReach(String peer) {
+    return !failingPeers.contains(peer);
   }
 
   /** The nodes that should be given no leadership; this one may be among them. */
@@ -167,14 +183,9 @@ final class HealthMonitor {
     return all().anyMatch(node -> node.getDelayMillis() >= HealthLimits.SLOW_MILLIS);
   }
 
-  private static List<Problem> ofLinks(Map<String, Long> broken) {
-    String subject = String.join(", ", broken.keySet());
-    List<Long> longest = broken.values().stream().sorted(Comparator.reverseOrder()).toList();
-    return switch (longest.size()) {
-      case 0 -> List.of();
-      case 1 -> List.of(new Problem(Symptom.BROKEN_LINK, subject, longest.getFirst()));
-      default -> List.of(new Problem(Symptom.UNREACHABLE, subject, longest.get(1)));
-    };
+  private boolean isSick(String peer) {
+    return peers.recent().stream()
+        .anyMatch(report -> report.getPeer().equals(peer) && Diagnosis.isSick(report));
   }
 
   /** -1 without a replica: a node that was removed learns of no more changes. */

@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,14 +100,32 @@ final class PeerReports {
   }
 
   /** The same for the calls in either direction. */
-  Map<String, Long> brokenMillis(String self) {
+  Links links(String self, List<Set<String>> groups) {
     Map<String, Long> broken = unreachableMillis();
+    boolean isCallable = true;
     for (HealthReport report : recent()) {
       if (report.containsUnreachableMillis(self) && watched.containsKey(report.getPeer())) {
         broken.merge(report.getPeer(), report.getUnreachableMillisOrThrow(self), Math::max);
+        isCallable = false;
       }
     }
-    return broken;
+    // The voters of the catalogue do not probe a node that has no vote in it.
+    List<Set<String>> own = groups.stream().filter(voters -> voters.contains(self)).toList();
+    return new Links(broken, own.isEmpty() ? groups : own, isCallable);
+  }
+
+  /** The peers with which calls fail in either direction, including peers that are down. */
+  Set<String> failing(String self, long nowMillis) {
+    Stream<String> called =
+        watched.values().stream()
+            .flatMap(List::stream)
+            .filter(calls -> calls.unansweredSinceMillis <= nowMillis - HealthLimits.SLOW_MILLIS)
+            .map(calls -> calls.peer);
+    Stream<String> callers =
+        recent().stream()
+            .filter(report -> report.containsUnreachableMillis(self))
+            .map(HealthReport::getPeer);
+    return Stream.concat(called, callers).collect(Collectors.toSet());
   }
 
   /** The calls to one port of one peer, one at a time. */

@@ -16,9 +16,9 @@ enum Symptom {
       HealthLimits.WORKER_EXIT_MILLIS),
   /** Syncs end, but each takes long. */
   SLOW_DISK(HealthLimits.SLOW_MILLIS, Limits.ROUTE_MILLIS, Long.MAX_VALUE),
-  /** Calls to or from several running peers fail. */
+  /** Failing calls separate this node from the majority. */
   UNREACHABLE(HealthLimits.STALL_MILLIS, Limits.ROUTE_MILLIS, Long.MAX_VALUE),
-  /** The same with one peer, so either node may be at fault. */
+  /** Calls fail between nodes that both have a majority, so either may be at fault. */
   BROKEN_LINK(HealthLimits.LONG_STALL_MILLIS, Long.MAX_VALUE, Long.MAX_VALUE),
   /** A peer has applied an entry of the catalogue that this node lacks. */
   OUTDATED(HealthLimits.OUTDATED_MILLIS, HealthLimits.OUTDATED_MILLIS, Long.MAX_VALUE);

@@ -133,6 +133,14 @@ public final class Watchdog extends PeerHealthGrpc.PeerHealthImplBase implements
     return stalledPeers.contains(peer.text());
   }
 
+  /**
+   * Whether no call between this node and that peer is known to fail, on either port and in either
+   * direction. Only nodes that share a partition probe each other. Called from any thread.
+   */
+  public boolean canReach(PeerId peer) {
+    return monitor.canReach(peer.text());
+  }
+
   /** Asks on the Raft port, where the question does not wait behind clients' calls. */
   private CompletableFuture<Boolean> isHealthy(String peer) {
     return ports

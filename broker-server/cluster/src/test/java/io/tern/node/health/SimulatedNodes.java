@@ -1,6 +1,9 @@
 package io.tern.node.health;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.tern.node.raft.RaftProgress;
+import io.tern.proto.peer.HealthReport;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.HealthLimits;
 import java.io.IOException;
@@ -19,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The health monitors of a cluster with one partition, on simulated disks, links and time. */
+/** The health monitors of a cluster, on simulated disks, links and time. */
 final class SimulatedNodes {
   static final int PEER_PORT = 0;
   static final int RAFT_PORT = 1;
@@ -31,10 +34,21 @@ final class SimulatedNodes {
 
   private final Map<String, Node> nodes = new TreeMap<>();
   private final Set<Link> cut = new HashSet<>();
+  private final List<Set<String>> groups;
   private long nowMillis;
 
-  /** The seed chooses when each node starts, so that their rounds and probes are out of step. */
+  /** A cluster with one partition, in which every node votes. */
   SimulatedNodes(int count, long seed) {
+    this(count, List.of(IntStream.range(0, count).mapToObj(n -> "n" + n).collect(toSet())), seed);
+  }
+
+  /**
+   * The seed chooses when each node starts, so that their rounds and probes are out of step.
+   *
+   * @param groups the voters of each partition, the catalogue's first
+   */
+  SimulatedNodes(int count, List<Set<String>> groups, long seed) {
+    this.groups = groups;
     Random random = new Random(seed);
     IntStream.range(0, count).forEach(number -> nodes.put("n" + number, new Node("n" + number)));
     for (Node node : all()) {
@@ -64,7 +78,12 @@ final class SimulatedNodes {
 
   /** One node: its faults, and what its watchdog has decided so far. */
   final class Node {
+    final String name;
     final HealthMonitor monitor;
+
+    /** Whether its reports lack what 0.3.0 does not send. */
+    boolean isOld;
+
     boolean isRunning;
     long probeMillis = 10;
     boolean isLoopBlocked;
@@ -83,6 +102,7 @@ final class SimulatedNodes {
     private final Deque<Runnable> loopTasks = new ArrayDeque<>();
 
     Node(String name) {
+      this.name = name;
       LocalProgress local =
           new LocalProgress(() -> {
             probeBeganMillis = upMillis;
@@ -99,9 +119,28 @@ final class SimulatedNodes {
       return (peer, own) -> {
         Node other = Objects.requireNonNull(nodes.get(peer));
         return other.isRunning && !cut.contains(new Link(this, other, number))
-            ? CompletableFuture.completedFuture(other.monitor.compare(own))
+            ? CompletableFuture.completedFuture(other.sent(other.monitor.compare(sent(own))))
             : CompletableFuture.failedFuture(new IOException("no connection"));
       };
+    }
+
+    private HealthReport sent(HealthReport report) {
+      return isOld ? report.toBuilder().clearCutOff().build() : report;
+    }
+
+    /** Every node has a replica of the catalogue, with or without a vote. */
+    private List<RaftProgress.Sample> replicas() {
+      return IntStream.range(0, groups.size())
+          .filter(number -> number == 0 || groups.get(number).contains(name))
+          .mapToObj(number ->
+              new RaftProgress.Sample(
+                  new PartitionId(number),
+                  groups.get(number),
+                  false,
+                  write,
+                  appliedIndex,
+                  isApplying))
+          .toList();
     }
 
     private void step() {
@@ -113,11 +152,11 @@ final class SimulatedNodes {
         probe.complete(upMillis - probeBeganMillis);
       }
       if (upMillis % HealthLimits.ROUND_MILLIS == 0) {
-        var replica =
-            new RaftProgress.Sample(
-                PartitionId.CATALOGUE, nodes.keySet(), false, write, appliedIndex, isApplying);
-        Diagnosis diagnosis = monitor.round(List.of(replica), true, upMillis);
-        diagnosis.handover(nodes.keySet()).ifPresent(each -> successors.addAll(each.successors()));
+        Diagnosis diagnosis = monitor.round(replicas(), true, upMillis);
+        groups.stream()
+            .filter(voters -> voters.contains(name))
+            .flatMap(voters -> diagnosis.handover(voters).stream())
+            .forEach(each -> successors.addAll(each.successors()));
         monitor.fatal().ifPresent(problem -> exits.add(problem.symptom()));
         unready = diagnosis.unready();
         isOutdated = diagnosis.isOutdated();

@@ -32,7 +32,7 @@ public final class HealthLimits {
   /** A report covers this much time, and is valid for as long. */
   public static final long REPORT_MILLIS = 3_000;
 
-  /** A leader hands over when a sync has taken so long, or several peers could not call it. */
+  /** A leader hands over when a sync has taken so long, or it has been cut off for so long. */
   public static final long STALL_MILLIS = 2_000;
 
   /** The same for what load or a checkpoint can delay, and for a single broken link. */
