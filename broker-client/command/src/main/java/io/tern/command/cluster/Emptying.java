@@ -6,6 +6,7 @@ import io.tern.command.values.CommandLimits;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.Node;
+import io.tern.proto.cluster.NodeState;
 import io.tern.proto.cluster.Partition;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
@@ -69,10 +70,25 @@ final class Emptying {
     boolean moving = cluster.getPartitionsList().stream().anyMatch(Partition::hasMove);
     still = moving ? 0 : still + 1;
     if (still >= CommandLimits.STILL_QUESTIONS) {
-      throw CommandFailure.refused(
-          "no progress: %d replicas stay on \"%s\" until another node can accept them"
-              .formatted(left, node));
+      throw CommandFailure.refused(noProgress(cluster, node, left));
     }
+  }
+
+  /** Why nothing moves, and what to do about it. */
+  static String noProgress(DescribeClusterResult cluster, String node, int left) {
+    String stay =
+        "no progress: %s on \"%s\""
+            .formatted(left == 1 ? "1 replica stays" : left + " replicas stay", node);
+    return cluster.getNodesList().stream()
+        .filter(other -> !other.getReachable() && other.getReplicas() > 0)
+        .filter(other -> other.getState() != NodeState.REMOVED)
+        .map(Node::getId)
+        .filter(other -> !other.equals(node))
+        .findFirst()
+        .map(down ->
+            "%s while \"%s\" is down; start that node, or remove it first: tern cluster remove %s"
+                .formatted(stay, down, down))
+        .orElse(stay + " until another node can accept " + (left == 1 ? "it" : "them"));
   }
 
   /** Between two questions about that work of the cluster. */
