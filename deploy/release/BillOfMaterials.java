@@ -7,15 +7,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * Prints the CycloneDX file of the Maven plugin, corrected to what the archive contains. Called by
@@ -24,6 +32,18 @@ import java.util.stream.Stream;
 final class BillOfMaterials {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
+  private static final Pattern COORDINATES =
+      Pattern.compile("META-INF/maven/([^/]+)/([^/]+)/pom.properties");
+  private static final Pattern NETTY_OF_GRPC =
+      Pattern.compile("META-INF/native-image/io.grpc.netty.shaded.io.netty/([^/]+)/.*");
+  private static final String NETTY_VERSIONS =
+      "META-INF/io.grpc.netty.shaded.io.netty.versions.properties";
+
+  private record Library(String group, String name, String version) {
+    String purl() {
+      return "pkg:maven/%s/%s@%s".formatted(group, name, version);
+    }
+  }
 
   private final ArrayNode components;
   private final ArrayNode dependencies;
@@ -38,6 +58,7 @@ final class BillOfMaterials {
     JsonNode bom = JSON.readTree(server.resolve("node/target/bom.json").toFile());
     BillOfMaterials bill = new BillOfMaterials(bom);
     bill.keepShippedJars(Path.of(arguments[1], "lib"));
+    bill.addShadedLibraries(Path.of(arguments[1], "lib"));
     bill.addNpmPackages(JSON.readTree(server.resolve("console/package-lock.json").toFile()));
     JSON.writerWithDefaultPrettyPrinter().writeValue(System.out, bom);
   }
@@ -53,8 +74,7 @@ final class BillOfMaterials {
       Path jar = folder.resolve(fileName(component));
       if (unlisted.remove(jar)) {
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-        ArrayNode hashes = component.withArrayProperty("hashes").removeAll();
-        hashes.addObject().put("alg", "SHA-256").put("content", HexFormat.of().formatHex(hash));
+        replaceHashes((ObjectNode) component, HexFormat.of().formatHex(hash));
       } else {
         omitted.add(component.required("bom-ref"));
       }
@@ -64,6 +84,66 @@ final class BillOfMaterials {
     }
     components.removeIf(component -> omitted.contains(component.required("bom-ref")));
     omitted.forEach(this::removeFromGraph);
+  }
+
+  /** A jar is modified if it is not the one that Maven fetched. */
+  private static void replaceHashes(ObjectNode component, String hash) {
+    ArrayNode hashes = component.withArrayProperty("hashes");
+    if (!hashes.findValuesAsText("content").contains(hash)) {
+      component.put("modified", true);
+      component.putObject("pedigree").put("notes", "Repackaged by Tern's build.");
+    }
+    hashes.removeAll().addObject().put("alg", "SHA-256").put("content", hash);
+  }
+
+  /** Lists each library inside a jar as a dependency of that jar, so that scanners see it. */
+  private void addShadedLibraries(Path folder) throws IOException {
+    for (JsonNode jar : components.valueStream().toList()) {
+      String owner = jar.required("bom-ref").asText();
+      for (Library library : librariesIn(folder.resolve(fileName(jar)))) {
+        if (!library.name().equals(jar.required("name").asText())) {
+          String reference = owner + "#" + library.group() + "/" + library.name();
+          ObjectNode component = components.addObject().put("type", "library");
+          component.put("bom-ref", reference).put("group", library.group());
+          component.put("name", library.name()).put("version", library.version());
+          component.put("purl", library.purl()).put("description", "Inside " + fileName(jar));
+          dependenciesOf(owner::equals).add(reference);
+        }
+      }
+    }
+  }
+
+  /** The libraries that have left their Maven coordinates in the jar, and gRPC's copy of Netty. */
+  private static Set<Library> librariesIn(Path file) throws IOException {
+    Set<Library> found = new TreeSet<>(Comparator.comparing(Library::purl));
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : Collections.list(jar.entries())) {
+        Matcher maven = COORDINATES.matcher(entry.getName());
+        Matcher netty = NETTY_OF_GRPC.matcher(entry.getName());
+        if (maven.matches()) {
+          found.add(new Library(maven.group(1), maven.group(2), property(jar, entry, "version")));
+        } else if (netty.matches()) {
+          String version = property(jar, jar.getEntry(NETTY_VERSIONS), "netty-common.version");
+          found.add(new Library("io.netty", netty.group(1), version));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static String property(ZipFile jar, ZipEntry entry, String name) throws IOException {
+    Properties properties = new Properties();
+    properties.load(jar.getInputStream(entry));
+    return Objects.requireNonNull(properties.getProperty(name), entry.getName());
+  }
+
+  private ArrayNode dependenciesOf(Predicate<String> reference) {
+    return dependencies
+        .valueStream()
+        .filter(each -> reference.test(each.required("ref").asText()))
+        .findFirst()
+        .orElseThrow()
+        .withArrayProperty("dependsOn");
   }
 
   /** Whatever depended on the component now depends on its dependencies. */
@@ -98,13 +178,7 @@ final class BillOfMaterials {
 
   /** The same packages whose licences the console and the manual serve. */
   private void addNpmPackages(JsonNode lock) {
-    ArrayNode ofConsole =
-        dependencies
-            .valueStream()
-            .filter(each -> each.required("ref").asText().contains("/tern-console@"))
-            .findFirst()
-            .orElseThrow()
-            .withArrayProperty("dependsOn");
+    ArrayNode ofConsole = dependenciesOf(reference -> reference.contains("/tern-console@"));
     for (Map.Entry<String, JsonNode> entry : lock.required("packages").properties()) {
       String name = entry.getKey().replaceFirst(".*node_modules/", "");
       JsonNode details = entry.getValue();

@@ -148,6 +148,13 @@ class ReleaseTest {
                 .flatMap(JsonNode::valueStream)
                 .map(JsonNode::asText)
                 .toList());
+    assertThat(bom.required("components").findValuesAsText("bom-ref"))
+        .filteredOn(reference -> reference.endsWith("#io.netty/netty-codec-http2"))
+        .hasSize(2);
+    assertThat(bom.required("components").findParents("modified"))
+        .extracting(component -> component.required("name").asText())
+        .contains("bcprov-jdk18on", "picocli")
+        .doesNotContain("vertx-core");
     assertThat(folder.resolve("release/THIRD-PARTY-NOTICES.txt"))
         .content(StandardCharsets.ISO_8859_1)
         .contains("rocksdbjni", "Bouncy Castle", "preact", "docsify");
