@@ -73,7 +73,7 @@
     <kubernetes-model.version>7.9.0</kubernetes-model.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <!-- The one Vert.x brings; only its native transport is named here. -->
+    <!-- For Vert.x and for the gRPC servers of a node. -->
     <netty.version>4.2.22.Final</netty.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -305,6 +305,12 @@
         <artifactId>netty-transport-native-epoll</artifactId>
         <version>${netty.version}</version>
         <classifier>linux-x86_64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-transport-native-epoll</artifactId>
+        <version>${netty.version}</version>
+        <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>

@@ -71,6 +71,8 @@ class LayersTest {
                 List.of("io.vertx..", "io.netty.."),
                 List.of(
                     "io.tern.node.edge..",
+                    "io.tern.node.grpc..",
+                    "io.tern.node.peers..",
                     "io.tern.node.delivery..",
                     "io.tern.node.destinations.Clients",
                     "io.tern.node.outbound..",

@@ -1,7 +1,7 @@
 package io.tern.node.grpc;
 
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
 import io.tern.node.connections.ConnectionLimiter;
 import io.tern.node.peers.Burst;
 import io.tern.node.peers.GrpcAcceptor;

@@ -1,6 +1,6 @@
 package io.tern.node.peers;
 
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.netty.channel.EventLoopGroup;
 import io.tern.node.config.EventLoops;
 import java.util.concurrent.Executor;
 

@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.tern.node.config.TernConfig;
 import io.tern.node.connections.ConnectionLimiter;
 import io.tern.node.identity.PeerGate;

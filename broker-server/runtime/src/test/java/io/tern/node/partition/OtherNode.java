@@ -1,7 +1,7 @@
 package io.tern.node.partition;
 
 import io.grpc.Server;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.tern.node.config.WallClock;
 import io.tern.node.peers.PeerClient;
