@@ -1,5 +1,7 @@
 package io.tern.node;
 
+import io.tern.node.metrics.MeterName;
+import io.tern.state.limits.CatchUpLimits;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
@@ -71,10 +73,15 @@ final class NodeHealth {
   }
 
   /** Replication has started. */
-  void watch(NodeThreads threads, NodeMetrics metrics) {
+  void watch(NodeThreads threads, NodeMetrics metrics, NodeReachability others) {
     watchdog.watchLoops("the timer thread", List.of(threads.timer()));
     watchdog.watchPool("the pool for disk reads", threads.diskReads());
     watchdog.start(metrics);
+    raft.stalls()
+        .compareWith(
+            partition -> others.replicas(partition, watchdog::canReach),
+            CatchUpLimits.STALL_ROUNDS);
+    metrics.gauge(MeterName.REPLICAS_STALLED, raft.stalls()::alerting);
   }
 
   /** The cluster exists; what is left of the start is the definitions file and the ports. */

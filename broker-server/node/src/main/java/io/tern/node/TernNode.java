@@ -245,7 +245,7 @@ public final class TernNode {
     ports.openAdmin(connections);
     peerPort.open();
     raft.start();
-    nodeHealth.watch(threads, metrics);
+    nodeHealth.watch(threads, metrics, members.reach());
     PeriodicTask.start(timer, "ending overdue calls", 1_000, peers::endOverdue);
     HeapMonitor.start(memory, timer, metrics, clock);
 

@@ -1,5 +1,7 @@
 package io.tern.node.cluster;
 
+import java.util.function.Predicate;
+import java.util.HashMap;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
@@ -84,6 +86,17 @@ public final class NodeReachability {
     return Optional.ofNullable(heard.get(peer))
         .filter(NodeMonitor.Heard::answers)
         .map(NodeMonitor.Heard::replicas);
+  }
+
+  /** The replicas of a partition, by peer, on those of the given nodes that have answered. */
+  public Map<String, ReplicaStatus> replicas(PartitionId partition, Predicate<PeerId> nodes) {
+    Map<String, ReplicaStatus> found = new HashMap<>();
+    for (PeerId peer : heard.keySet().stream().filter(nodes).toList()) {
+      replicas(peer).orElse(List.of()).stream()
+          .filter(replica -> replica.partition().equals(partition))
+          .forEach(replica -> found.put(peer.text(), replica));
+    }
+    return found;
   }
 
   /** Whether the other nodes were asked, and none has led that partition at the last look. */
