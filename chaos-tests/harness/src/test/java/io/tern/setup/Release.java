@@ -11,7 +11,8 @@ public enum Release {
   FIRST("90938bb5"),
   SECOND("2b34d369"),
   THIRD("c0cdcc6d"),
-  FOURTH("482bce3e");
+  FOURTH("482bce3e"),
+  FIFTH("01846112");
 
   private final String commit;
 
