@@ -58,7 +58,7 @@ public final class IndexPage {
   }
 
   private String totals() {
-    return "%s runs with %s seeds, %.1f hours of load, %s operations, %s faults, %s violations, %s undecided"
+    return "%s runs with %s seeds, %.1f hours of load, %s operations, %s faults, %s violations, %s undecided; %s"
         .formatted(
             Markup.number(runs.size()),
             Markup.number(runs.stream().mapToLong(RunFigures::seed).distinct().count()),
@@ -66,7 +66,8 @@ public final class IndexPage {
             Markup.number(total(RunFigures::operationCount)),
             Markup.number(total(RunFigures::faultCount)),
             Markup.number(total(RunFigures::violationCount)),
-            Markup.number(total(RunFigures::undecided)));
+            Markup.number(total(RunFigures::undecided)),
+            RarePaths.text(sums(RunFigures::rarePaths)));
   }
 
   private String html() {
@@ -116,6 +117,7 @@ public final class IndexPage {
             "refused",
             "in doubt",
             "faults",
+            "rare paths",
             "longest gap");
     for (RunFigures run : runs) {
       String link =
@@ -133,6 +135,7 @@ public final class IndexPage {
           .number(run.operations().getOrDefault("fail", 0L))
           .number(run.operations().getOrDefault("unknown", 0L))
           .number(run.faultCount())
+          .text(RarePaths.text(run.rarePaths()))
           .figure(Markup.duration(run.longestGapMillis().getOrDefault("", 0L)))
           .end();
     }
@@ -164,6 +167,10 @@ public final class IndexPage {
                             .count(),
                         Markup.duration(gaps.getOrDefault(kind, 0L)))));
     text.append("\n").append(several(gaps)).append("\n");
+    text.append("\n| Run | Rare paths |\n|---|---|\n");
+    for (RunFigures run : runs) {
+      text.append("| %s | %s |\n".formatted(cell(run.name()), RarePaths.text(run.rarePaths())));
+    }
     text.append("\n| Checker | Checked | Violations |\n|---|---|---|\n");
     SortedMap<String, Long> violations = sums(RunFigures::violations);
     sums(RunFigures::checked)

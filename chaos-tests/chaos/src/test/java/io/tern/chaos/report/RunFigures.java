@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param operations by outcome: ok, fail, unknown
  * @param faults how many, by kind
  * @param longestGapMillis by kind of fault; in all under the empty name
+ * @param rarePaths the counts of {@link RarePaths}
  * @param checked by checker
  * @param violations by checker; those with none are left out
  */
@@ -38,6 +39,7 @@ public record RunFigures(
     SortedMap<String, Long> operations,
     SortedMap<String, Long> faults,
     SortedMap<String, Long> longestGapMillis,
+    SortedMap<String, Long> rarePaths,
     SortedMap<String, Long> checked,
     SortedMap<String, Long> violations,
     long undecided) {
@@ -73,6 +75,7 @@ public record RunFigures(
         operations,
         faults,
         gaps,
+        RarePaths.of(judged),
         checked,
         violations,
         undecided);
@@ -120,6 +123,7 @@ public record RunFigures(
       counts(json, "operations", operations);
       counts(json, "faults", faults);
       counts(json, "longestGapMillis", longestGapMillis);
+      counts(json, "rarePaths", rarePaths);
       counts(json, "checked", checked);
       counts(json, "violations", violations);
       json.writeNumberField("undecided", undecided);
@@ -153,6 +157,7 @@ public record RunFigures(
         counts(json, "operations"),
         counts(json, "faults"),
         counts(json, "longestGapMillis"),
+        json.containsKey("rarePaths") ? counts(json, "rarePaths") : new TreeMap<>(),
         counts(json, "checked"),
         counts(json, "violations"),
         number(json, "undecided"));

@@ -48,6 +48,7 @@ public final class RunReport {
   private String page(List<Trend> trends) {
     StringBuilder content = new StringBuilder();
     head(content);
+    content.append(Markup.element("p", RarePaths.text(RarePaths.of(judged))));
     content.append("<h2>Faults</h2>\n").append(timeline.svg());
     content.append(
         "<p class=\"pale\">A bar ends with the healing; pale until all nodes were ready again.</p>\n");

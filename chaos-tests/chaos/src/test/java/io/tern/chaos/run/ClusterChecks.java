@@ -5,6 +5,7 @@ import io.tern.chaos.ReplicaState;
 import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
+import io.tern.chaos.report.RarePaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ final class ClusterChecks {
   private static final Duration SPREAD_WITHIN = Duration.ofMinutes(3);
 
   private static final int MAX_LINES = 20;
+
+  /** Of a data partition. Every node has the catalogue. */
+  private static final int REPLICAS = 3;
 
   /** Lines that name a fault of the product whatever was done to it. */
   private static final List<String> NEVER =
@@ -50,14 +54,14 @@ final class ClusterChecks {
     List<String> violations = new ArrayList<>();
     last.forEach((partition, statuses) -> {
       long hashes = statuses.values().stream().map(ReplicaState::hash).distinct().count();
-      if (hashes != 1 || statuses.size() != cluster.nodes().size()) {
+      if (hashes != 1 || statuses.size() != (partition == 0 ? cluster.nodes().size() : REPLICAS)) {
         violations.add("partition " + partition + ": " + statuses);
       }
     });
     return new Verdict("replicas", last.size(), violations.size(), violations, Map.of());
   }
 
-  /** Waits until all nodes have the same segment files, byte for byte; a repair takes a moment. */
+  /** Waits until replicas have the same segment files, byte for byte; a repair takes a moment. */
   static Verdict segments(ContainerCluster cluster) {
     List<Path> folders = cluster.nodes().stream().map(ContainerNode::data).toList();
     try {
@@ -80,7 +84,8 @@ final class ClusterChecks {
     List<String> violations = new ArrayList<>();
     for (String file : files) {
       List<String> copies = nodes.stream().map(node -> node.getOrDefault(file, "missing")).toList();
-      if (Set.copyOf(copies).size() > 1) {
+      List<String> present = copies.stream().filter(copy -> !copy.equals("missing")).toList();
+      if (Set.copyOf(present).size() > 1 || present.size() != Math.min(REPLICAS, nodes.size())) {
         violations.add(file + " differs between the nodes: " + copies);
       }
     }
@@ -124,13 +129,16 @@ final class ClusterChecks {
     return all;
   }
 
-  /** No node may have logged a fault of ours. */
+  /** No node may have logged a fault of ours. The figures count the {@link RarePaths}. */
   static Verdict logs(ContainerCluster cluster) {
     List<String> violations = new ArrayList<>();
     long lines = 0;
     long bad = 0;
+    Map<String, Long> paths = new TreeMap<>();
     for (ContainerNode node : cluster.allNodes()) {
-      for (String line : node.log()) {
+      List<String> log = node.log();
+      RarePaths.inLog(log).forEach((name, count) -> paths.merge(name, count, Long::sum));
+      for (String line : log) {
         lines++;
         if (NEVER.stream().anyMatch(line::contains)) {
           bad++;
@@ -140,6 +148,6 @@ final class ClusterChecks {
         }
       }
     }
-    return new Verdict("logs", lines, bad, violations, Map.of());
+    return new Verdict("logs", lines, bad, violations, paths);
   }
 }

@@ -4,6 +4,7 @@ import io.tern.chaos.checker.Verdict;
 import io.tern.chaos.checker.WorkloadVerdicts;
 import io.tern.chaos.history.HistoryFile;
 import io.tern.chaos.report.IndexPage;
+import io.tern.chaos.report.RarePaths;
 import io.tern.chaos.report.RunFigures;
 import io.tern.chaos.report.RunInfo;
 import io.tern.chaos.report.RunReport;
@@ -85,6 +86,7 @@ final class Reports {
                 text.append("    ").append(verdict.checker()).append(": ").append(v).append('\n'));
       }
     }
+    text.append("  ").append(RarePaths.text(RarePaths.of(result.verdicts()))).append('\n');
     return text.append(
             "chaos %s (security: %s): %s in %.0f s, %s"
                 .formatted(
