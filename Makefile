@@ -101,7 +101,7 @@ soak: ## Every service on three secured nodes, with backups and faults; charts w
 	@$(JDK) chaos-tests/chaos.sh SoakMain -Xmx10g -Dchaos.seed=$(or $(SEED),1) -Dchaos.minutes=$(or $(MINUTES),90) $(ARGS)
 
 membership: ## Three nodes become six and three again, alone, with a node cut off, with kill -9 in each move: make membership SEED=1
-	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
+	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.each=true -Dchaos.seed=$(or $(SEED),1) -Dchaos.nodes=3 -Dchaos.partitions=6 -Dchaos.nemeses=kill-leader,grow-and-shrink,grow-and-shrink-cut,grow-and-shrink-kills $(ARGS)
 
 mutations: ## Proves on containers that checkers can fail: each planted bug must be found.
 	@$(JDK) chaos-tests/chaos.sh MutationMain $(ARGS)

@@ -6,7 +6,7 @@ public enum Capability {
   DOCKER,
   /** Rights and rules to drop packets between containers. */
   LINKS,
-  /** The programs ip and nsenter, to give a node another address. Nodes then have host names. */
+  /** Root, ip and nsenter, to give a node another address. Nodes then have a name server. */
   ADDRESSES,
   /** Packets handed to a program of ours, for delay, loss and reordering. */
   PACKET_QUEUE,

@@ -8,7 +8,7 @@ import java.util.List;
  * What kind of cluster of containers a run wants.
  *
  * @param name for its folder under target/chaos
- * @param zones one node in each
+ * @param nodes how many it starts with; they take turns in three zones
  * @param nodeFlags what every node is told besides who it is
  * @param jvmFlags what every JVM is told besides its size; a mutation comes this way
  * @param diskBytes size of each node's disk
@@ -16,22 +16,34 @@ import java.util.List;
  */
 public record ClusterOptions(
     String name,
-    int zones,
+    int nodes,
     List<String> nodeFlags,
     List<String> jvmFlags,
     long diskBytes,
     Security security) {
   private static final long DISK_BYTES = 1L << 30;
+  private static final String LOG_BYTES = "--snapshot-log-bytes";
 
   /** Three zones, no 60-second waits, and checkpoints often enough to matter in a short run. */
   public static ClusterOptions of(String name) {
     return new ClusterOptions(
         name,
         3,
-        List.of("--relaxed", "--snapshot-log-bytes", Integer.toString(1 << 20)),
+        List.of("--relaxed", LOG_BYTES, Integer.toString(1 << 20)),
         List.of(),
         DISK_BYTES,
         Security.NONE);
+  }
+
+  public ClusterOptions withNodes(int count) {
+    return new ClusterOptions(name, count, nodeFlags, jvmFlags, diskBytes, security);
+  }
+
+  /** With so much log between two checkpoints. Below 1 MiB, the log's files are that small too. */
+  public ClusterOptions withLogBytes(int bytes) {
+    List<String> flags = new ArrayList<>(nodeFlags);
+    flags.set(flags.indexOf(LOG_BYTES) + 1, Integer.toString(bytes));
+    return new ClusterOptions(name, nodes, List.copyOf(flags), jvmFlags, diskBytes, security);
   }
 
   /** With so many data partitions instead of the default. */
@@ -42,20 +54,20 @@ public record ClusterOptions(
   public ClusterOptions withNodeFlags(List<String> more) {
     List<String> flags = new ArrayList<>(nodeFlags);
     flags.addAll(more);
-    return new ClusterOptions(name, zones, List.copyOf(flags), jvmFlags, diskBytes, security);
+    return new ClusterOptions(name, nodes, List.copyOf(flags), jvmFlags, diskBytes, security);
   }
 
   public ClusterOptions withDiskBytes(long bytes) {
-    return new ClusterOptions(name, zones, nodeFlags, jvmFlags, bytes, security);
+    return new ClusterOptions(name, nodes, nodeFlags, jvmFlags, bytes, security);
   }
 
   public ClusterOptions withSecurity(Security features) {
-    return new ClusterOptions(name, zones, nodeFlags, jvmFlags, diskBytes, features);
+    return new ClusterOptions(name, nodes, nodeFlags, jvmFlags, diskBytes, features);
   }
 
   public ClusterOptions withJvmFlag(String flag) {
     List<String> flags = new ArrayList<>(jvmFlags);
     flags.add(flag);
-    return new ClusterOptions(name, zones, nodeFlags, List.copyOf(flags), diskBytes, security);
+    return new ClusterOptions(name, nodes, nodeFlags, List.copyOf(flags), diskBytes, security);
   }
 }

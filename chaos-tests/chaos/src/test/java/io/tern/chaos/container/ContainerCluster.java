@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,8 +29,8 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
 
 /**
- * Three nodes in containers on a network of their own, with fixed addresses, so that a client finds
- * a node again after any fault. More may join and leave again. Runs start it; nemeses hurt it.
+ * Nodes in containers on a network of their own, with fixed addresses, so that a client finds a
+ * node again after any fault. More may join and leave again. Runs start it; nemeses hurt it.
  */
 public final class ContainerCluster implements AutoCloseable {
   /** Several clusters may be starting on the same two cores. */
@@ -140,6 +141,18 @@ public final class ContainerCluster implements AutoCloseable {
     return maker.secrets();
   }
 
+  /** Only with {@link Capability#ADDRESSES}. */
+  public NameServer nameServer() {
+    return Objects.requireNonNull(maker.nameServer(), "the nodes have no names");
+  }
+
+  /** Node name to its zone. */
+  public Map<String, String> zones() {
+    Map<String, String> zones = new LinkedHashMap<>();
+    nodes.forEach(node -> zones.put(node.nodeId(), node.zone()));
+    return zones;
+  }
+
   public Links links() {
     return links;
   }
@@ -228,6 +241,10 @@ public final class ContainerCluster implements AutoCloseable {
     }
     closed = true;
     Concurrently.forEach(allNodes(), ContainerNode::remove);
+    NameServer nameServer = maker.nameServer();
+    if (nameServer != null) {
+      nameServer.close();
+    }
     links.close();
     network.close();
   }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The /etc/hosts that the nodes of one cluster share, in which a name can get a new address. */
+/** The hosts file of a node or a client, in which a name can get a new address. */
 final class HostsFile {
   private final Path file;
   private final Map<String, String> addresses = new LinkedHashMap<>();
@@ -17,10 +17,6 @@ final class HostsFile {
   HostsFile(Path file) {
     this.file = file;
     put("localhost", "127.0.0.1");
-  }
-
-  Path path() {
-    return file;
   }
 
   /** Writes in place, since the file is mounted. Padding keeps the other lines where they are. */

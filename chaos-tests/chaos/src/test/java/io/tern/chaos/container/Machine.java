@@ -86,7 +86,7 @@ public final class Machine {
   private void probeTools() {
     if (!Shell.attempt("id", "-u").output().strip().equals("0")) {
       lacks("the tests do not run as root", Capability.LINKS, Capability.PACKET_QUEUE);
-      lacks("the tests do not run as root", Capability.DISKS);
+      lacks("the tests do not run as root", Capability.DISKS, Capability.ADDRESSES);
     }
     if (!Shell.attempt("iptables", "-S", "DOCKER-USER").isOk()) {
       lacks("iptables lacks the chain DOCKER-USER", Capability.LINKS, Capability.PACKET_QUEUE);

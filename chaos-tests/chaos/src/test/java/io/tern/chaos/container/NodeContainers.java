@@ -33,6 +33,7 @@ import org.testcontainers.utility.DockerImageName;
  * Makes the containers of one cluster, each with its disk and clock. For {@link ContainerCluster}.
  */
 final class NodeContainers {
+  private static final int ZONES = 3;
   private static final int FIRST_HOST = 11;
   private static final int LAST_HOST = 254;
 
@@ -61,7 +62,7 @@ final class NodeContainers {
   private final String runId;
   private final Path folder;
   private final ClusterSecrets secrets;
-  private final HostsFile hosts;
+  private final @Nullable NameServer nameServer;
   private int nextFreeHost = FIRST_HOST + MAX_NODES;
   private final HttpClient http =
       HttpClient.newBuilder()
@@ -83,7 +84,6 @@ final class NodeContainers {
     this.subnet = subnet;
     this.runId = runId;
     this.folder = folder;
-    this.hosts = new HostsFile(folder.resolve("hosts"));
     List<String> addresses =
         IntStream.rangeClosed(1, MAX_NODES)
             .mapToObj(this::address)
@@ -91,6 +91,11 @@ final class NodeContainers {
             .distinct()
             .toList();
     this.secrets = new ClusterSecrets(security, folder.resolve("certificates"), addresses);
+    this.nameServer = machine.has(Capability.ADDRESSES) ? NameServer.start(subnet + ".1") : null;
+  }
+
+  @Nullable NameServer nameServer() {
+    return nameServer;
   }
 
   ClusterSecrets secrets() {
@@ -112,13 +117,22 @@ final class NodeContainers {
       throw new IllegalStateException("no unused address is left in " + subnet + ".0/24");
     }
     node.moveTo(subnet + "." + nextFreeHost++);
-    hosts.put(HostNames.of(node.address()), node.peerAddress());
+    publish(node.place(), node.peerAddress());
   }
 
-  /** The first nodes of a cluster, one in each zone. */
+  /** As in a pod, a node's hosts file has only its own name, and the others come from DNS. */
+  private void publish(ContainerNode.Place place, String address) {
+    String name = HostNames.of(place.address());
+    new HostsFile(place.folder().resolve("hosts")).put(name, address);
+    if (nameServer != null) {
+      nameServer.put(name, address);
+    }
+  }
+
+  /** The first nodes of a cluster. */
   List<ContainerNode> make(ClusterOptions options) {
     List<ContainerNode.Place> places =
-        IntStream.rangeClosed(1, options.zones()).mapToObj(n -> place(options, n)).toList();
+        IntStream.rangeClosed(1, options.nodes()).mapToObj(n -> place(options, n)).toList();
     return places.stream().map(place -> make(options, place, members(places))).toList();
   }
 
@@ -138,7 +152,7 @@ final class NodeContainers {
     String nodeId = "n" + number;
     return new ContainerNode.Place(
         nodeId,
-        "zone-" + (char) ('a' + (number - 1) % options.zones()),
+        "zone-" + (char) ('a' + (number - 1) % ZONES),
         address(number),
         options.security().tls() ? "https" : "http",
         folder.resolve(nodeId));
@@ -163,7 +177,7 @@ final class NodeContainers {
     List<String> flags = new ArrayList<>(SMALL);
     flags.add(ClusterSpec.TINY_INDEX_CACHE);
     flags.addAll(options.jvmFlags());
-    hosts.put(HostNames.of(place.address()), place.address());
+    publish(place, place.address());
     List<String> command =
         new ArrayList<>(List.of("serve", "--node-id", place.nodeId(), "--host", "0.0.0.0"));
     command.addAll(List.of("--data", "/data/node", "--cluster", members));
@@ -214,7 +228,10 @@ final class NodeContainers {
     if (options.security().tls()) {
       binds.add(Bind.parse(folder.resolve("certificates") + ":" + CERTIFICATES + ":ro"));
     }
-    binds.add(Bind.parse(hosts.path() + ":/etc/hosts:ro"));
+    binds.add(Bind.parse(place.folder().resolve("hosts") + ":/etc/hosts:ro"));
+    if (nameServer != null) {
+      binds.add(Bind.parse(place.folder().resolve("resolv.conf") + ":/etc/resolv.conf:ro"));
+    }
     return binds;
   }
 
@@ -224,9 +241,10 @@ final class NodeContainers {
         : null;
   }
 
-  private static void prepare(Path folder) {
+  private void prepare(Path folder) {
     try {
       Files.createDirectories(folder.resolve("clock"));
+      Files.writeString(folder.resolve("resolv.conf"), "nameserver " + subnet + ".1\n");
       // Written by the account in the image, which is nobody outside.
       Path files = Files.createDirectories(folder.resolve("files"));
       Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("rwxrwxrwx"));

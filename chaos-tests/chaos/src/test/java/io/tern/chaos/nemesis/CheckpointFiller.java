@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
-/** A young cluster has no checkpoint to damage, so it is sent messages until a node takes one. */
+/** Sends large messages until a node has taken the checkpoint that a fault needs. */
 final class CheckpointFiller {
   private static final int FILLER_BYTES = 600_000;
 

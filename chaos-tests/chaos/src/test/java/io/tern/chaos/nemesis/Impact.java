@@ -1,8 +1,8 @@
 package io.tern.chaos.nemesis;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a fault excuses when availability is judged.
@@ -12,11 +12,21 @@ import java.util.List;
 public record Impact(List<String> unhealthy) {
   static final Impact NONE = new Impact(List.of());
 
-  /** The nodes that must serve during all of these faults; none without a healthy majority. */
-  public static List<String> mustServe(Collection<String> nodes, List<Impact> impacts) {
-    List<String> healthy = new ArrayList<>(nodes);
+  /**
+   * The nodes that must serve during all of these faults; none without a healthy majority.
+   *
+   * @param zones the zone of each node
+   */
+  public static List<String> mustServe(Map<String, String> zones, List<Impact> impacts) {
+    List<String> healthy = new ArrayList<>(zones.keySet());
     impacts.forEach(impact -> healthy.removeAll(impact.unhealthy()));
-    // A partition has three replicas however many nodes there are.
-    return nodes.size() - healthy.size() > 1 ? List.of() : healthy;
+    // A partition has one replica in each of three zones, however many nodes there are.
+    long hitZones =
+        zones.keySet().stream()
+            .filter(node -> !healthy.contains(node))
+            .map(zones::get)
+            .distinct()
+            .count();
+    return hitZones > 1 ? List.of() : healthy;
   }
 }

@@ -3,6 +3,7 @@ package io.tern.chaos.nemesis;
 import io.tern.chaos.container.Capability;
 import io.tern.chaos.container.Links;
 import io.tern.chaos.container.Machine;
+import io.tern.chaos.container.NameServer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,9 @@ public final class Nemeses {
         new PortCut("connections-one-way", List.of(Links.PEER_PORT, Links.RAFT_PORT)),
         new SecondFault(false),
         new ForeignNode(),
-        new SecondFault(true));
+        new SecondFault(true),
+        new NameServerOutage("silent-name-server", NameServer.Mode.SILENT),
+        new NameServerOutage("failing-name-server", NameServer.Mode.SERVFAIL));
   }
 
   public static boolean isGray(Nemesis nemesis) {
@@ -68,6 +71,16 @@ public final class Nemeses {
         new RollingRestart());
   }
 
+  /** For a cluster with a short log, where it takes only seconds. */
+  public static Nemesis leftBehind() {
+    return new LeftBehind();
+  }
+
+  /** For a cluster with several nodes in a zone. With one, it is the same as peer-port-cut. */
+  public static Nemesis zonePortCut() {
+    return new ZonePortCut();
+  }
+
   /** Nodes that come and go. In no run that does not name them, for each takes minutes. */
   public static List<Nemesis> ofMembership() {
     return Stream.of(GrowAndShrink.Meanwhile.values()).<Nemesis>map(GrowAndShrink::new).toList();
@@ -81,7 +94,8 @@ public final class Nemeses {
   public static List<Nemesis> possible(Machine machine, Collection<String> names) {
     return possible(
         machine,
-        Stream.concat(all().stream(), ofMembership().stream())
+        Stream.of(all(), List.of(leftBehind(), zonePortCut()), ofMembership())
+            .flatMap(List::stream)
             .filter(nemesis -> names.contains(nemesis.name())));
   }
 

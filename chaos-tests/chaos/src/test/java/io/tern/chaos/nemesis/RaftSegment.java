@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A segment of a partition's log, read only as far as damaging it needs: after eight bytes come
+ * A segment of a partition's log, read only as far as the faults need: after eight bytes come
  * entries, each a length, so many bytes, and a checksum of four; then zeros.
  */
 final class RaftSegment {
@@ -45,6 +45,16 @@ final class RaftSegment {
 
   Path file() {
     return file;
+  }
+
+  /** The name of its partition's folder, which is the same on every node. */
+  String group() {
+    return file.getName(file.getNameCount() - 3).toString();
+  }
+
+  /** The index of its first entry, from a name such as log_0-41 or log_inprogress_42. */
+  long firstIndex() {
+    return Long.parseLong(file.getFileName().toString().replaceFirst("\\D+(\\d+).*", "$1"));
   }
 
   boolean isOpen() {

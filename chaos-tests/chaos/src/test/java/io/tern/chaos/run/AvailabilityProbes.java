@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterClients;
 import io.tern.chaos.Concurrently;
+import io.tern.chaos.ReplicaState;
 import io.tern.chaos.checker.AvailabilityChecker;
 import io.tern.chaos.container.ContainerCluster;
 import io.tern.chaos.container.ContainerNode;
@@ -54,7 +55,12 @@ final class AvailabilityProbes implements AutoCloseable {
   /** Call it while the cluster has no queues: each new one then goes to another partition. */
   void prepare() {
     ContainerNode node = cluster.nodes().getFirst();
-    int partitions = node.replicas().size() - 1;
+    int partitions =
+        cluster.nodes().stream()
+            .flatMap(each -> each.replicas().stream())
+            .mapToInt(ReplicaState::partition)
+            .max()
+            .orElseThrow();
     for (int i = 1; i <= partitions; i++) {
       String queue = WORKLOAD + "-" + i;
       await("the queue " + queue + " is created")

@@ -19,9 +19,10 @@ import java.util.stream.IntStream;
  * Runs seed after seed until the time is up: what {@code make chaos} calls. Settings are system
  * properties: {@code chaos.seed}, {@code chaos.seeds}, {@code chaos.minutes}, {@code chaos.steps},
  * {@code chaos.rate} in operations per second, {@code chaos.partitions} of data, {@code
- * chaos.security} (see {@link Security#parse}), {@code chaos.parallel} runs at a time, {@code
- * chaos.nemeses}, {@code chaos.workloads}, and {@code chaos.each} for each of the nemeses once,
- * alone, instead of random mixtures. Ends with 1 when a run was red.
+ * chaos.nodes}, {@code chaos.logBytes} between checkpoints, {@code chaos.security} (see {@link
+ * Security#parse}), {@code chaos.parallel} runs at a time, {@code chaos.nemeses}, {@code
+ * chaos.workloads}, and {@code chaos.each} for each of the nemeses once, alone, instead of random
+ * mixtures. Ends with 1 when a run was red.
  */
 public final class ChaosMain {
   private static final int STEPS = 4;
@@ -29,6 +30,10 @@ public final class ChaosMain {
 
   /** From one data partition to what a cluster has by default; the seed chooses. */
   private static final int PARTITIONS = 6;
+
+  private static final int ZONES = 3;
+  private static final int SHORT_LOG_BYTES = 64 << 10;
+  private static final int USUAL_LOG_BYTES = 1 << 20;
 
   private ChaosMain() {}
 
@@ -56,7 +61,7 @@ public final class ChaosMain {
           for (long seed = next.getAndIncrement();
               seed < first + seeds && System.nanoTime() < end;
               seed = next.getAndIncrement()) {
-            if (!isGreen(machine, plan(seed, nemeses, workloads))) {
+            if (!isGreen(machine, plan(machine, seed, nemeses, workloads))) {
               red.incrementAndGet();
             }
           }
@@ -70,9 +75,14 @@ public final class ChaosMain {
     int partitions = partitions(seed);
     Security security = security(seed);
     System.out.printf(
-        "seed %d: %d partitions, security: %s, %s%n", seed, partitions, security, plan.steps());
+        "seed %d: %d nodes, %d partitions, %d bytes of log, security: %s, %s%n",
+        seed, nodes(seed), partitions, logBytes(seed), security, plan.steps());
     ClusterOptions options =
-        ClusterOptions.of(plan.name()).withPartitions(partitions).withSecurity(security);
+        ClusterOptions.of(plan.name())
+            .withNodes(nodes(seed))
+            .withLogBytes(logBytes(seed))
+            .withPartitions(partitions)
+            .withSecurity(security);
     ChaosRun.Result result;
     try {
       result = ChaosRun.execute(machine, options, plan);
@@ -90,15 +100,39 @@ public final class ChaosMain {
     return forced.isBlank() ? Security.ofSeed(seed) : Security.parse(forced);
   }
 
-  private static RunPlan plan(long seed, List<Nemesis> nemeses, List<String> workloads) {
+  private static RunPlan plan(
+      Machine machine, long seed, List<Nemesis> nemeses, List<String> workloads) {
     int rate = Integer.getInteger("chaos.rate", RunPlan.OPERATIONS_PER_SECOND);
-    return Boolean.getBoolean("chaos.each")
-        ? RunPlan.each("each-" + seed, seed, nemeses, workloads, rate, EACH_MILLIS)
-        : RunPlan.random(seed, Integer.getInteger("chaos.steps", STEPS), nemeses, workloads, rate);
+    if (Boolean.getBoolean("chaos.each")) {
+      return RunPlan.each("each-" + seed, seed, nemeses, workloads, rate, EACH_MILLIS);
+    }
+    RunPlan plan =
+        RunPlan.random(seed, Integer.getInteger("chaos.steps", STEPS), nemeses, workloads, rate);
+    if (!System.getProperty("chaos.nemeses", "").isBlank()) {
+      return plan;
+    }
+    // Chance alone would seldom reach what these kinds of cluster are for.
+    if (nodes(seed) > ZONES && machine.has(Capability.LINKS)) {
+      plan = plan.after(Nemeses.zonePortCut());
+    }
+    return logBytes(seed) < USUAL_LOG_BYTES ? plan.after(Nemeses.leftBehind()) : plan;
+  }
+
+  /** Every fourth seed has two nodes in each zone. */
+  private static int nodes(long seed) {
+    return Integer.getInteger("chaos.nodes", seed % 4 == 0 ? 2 * ZONES : ZONES);
+  }
+
+  /** Four seeds of five have a short log. */
+  private static int logBytes(long seed) {
+    return Integer.getInteger("chaos.logBytes", seed % 5 == 0 ? USUAL_LOG_BYTES : SHORT_LOG_BYTES);
   }
 
   private static int partitions(long seed) {
-    return Integer.getInteger("chaos.partitions", 1 + Math.floorMod(seed, PARTITIONS));
+    // Faults of disks need a data partition on every node.
+    int least = Math.ceilDiv(nodes(seed), ZONES);
+    return Integer.getInteger(
+        "chaos.partitions", Math.max(least, 1 + Math.floorMod(seed, PARTITIONS)));
   }
 
   /** Everything is, unless a list was given. */

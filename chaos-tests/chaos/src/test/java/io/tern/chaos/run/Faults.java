@@ -49,8 +49,7 @@ final class Faults {
       }
       Fault.hold(step.holdMillis());
       List<Impact> impacts = injected.stream().map(each -> each.fault().impact()).toList();
-      availability.probe(
-          "during " + title, Impact.mustServe(cluster.endpoints().keySet(), impacts));
+      availability.probe("during " + title, Impact.mustServe(cluster.zones(), impacts));
     } finally {
       // Healed whatever happens: the drain afterwards needs a whole cluster.
       for (Injected each : injected) {

@@ -48,6 +48,13 @@ record RunPlan(
     return Nemeses.needs(nemeses());
   }
 
+  /** The same plan, but it begins with this fault alone. */
+  RunPlan after(Nemesis first) {
+    List<Step> all = new ArrayList<>(steps);
+    all.addFirst(new Step(List.of(first), SHORTEST_HOLD_MILLIS, 0));
+    return new RunPlan(name, seed, List.copyOf(all), workloads, operationsPerSecond);
+  }
+
   /** Each of these faults once, alone, in this order. */
   static RunPlan each(
       String name,
