@@ -14,6 +14,7 @@ import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
 import io.tern.chaos.history.Recorder;
 import io.tern.chaos.nemesis.Fault;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,11 +57,10 @@ final class AvailabilityProbes implements AutoCloseable {
   void prepare() {
     ContainerNode node = cluster.nodes().getFirst();
     int partitions =
-        cluster.nodes().stream()
-            .flatMap(each -> each.replicas().stream())
-            .mapToInt(ReplicaState::partition)
-            .max()
-            .orElseThrow();
+        await("every node lists its replicas")
+            .atMost(CREATED_WITHIN)
+            .ignoreExceptionsInstanceOf(UncheckedIOException.class)
+            .until(this::highestPartition, highest -> highest > 0);
     for (int i = 1; i <= partitions; i++) {
       String queue = WORKLOAD + "-" + i;
       await("the queue " + queue + " is created")
@@ -69,6 +69,14 @@ final class AvailabilityProbes implements AutoCloseable {
           .untilAsserted(() -> clients(node.nodeId()).sqs().createQueue(r -> r.queueName(queue)));
       targets.add(queue);
     }
+  }
+
+  private int highestPartition() {
+    return cluster.nodes().stream()
+        .flatMap(node -> node.replicas().stream())
+        .mapToInt(ReplicaState::partition)
+        .max()
+        .orElse(0);
   }
 
   /** The name of the period must be unique in the run. */
