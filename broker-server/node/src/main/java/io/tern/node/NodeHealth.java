@@ -1,7 +1,5 @@
 package io.tern.node;
 
-import io.tern.node.metrics.MeterName;
-import io.tern.state.limits.CatchUpLimits;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
@@ -9,6 +7,7 @@ import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.WallClock;
 import io.tern.node.edge.HealthPages.Health;
 import io.tern.node.health.Watchdog;
+import io.tern.node.metrics.MeterName;
 import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
@@ -16,6 +15,7 @@ import io.tern.node.raft.RaftNode;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;
+import io.tern.state.limits.CatchUpLimits;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.tern.node.cluster;
 
-import java.util.function.Predicate;
-import java.util.HashMap;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.MeterName;
@@ -11,11 +9,13 @@ import io.tern.node.raft.ReplicaStatus;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.PeerId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
