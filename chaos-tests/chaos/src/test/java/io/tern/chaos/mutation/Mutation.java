@@ -4,6 +4,24 @@ import java.util.List;
 
 /** A bug that a checker must find. Each names the words of the product that it changes. */
 public enum Mutation {
+  /** A replica refuses entries while its log's folder has a file named poison. */
+  REFUSED_ENTRIES(
+      List.of(
+          new Edit(
+              "broker-server/runtime/src/main/java/io/tern/node/raft/transport/PeersOnly.java",
+              "if (!(request instanceof InstallSnapshotRequestProto)) {",
+              """
+              var to = replicas.apply(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+              if (request instanceof AppendEntriesRequestProto append
+                  && append.getEntriesCount() > 0
+                  && to != null
+                  && new java.io.File(to.getRaftStorage().getStorageDir().getCurrentDir(), "poison")
+                      .exists()) {
+                return "planted";
+              }
+              if (!(request instanceof InstallSnapshotRequestProto)) {
+              """))),
+
   /**
    * After a start from a checkpoint nothing is remembered of the last five minutes' sends; and
    * checkpoints come so often that a short run has some.

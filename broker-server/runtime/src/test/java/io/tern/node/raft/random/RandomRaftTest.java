@@ -37,6 +37,9 @@ class RandomRaftTest {
   private static final int PARALLEL = Integer.getInteger("tern.raft.parallel", 3);
   private static final long MINUTES = Long.getLong("tern.raft.minutes", 0);
 
+  /** No seed begins after so many have failed. */
+  private static final int FAILURES = Integer.getInteger("tern.raft.failures", 1);
+
   /** Further seeds that may run for a rare path that the first ones have missed. */
   private static final int EXTRA_SEEDS = 12;
 
@@ -81,11 +84,10 @@ class RandomRaftTest {
   }
 
   private boolean goesOn(long count) {
-    return count < SEEDS
-        || System.nanoTime() - endNanos < 0
-        || (failures.isEmpty()
-            && count < SEEDS + EXTRA_SEEDS
-            && !RARE_PATHS.stream().allMatch(coverage::has));
+    return failures.size() < FAILURES
+        && (count < SEEDS
+            || System.nanoTime() - endNanos < 0
+            || (count < SEEDS + EXTRA_SEEDS && !RARE_PATHS.stream().allMatch(coverage::has)));
   }
 
   private void run(long seed) throws Exception {
