@@ -64,9 +64,6 @@ final class Members {
   void removeVoter(String id, boolean listens, Runnable meanwhile) {
     cluster.coverage.reached(listens ? "voter demoted" : "voter removed");
     voters.remove(id);
-    if (listens) {
-      listeners.add(id);
-    }
     Once once = new Once(meanwhile);
     cluster.atLeader(
         "removing " + id,
@@ -75,10 +72,19 @@ final class Members {
             return leader.raft().handovers().transfer(PARTITION, null).thenApply(_ -> false);
           }
           var _ = onDisk(id, changes -> changes.leave(PARTITION));
+          GroupChanges group = leader.raft().changes();
+          // A leader that was elected during the change has dropped the former voter.
+          listeners.remove(id);
+          if (listens
+              && (group.voters(PARTITION).contains(id)
+                  || group.listeners(PARTITION).contains(id))) {
+            listeners.add(id);
+          }
           return order(leader, once);
         });
     if (listens) {
       // As the catalogue's leader does for a listener that it lacks.
+      listeners.add(id);
       add(id, () -> {});
     }
   }
