@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.identity.PeerNames;
 import io.tern.node.raft.TestCluster;
 import io.tern.node.raft.TestNode;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
@@ -25,7 +26,7 @@ class NameServerTest {
   private final Set<String> resolved = ConcurrentHashMap.newKeySet();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile boolean fails;
-  private volatile String address = "127.0.0.1";
+  private volatile InetAddress address = InetAddress.getLoopbackAddress();
 
   @Test
   void leadersChangeAndANodeStopsWhileLookupsFail(@TempDir Path folder) throws Exception {
@@ -59,10 +60,11 @@ class NameServerTest {
     fails = true;
     lookUp.run();
     fails = false;
-    address = "127.0.0.2";
+    address = InetAddress.ofLiteral("127.0.0.2");
     lookUp.run();
     SocketAddress moved = new InetSocketAddress(address, 1);
-    assertThat(heard).containsExactly("unknown", new InetSocketAddress("127.0.0.1", 1), moved);
+    SocketAddress first = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+    assertThat(heard).containsExactly("unknown", first, moved);
 
     heard.clear();
     var _ = names.follow("n1:1", _ -> {}, heard::addAll, heard::add);
