@@ -24,6 +24,8 @@ jobs:
           cache: maven
       - name: 100,000 random histories
         run: make simulate SEEDS=100000
+      - name: The real Raft layer under new seeds
+        run: make random-raft MINUTES=15 SEED=${{ github.run_number }}000
       - name: The property tests with other input
         run: make check ARGS=-Dtern.property.seed=${{ github.run_number }}
       - name: Twenty kills of each kind
