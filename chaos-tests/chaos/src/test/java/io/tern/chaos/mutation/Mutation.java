@@ -128,7 +128,7 @@ public enum Mutation {
       List.of(
           new Edit(
               "broker-server/runtime/src/main/java/io/tern/node/raft/workarounds/LeadershipCheck.java",
-              "check.rounds.pass().copy()",
+              "rounds.pass().copy()",
               "CompletableFuture.<Void>completedFuture(null)"))),
 
   /** No bug but the version after this one: it knows one more gate. */
