@@ -1,7 +1,6 @@
 package io.tern.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.tern.node.shards.ShardMachine;
 import io.tern.state.CatalogueImage;
@@ -15,6 +14,8 @@ import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.queue.DeduplicationWindow;
+import io.tern.state.queue.QueueImage;
 import io.tern.state.service.HostedService;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,9 +129,24 @@ final class SimulatedReplica {
 
   /** A machine that was made of an image holds what it held before, but for rows that had grown. */
   void checkHeldBytes() {
-    assertThat(load(up().image()).heldBytes())
+    MachineImage image = up().image();
+    long heldBytes = up().heldBytes();
+    assertThat(load(image).heldBytes())
         .as("bytes that %s holds after a start", partition)
-        .isCloseTo(up().heldBytes(), within(GROWN_BYTES));
+        .isBetween(heldBytes - GROWN_BYTES - windowBytes(image), heldBytes + GROWN_BYTES);
+  }
+
+  /** Each queue's window of deduplication may have doubled before it forgot some sends. */
+  private static long windowBytes(MachineImage image) {
+    long bytes = 0;
+    if (image instanceof PartitionImage data) {
+      for (QueueImage queue : data.queues()) {
+        DeduplicationWindow window = new DeduplicationWindow();
+        queue.deduplication().forEach(window::add);
+        bytes += window.bytes();
+      }
+    }
+    return bytes;
   }
 
   ReplicatedMachine up() {
