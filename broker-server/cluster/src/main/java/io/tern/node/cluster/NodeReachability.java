@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 public final class NodeReachability {
   private final PeerId self;
   private final Supplier<KnownCluster> cluster;
+  private final Supplier<List<ReplicaStatus>> own;
   private final NodeMonitor watch;
   private final ReplicaGuard guard;
   private final WallClock clock;
@@ -54,6 +55,7 @@ public final class NodeReachability {
       BiConsumer<PartitionId, AdmissionControl.State> admission) {
     this.self = new PeerId(self);
     this.cluster = cluster;
+    this.own = replicas;
     this.clock = clock;
     this.watch = new NodeMonitor(work, clock);
     this.guard = new ReplicaGuard(this.self, replicas, admission);
@@ -74,11 +76,21 @@ public final class NodeReachability {
             .map(NodeDefinition::peer)
             .toList();
     List<PeerId> others = nodes.stream().filter(peer -> !peer.equals(self)).toList();
-    watch.look(others);
+    watch.look(others.isEmpty() ? otherVoters() : others);
     heard = watch.heard();
     guard.look(watch::replicas);
     int here = nodes.size() - others.size();
-    counts = new Counts(nodes.size(), here + watch.here().size());
+    counts = new Counts(nodes.size(), here + (others.isEmpty() ? 0 : watch.here().size()));
+  }
+
+  /** A catalogue that has been stalled since the start names no node, but Raft knows its voters. */
+  private List<PeerId> otherVoters() {
+    return own.get().stream()
+        .flatMap(replica -> replica.voters().stream())
+        .distinct()
+        .map(PeerId::new)
+        .filter(peer -> !peer.equals(self))
+        .toList();
   }
 
   /** What another node said at the last look; empty when it was silent. */
