@@ -160,7 +160,7 @@ public final class RocksSettings implements AutoCloseable {
 
   private ColumnFamilyOptions tableOptions(Table table) {
     return switch (table) {
-      case MESSAGES, BODIES -> common(true, budget.memtableBytesPerTable());
+      case MESSAGES, BODIES -> forBacklogs(common(true, budget.memtableBytesPerTable()));
       case INDEX -> forRandomKeys(common(true, budget.memtableBytesPerTable()));
       case DELIVERIES, SERVICES -> common(true, budget.memtableBytesPerTable() / 2);
       // Whole messages pass through an outbox, but nobody looks for one that is not there.
@@ -168,6 +168,16 @@ public final class RocksSettings implements AutoCloseable {
       case META, DEFINITIONS, TOPICS, SUBSCRIPTIONS, RESOURCES, INBOX, IMAGE, SEGMENTS ->
           common(false, SMALL_MEMTABLE_BYTES);
     };
+  }
+
+  /**
+   * A flush spans all queues, so each compaction of level 0 rewrites the whole next level. That one
+   * is therefore smaller than what level 0 gathers. Further down, most files only move.
+   */
+  private static ColumnFamilyOptions forBacklogs(ColumnFamilyOptions options) {
+    return options
+        .setLevel0FileNumCompactionTrigger(8)
+        .setMaxBytesForLevelBase(2 * options.writeBufferSize());
   }
 
   /** Every flush of random keys overlaps the whole next level, so levels and files are small. */

@@ -43,7 +43,7 @@ public final class SegmentLimits {
   /** It also adds at most the size of the disk divided by this. */
   public static final int EXTRA_LOG_DISK_DIVISOR = 256;
 
-  /** A log is not preallocated while its entries append this much to segments on average. */
+  /** A log is not preallocated while its entries are this large on average. */
   public static final long BULK_ENTRY_BYTES = 32 * 1_024;
 
   /** Free space above the disk's reserve that segments leave to queues and topics. */

@@ -14,6 +14,7 @@ import io.tern.state.limits.LoadLimits;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures what one {@link Replica} applies. It goes by the times in the log, so a replica that
@@ -30,6 +31,7 @@ public final class TrafficMeter {
 
   private final WallClock clock;
   private volatile Window last = new Window(PartitionTraffic.getDefaultInstance(), 0);
+  private final AtomicLong appliedBytes = new AtomicLong();
 
   // Used by the apply thread alone.
   private final Map<Source, Long> sources = new HashMap<>();
@@ -52,6 +54,11 @@ public final class TrafficMeter {
         : PartitionTraffic.getDefaultInstance();
   }
 
+  /** From any thread: the size of all entries so far. */
+  public long appliedBytes() {
+    return appliedBytes.get();
+  }
+
   /** On the apply thread. One command of each entry is sampled for its source. */
   void applied(Entry entry, int entryBytes, AppliedEntry applied) {
     long nowMillis = entry.time().queueMillis();
@@ -63,6 +70,7 @@ public final class TrafficMeter {
     int count = entry.commands().size();
     commands += count;
     bytes += entryBytes;
+    appliedBytes.addAndGet(entryBytes);
     if (count > 0) {
       sampler += GOLDEN_RATIO;
       int place = (int) ((Integer.toUnsignedLong(sampler) * count) >>> Integer.SIZE);

@@ -6,6 +6,7 @@ import io.tern.disk.StorageFailure;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RoundWorker;
+import io.tern.node.raft.replica.Replica;
 import io.tern.node.raft.workarounds.LogPreallocation;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.SegmentLimits;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +42,10 @@ public final class SegmentMaintenance {
     this.clock = clock;
   }
 
-  /** Returns at once. Starts no thread on a node that has no segments. */
+  /** Returns at once. */
   public void beginRound() {
-    forEachWithSegments((_, _) -> {
-      syncer.execute(this::syncRound);
-      scrubber.execute(() -> forEachWithSegments(this::scrub));
-    });
+    syncer.execute(this::syncRound);
+    forEachWithSegments((_, _) -> scrubber.execute(() -> forEachWithSegments(this::scrub)));
   }
 
   /** How many bytes the scrub has verified since the node started. */
@@ -55,6 +55,7 @@ public final class SegmentMaintenance {
 
   void syncRound() {
     preallocations.keySet().retainAll(node.partitions());
+    forEachOpen(this::adaptPreallocation);
     forEachWithSegments((partition, segments) -> {
       try {
         // One sync of all that a checkpoint needs would hold up the log's fsyncs for seconds.
@@ -62,12 +63,16 @@ public final class SegmentMaintenance {
       } catch (StorageFailure failure) {
         node.replica(partition).fail(failure);
       }
-      long bytes =
-          preallocations
-              .computeIfAbsent(partition, _ -> new LogPreallocation())
-              .choose(node.replica(partition).applied().index().index(), segments.appendedBytes());
-      node.division(partition).ifPresent(open -> LogPreallocation.set(open.getRaftLog(), bytes));
     });
+  }
+
+  private void adaptPreallocation(PartitionId partition) {
+    Replica replica = node.replica(partition);
+    long bytes =
+        preallocations
+            .computeIfAbsent(partition, _ -> new LogPreallocation())
+            .choose(replica.applied().index().index(), replica.meter.appliedBytes());
+    node.division(partition).ifPresent(open -> LogPreallocation.set(open.getRaftLog(), bytes));
   }
 
   private void scrub(PartitionId partition, SegmentStore segments) {
@@ -88,13 +93,19 @@ public final class SegmentMaintenance {
   }
 
   private void forEachWithSegments(BiConsumer<PartitionId, SegmentStore> work) {
+    forEachOpen(partition -> {
+      SegmentStore segments = node.reader(partition).segments();
+      if (segments.count() > 0 || segments.appendedBytes() > 0) {
+        work.accept(partition, segments);
+      }
+    });
+  }
+
+  private void forEachOpen(Consumer<PartitionId> work) {
     for (PartitionId partition : node.partitions()) {
       try {
         if (!node.isHealing(partition) && node.isOpen(partition)) {
-          SegmentStore segments = node.reader(partition).segments();
-          if (segments.count() > 0 || segments.appendedBytes() > 0) {
-            work.accept(partition, segments);
-          }
+          work.accept(partition);
         }
       } catch (RuntimeException failure) {
         // Mostly a replica that is being closed or replaced. The next round tries again.

@@ -8,30 +8,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses how far ahead Ratis fills one partition's log with zeros. Filling makes the fsync of a
  * small entry cheaper, but writes every byte twice, so it is turned down while the log carries
- * mostly large appends to segments. Used by {@code SegmentMaintenance}; see decision 0081.
+ * mostly large entries. Used by {@code SegmentMaintenance}; see decision 0081.
  */
 public final class LogPreallocation {
   public static final long USUAL_BYTES = 1L << 20;
   public static final long LEAST_BYTES = 4_096;
 
   private long lastIndex;
-  private long lastAppendedBytes;
+  private long lastEntryBytes;
   private long bytes = USUAL_BYTES;
 
   /**
    * Decides by the entries since the last call. Without any, the choice stays.
    *
-   * @param appendedBytes all that the open store has appended to segments
+   * @param entryBytes the size of all entries that the replica has applied
    */
-  public long choose(long appliedIndex, long appendedBytes) {
+  public long choose(long appliedIndex, long entryBytes) {
     long entries = appliedIndex - lastIndex;
     if (entries > 0) {
-      boolean large =
-          (appendedBytes - lastAppendedBytes) / entries >= SegmentLimits.BULK_ENTRY_BYTES;
+      boolean large = (entryBytes - lastEntryBytes) / entries >= SegmentLimits.BULK_ENTRY_BYTES;
       bytes = large ? LEAST_BYTES : USUAL_BYTES;
     }
     lastIndex = appliedIndex;
-    lastAppendedBytes = appendedBytes;
+    lastEntryBytes = entryBytes;
     return bytes;
   }
 

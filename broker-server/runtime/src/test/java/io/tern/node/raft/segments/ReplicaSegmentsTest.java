@@ -14,8 +14,10 @@ import io.tern.node.raft.disk.SpaceReclaimer;
 import io.tern.node.raft.log.LogRecovery;
 import io.tern.node.raft.replica.Replica;
 import io.tern.node.raft.workarounds.LogPreallocation;
+import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.FeatureLevel;
+import io.tern.state.QueueId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +99,19 @@ class ReplicaSegmentsTest {
     maintenance.syncRound();
     submit(OneFrameSegments.append(4, LARGE_BYTES));
     assertThat(logBytes()).isGreaterThan(2 * LogPreallocation.USUAL_BYTES);
+  }
+
+  @Test
+  void largeMessagesEndThePreallocationToo() throws IOException {
+    Command send =
+        new Command.SendMessage(
+            new QueueId(1), Command.QUEUE_DEFAULT, "", null, Bytes.of(new byte[LARGE_BYTES]));
+    submit(send);
+    new SegmentMaintenance(node.raft(), WallClock.system()).syncRound();
+    for (int number = 1; number < 4; number++) {
+      submit(send);
+    }
+    assertThat(logBytes()).isLessThan(5L * LARGE_BYTES);
   }
 
   private long logBytes() throws IOException {
