@@ -4,7 +4,10 @@ import io.tern.state.limits.DiskLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Range;
@@ -13,6 +16,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileMetaData;
 
 /**
  * Removes deleted rows from the files of one table whose keys are an owner (a queue, a topic or a
@@ -32,6 +36,10 @@ final class TableSpace {
 
   private int searchPauseRounds;
   private int flushPauseRounds;
+  private int sweepPauseRounds = DiskLimits.RECLAIM_SWEEP_ROUNDS;
+
+  /** What the last sweep depended on. An idle table is not swept again. */
+  private List<Long> sweptState = List.of();
 
   /** Keys without a live row, and the bytes that they still take in files. */
   @SuppressWarnings("ArrayRecordComponent") // Keys as RocksDB takes them; never compared.
@@ -52,22 +60,33 @@ final class TableSpace {
   long compact(RocksDB open, long leastBytes, CompactRangeOptions options) throws RocksDBException {
     searchPauseRounds = Math.max(0, searchPauseRounds - 1);
     flushPauseRounds = Math.max(0, flushPauseRounds - 1);
-    if (open.getLongProperty(family, "rocksdb.live-sst-files-size") < leastBytes) {
+    sweepPauseRounds = Math.max(0, sweepPauseRounds - 1);
+    long fileBytes = open.getLongProperty(family, "rocksdb.live-sst-files-size");
+    if (fileBytes < leastBytes) {
       return 0;
     }
-    if (flushPauseRounds == 0 && bytesDeletedInMemory(open) >= leastBytes) {
+    long deletes = open.getLongProperty(family, "rocksdb.num-deletes-active-mem-table");
+    if (flushPauseRounds == 0 && bytesDeletedInMemory(open, deletes) >= leastBytes) {
       // RocksDB compacts a file of mostly deletes by itself; see RocksSettings.
       open.flush(settings.flushOptions(), family);
       flushPauseRounds = DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS;
     }
-    if (searchPauseRounds > 0 || !(rangeDeleted.getAndSet(false) || leftBytes >= leastBytes)) {
+    // RocksDB counts deletes, not their bytes, and overlooks large messages among small ones.
+    List<Long> state = List.of(fileBytes, deletes, Long.highestOneBit(leastBytes));
+    boolean sweeps = sweepPauseRounds == 0 && !state.equals(sweptState);
+    if (searchPauseRounds > 0
+        || !(rangeDeleted.getAndSet(false) || leftBytes >= leastBytes || sweeps)) {
       return 0;
     }
     // Should the search or a compaction fail, a later round tries again.
     leftBytes = Long.MAX_VALUE;
     searchPauseRounds = DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS;
     List<DeletedRange> ranges = new ArrayList<>();
-    int seeks = search(open, ranges);
+    NavigableSet<byte[]> fileStarts = new TreeSet<>(Arrays::compareUnsigned);
+    if (sweeps) {
+      files(open).forEach(file -> fileStarts.add(file.smallestKey()));
+    }
+    int seeks = search(open, fileStarts, ranges);
     long foundBytes = ranges.stream().mapToLong(DeletedRange::bytes).sum();
     long compactedBytes = foundBytes >= leastBytes ? foundBytes : 0;
     if (compactedBytes > 0) {
@@ -77,6 +96,11 @@ final class TableSpace {
     }
     leftBytes = foundBytes - compactedBytes;
     searchPauseRounds = Math.min(searchPauseRounds, seeks / DiskLimits.RECLAIM_SEEKS_PER_ROUND);
+    if (sweeps) {
+      sweptState = state;
+      sweepPauseRounds =
+          DiskLimits.RECLAIM_SWEEP_ROUNDS + seeks / DiskLimits.RECLAIM_SWEEP_SEEKS_PER_ROUND;
+    }
     return compactedBytes;
   }
 
@@ -84,15 +108,13 @@ final class TableSpace {
    * An upper estimate of what the single deletes in the memtable remove from files. Under steady
    * traffic there are as many new rows as deletes, and it is zero.
    */
-  private long bytesDeletedInMemory(RocksDB open) throws RocksDBException {
-    long deletes = open.getLongProperty(family, "rocksdb.num-deletes-active-mem-table");
+  private long bytesDeletedInMemory(RocksDB open, long deletes) throws RocksDBException {
     long puts = open.getLongProperty(family, "rocksdb.num-entries-active-mem-table") - deletes;
     if (deletes <= puts) {
       return 0;
     }
     long rowBytes =
-        open.getColumnFamilyMetaData(family).levels().stream()
-            .flatMap(level -> level.files().stream())
+        files(open)
             .filter(file -> file.numEntries() > 0)
             .mapToLong(file -> file.size() / file.numEntries())
             .max()
@@ -100,11 +122,18 @@ final class TableSpace {
     return (deletes - puts) * rowBytes;
   }
 
+  private Stream<SstFileMetaData> files(RocksDB open) {
+    return open.getColumnFamilyMetaData(family).levels().stream()
+        .flatMap(level -> level.files().stream());
+  }
+
   /**
    * A range delete removes the oldest rows of an owner, so they lie before its first live row.
-   * Seeks once for each owner that has rows, and returns how often.
+   * Seeks once for each owner that has rows and for each of those further keys, and returns how
+   * often.
    */
-  private int search(RocksDB open, List<DeletedRange> found) throws RocksDBException {
+  private int search(RocksDB open, NavigableSet<byte[]> further, List<DeletedRange> found)
+      throws RocksDBException {
     byte[] end = new byte[Keys.MAX_BYTES];
     Arrays.fill(end, (byte) 0xff);
     try (RocksIterator rows = open.newIterator(family, settings.scanOptions())) {
@@ -120,6 +149,10 @@ final class TableSpace {
         from = Arrays.copyOf(to, ownerBytes);
         if (!increment(from)) {
           return seeks;
+        }
+        byte[] next = further.higher(to);
+        if (next != null && Arrays.compareUnsigned(next, from) < 0) {
+          from = next;
         }
       }
     }

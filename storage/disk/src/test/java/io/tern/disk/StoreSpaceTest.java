@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.tern.state.Change;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
+import io.tern.state.limits.DiskLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -94,6 +95,25 @@ class StoreSpaceTest {
 
     assertSpaceReturns();
     assertThat(store.reader().read(ORDERS, List.of(1L, 2L))).hasSize(1);
+  }
+
+  /** The deletes are few beside the neighbour's rows, but stand for nearly all of the bytes. */
+  @Test
+  void aDrainOfLargeMessagesWhileANeighbourFills() {
+    write(stored(ORDERS, 0, "stays in front"));
+    checkpoint();
+    fillOrders();
+    LongStream.rangeClosed(2, 2_000).forEach(n -> write(stored(PAYMENTS, n, "small")));
+    LongStream.rangeClosed(1, ROWS).forEach(n -> write(new Change.MessageRemoved(ORDERS, n)));
+
+    long compactedBytes = 0;
+    for (int round = 0; round < DiskLimits.RECLAIM_SWEEP_ROUNDS; round++) {
+      compactedBytes += space().compactDeleted(LEAST_BYTES);
+    }
+
+    assertThat(compactedBytes).isGreaterThan(LEAST_BYTES);
+    assertSpaceReturns();
+    assertThat(store.reader().read(ORDERS, 0)).isPresent();
   }
 
   @Test

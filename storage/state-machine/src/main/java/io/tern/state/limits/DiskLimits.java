@@ -29,6 +29,12 @@ public final class DiskLimits {
   /** A search for deleted ranges is followed by a pause of one round for this many seeks. */
   public static final int RECLAIM_SEEKS_PER_ROUND = 200;
 
+  /** Rounds between two sweeps of a table for files whose rows were deleted one by one. */
+  public static final int RECLAIM_SWEEP_ROUNDS = 30;
+
+  /** A sweep adds one round to that pause for this many seeks. */
+  public static final int RECLAIM_SWEEP_SEEKS_PER_ROUND = 20;
+
   /** The smallest deleted range that is compacted. Estimates can be wrong by one message. */
   public static final long RECLAIM_RANGE_BYTES = 2L << 20;
 
