@@ -140,17 +140,17 @@ public final class PartitionStore implements AutoCloseable {
    * for a few milliseconds only. Called from any thread a moment before.
    */
   public void prepareCheckpoint() {
+    checkpoints.digestTables();
     segments.sync();
+    // The flush comes late, because the apply thread has to flush whatever arrives after it.
     database.<@Nullable Void>use(
         "flush",
         open -> {
           open.flush(settings.flushOptions(), database.allFamilies());
           return null;
         });
-    checkpoints.digestTables();
-    // The first time took long, and the apply thread went on appending, as did compactions.
+    // The first time took long, and the apply thread went on appending.
     segments.sync();
-    checkpoints.digestTables();
   }
 
   /**
