@@ -21,6 +21,7 @@ public final class PagedMap<V> {
 
   private final RowSpace space;
   private final PageFormat<V> format;
+  private final int leafEntries;
   private @Nullable Long root;
   private long size;
 
@@ -28,6 +29,12 @@ public final class PagedMap<V> {
   private @Nullable Entry<V> first;
 
   public PagedMap(RowSpace space, PageFormat<V> format) {
+    this(space, format, Integer.MAX_VALUE);
+  }
+
+  /** For large values, where each change of a full-sized leaf would rewrite too much. */
+  public PagedMap(RowSpace space, PageFormat<V> format, int leafEntries) {
+    this.leafEntries = leafEntries;
     this.space = space;
     this.format = format;
   }
@@ -244,7 +251,7 @@ public final class PagedMap<V> {
       page.insert(at, child.key(0), child.subkey(0), child.number());
     }
     Page<V> right = null;
-    if (page.size() > space.cache().pageEntries()) {
+    if (page.size() > space.cache().pageEntries() || (page.isLeaf() && page.size() > leafEntries)) {
       // Most keys arrive in order, and then leave full pages behind.
       right = page.split(isLast && at == page.size() - 1 ? at : page.size() / 2);
       space.add(right);

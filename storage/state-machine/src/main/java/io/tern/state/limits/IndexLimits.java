@@ -20,6 +20,9 @@ public final class IndexLimits {
   /** The entries of one page. */
   public static final int PAGE_ENTRIES = 64;
 
+  /** The receive attempts of one page. */
+  public static final int PAGE_ATTEMPTS = 8;
+
   /** The heap of a partition's changed rows, which a checkpoint has to write. */
   public static final long DIRTY_BYTES = 1 << 20;
 

@@ -41,7 +41,7 @@ public final class ReceiveAttempts {
 
   ReceiveAttempts(IndexCache cache, long queue) {
     this.space = RowSpace.pinned(cache, queue, 'a');
-    this.byNumber = new PagedMap<>(space, FORMAT);
+    this.byNumber = new PagedMap<>(space, FORMAT, IndexLimits.PAGE_ATTEMPTS);
   }
 
   void load(List<Attempt> image) {
@@ -65,7 +65,10 @@ public final class ReceiveAttempts {
         older.pollFirstEntry();
       }
     } else {
-      byNumber.remove(numberOf(attempt.attemptId()));
+      long repeated = numberOf(attempt.attemptId());
+      if (repeated != 0) {
+        byNumber.remove(repeated);
+      }
       byNumber.put(++lastNumber, attempt);
       UUID key = keyOf(attempt.attemptId());
       space
@@ -131,7 +134,7 @@ public final class ReceiveAttempts {
                 key.getMostSignificantBits(),
                 key.getLeastSignificantBits(),
                 byNumber.first().value().atMillis());
-    Attempt attempt = byNumber.get(number);
+    Attempt attempt = number == 0 ? null : byNumber.get(number);
     return attempt != null && attempt.attemptId().equals(attemptId) ? number : 0;
   }
 
