@@ -1,8 +1,8 @@
 package io.tern.node.access;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.protocols.policy.PolicyReader;
-import io.tern.state.limits.AccessLimits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +12,7 @@ final class PolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyCache.class);
 
   private final TextCache<PolicyDocument> ready =
-      new TextCache<>(AccessLimits.READY_POLICY_CHARACTERS);
+      new TextCache<>(HeapBudget.ofThisNode().policyCharacters());
 
   /** The policy of what is asked for; null when it has none. */
   @Nullable PolicyDocument of(AccessRequest accessRequest) {

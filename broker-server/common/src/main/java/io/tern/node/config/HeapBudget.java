@@ -1,5 +1,6 @@
 package io.tern.node.config;
 
+import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;
 
@@ -40,6 +41,11 @@ public record HeapBudget(long heapBytes) {
   /** The cached index rows of all replicas. */
   public long indexCacheBytes() {
     return heapBytes / 16;
+  }
+
+  /** The text of the cached policies. Parsed, a character takes several bytes. */
+  public int policyCharacters() {
+    return (int) Math.min(heapBytes / 256, AccessLimits.READY_POLICY_CHARACTERS);
   }
 
   /** Figures of queues, for people who look. */

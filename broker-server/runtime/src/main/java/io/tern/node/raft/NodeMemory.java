@@ -104,7 +104,7 @@ public final class NodeMemory {
     return heapIsFull && pressure == MemoryPressure.NORMAL ? MemoryPressure.HIGH : pressure;
   }
 
-  /** What a leader keeps of the newest messages of a partition, and as much of published ones. */
+  /** What a leader keeps of the newest messages of a partition, sent and published together. */
   public long recentMessageBytes() {
     return shares.recentMessageBytes();
   }

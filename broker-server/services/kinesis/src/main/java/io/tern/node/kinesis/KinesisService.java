@@ -98,7 +98,7 @@ public final class KinesisService implements Service {
         streams,
         streams.tiering(),
         new Throughput(streams),
-        SubscriptionClaims.component(streams.node().clock()));
+        SubscriptionClaims.component(streams.node().clock(), streams.directory()));
   }
 
   @Override

@@ -16,6 +16,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Which subscription each consumer has to each shard of a partition. Only the leader knows it, in
@@ -39,6 +41,7 @@ public final class SubscriptionClaims implements LeaderTask {
   private record Holder(long id, long beganMillis, long renewedMillis) {}
 
   private final WallClock clock;
+  private final Supplier<Set<String>> registered;
 
   /** The one that was renewed longest ago comes first. */
   private final SequencedMap<Place, Holder> holders = new LinkedHashMap<>();
@@ -46,17 +49,24 @@ public final class SubscriptionClaims implements LeaderTask {
   /** The next number to send, in the same order. */
   private final SequencedMap<Place, Long> positions = new LinkedHashMap<>();
 
-  SubscriptionClaims(WallClock clock) {
+  /** The positions of deregistered consumers are dropped whenever the map has doubled since. */
+  private int positionsAfterSweep;
+
+  /**
+   * @param registered the IDs of all streams' consumers
+   */
+  SubscriptionClaims(WallClock clock, Supplier<Set<String>> registered) {
     this.clock = clock;
+    this.registered = registered;
   }
 
   /** Gives each term of a data partition a table of its own. */
-  public static LeaderComponent component(WallClock clock) {
+  public static LeaderComponent component(WallClock clock, StreamDirectory streams) {
     return new LeaderComponent() {
       @Override
       public void join(LeaderTerm term) {
         if (!term.partition().isCatalogue()) {
-          term.add(new SubscriptionClaims(clock));
+          term.add(new SubscriptionClaims(clock, () -> consumerIds(streams)));
         }
       }
 
@@ -96,6 +106,11 @@ public final class SubscriptionClaims implements LeaderTask {
       holders.putLast(place, new Holder(claim.getId(), beganMillis, now));
     }
     if (claim.getNextNumber() > 0) {
+      if (positions.size() > 2 * positionsAfterSweep + 1) {
+        Set<String> consumers = registered.get();
+        positions.keySet().removeIf(each -> !consumers.contains(each.consumer()));
+        positionsAfterSweep = positions.size();
+      }
       positions.putLast(place, claim.getNextNumber());
       if (positions.size() > FanOutLimits.CLAIMS) {
         positions.pollFirstEntry();
@@ -114,6 +129,13 @@ public final class SubscriptionClaims implements LeaderTask {
                 .setNextNumber(entry.getValue())
                 .build())
         .toList();
+  }
+
+  private static Set<String> consumerIds(StreamDirectory streams) {
+    return streams.all().stream()
+        .flatMap(stream -> stream.definition().getConsumersList().stream())
+        .map(consumer -> consumerId(consumer.getName(), consumer.getCreatedMillis() / 1_000))
+        .collect(Collectors.toSet());
   }
 
   /** What claims call a consumer. One that is registered again is another one. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which of two subscriptions of one consumer to one shard goes on. */
 class SubscriptionClaimsTest implements WallClock {
-  private final SubscriptionClaims claims = new SubscriptionClaims(this);
+  private final SubscriptionClaims claims = new SubscriptionClaims(this, () -> Set.of("c:1"));
   private long nowMillis;
 
   @Override
@@ -77,6 +77,19 @@ class SubscriptionClaimsTest implements WallClock {
         .extracting(ConsumerPosition::getNextNumber)
         .containsExactly(8L);
     assertThat(claims.positions(Set.of(6L))).isEmpty();
+  }
+
+  @Test
+  void positionsOfDeregisteredConsumersDoNotPileUp() {
+    Claim.Builder claim = Claim.newBuilder().setStream(7).setStep(END).setNextNumber(5);
+    for (int registration = 1; registration <= 1_000; registration++) {
+      assertThat(claims.decide(claim.setConsumer("c:" + registration).build())).isTrue();
+    }
+
+    assertThat(claims.positions(Set.of(7L)))
+        .extracting(ConsumerPosition::getConsumer)
+        .contains("c:1")
+        .hasSizeLessThan(5);
   }
 
   private boolean decide(Claim.Step step, long id, long ageMillis) {

@@ -40,8 +40,9 @@ final class MessageBodies {
     this.term = term;
     this.diskReads = term.ports().diskReads();
     this.ports = ports;
-    this.recent = new RecentMessages(term.ports().memory().recentMessageBytes());
-    this.bodies = new RecentBodies(term.ports().memory().recentMessageBytes());
+    long halfBytes = term.ports().memory().recentMessageBytes() / 2;
+    this.recent = new RecentMessages(halfBytes);
+    this.bodies = new RecentBodies(halfBytes);
   }
 
   void stored(Change.MessageStored stored) {

@@ -28,10 +28,10 @@ final class RecentBodies {
     Key key = new Key(stored.topic(), stored.number());
     bodies.put(key, stored.content());
     byAge.add(key);
-    bytes += stored.content().size();
+    bytes += stored.content().size() + RecentMessages.ENTRY_BYTES;
     while (bytes > mostBytes || byAge.size() > Limits.RECENT_MESSAGES) {
       Bytes oldest = bodies.remove(byAge.remove());
-      bytes -= oldest == null ? 0 : oldest.size();
+      bytes -= oldest == null ? 0 : oldest.size() + RecentMessages.ENTRY_BYTES;
     }
   }
 

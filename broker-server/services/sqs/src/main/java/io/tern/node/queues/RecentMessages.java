@@ -15,6 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * disk. Written by the apply thread, read by requests; the oldest leave when the bytes are spent.
  */
 final class RecentMessages {
+  /** The heap that a key and its place in the map take. */
+  static final long ENTRY_BYTES = 100;
+
   private record Key(QueueId queue, long number) {}
 
   private final ConcurrentHashMap<Key, StoredMessage> messages = new ConcurrentHashMap<>();
@@ -85,6 +88,6 @@ final class RecentMessages {
   }
 
   private static long weight(StoredMessage message) {
-    return message.content().bytes() + 100L;
+    return message.content().bytes() + ENTRY_BYTES;
   }
 }
