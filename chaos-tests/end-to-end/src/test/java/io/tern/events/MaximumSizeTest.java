@@ -83,13 +83,18 @@ class MaximumSizeTest {
   void theSizeIsTrueWhileOtherMessagesPassAndARepetitionSucceedsAtTheLimit() {
     try (TernCluster cluster =
             TernCluster.start(ClusterSpec.ofNodes("true-size", 1).withFlags("--test-mode"));
-        SqsClient sqs = SdkClient.of(endpoint(cluster))) {
+        SqsClient sqs = SdkClient.of(endpoint(cluster));
+        SnsClient sns = SnsSdkClient.once(endpoint(cluster))) {
       sqs.createQueue(r ->
           r.queueName(FIFO)
               .attributesWithStrings(Map.of("FifoQueue", "true", "VisibilityTimeout", "3600"))
               .tags(Map.of("tern:max-bytes", "1000000")));
       String first = sendInOrder(sqs, "locked", "first", 1);
       assertThat(sqs.receiveMessage(r -> r.queueUrl(FIFO)).messages()).hasSize(1);
+      String topic =
+          sns.createTopic(r -> r.name(FIFO).attributes(Map.of("FifoTopic", "true"))).topicArn();
+      sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(EventClients.arn("sqs", FIFO)));
+      String published = publishInOrder(sns, topic, "published");
       for (int i = 0; i < 50; i++) {
         sendInOrder(sqs, "locked", "small-" + i, 1);
       }
@@ -106,7 +111,17 @@ class MaximumSizeTest {
       assertThatThrownBy(() -> sendInOrder(sqs, "other", "one-more", 1))
           .hasMessageContaining("it has reached its maximum size");
       assertThat(sendInOrder(sqs, "locked", "first", 1)).isEqualTo(first);
+      await().atMost(WITHIN).until(() -> cluster.node(0).metrics().contains("queue_maximum"));
+      assertThatThrownBy(() -> publishInOrder(sns, topic, "one-more"))
+          .hasMessageContaining("it has reached its maximum size");
+      assertThat(publishInOrder(sns, topic, "published")).isEqualTo(published);
     }
+  }
+
+  private static String publishInOrder(SnsClient sns, String topic, String id) {
+    return sns.publish(
+            r -> r.topicArn(topic).message("a").messageGroupId("locked").messageDeduplicationId(id))
+        .messageId();
   }
 
   private static void passThrough(SqsClient sqs, String id, int bytes) {
