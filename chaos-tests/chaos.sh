@@ -8,6 +8,7 @@ cd "$(dirname "$0")/.."
 program=$1
 shift
 install_fault_tools
+if [ "$program" = SoakMain ]; then chaos-tests/clients/install.sh; fi
 start_docker
 deploy/local/build.sh --tests
 classes=$(class_path chaos):$PWD/chaos-tests/benchmarks/target/test-classes

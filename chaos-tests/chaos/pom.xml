@@ -34,6 +34,11 @@
       <artifactId>sts</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.awspring.cloud</groupId>
+      <artifactId>spring-cloud-aws-sqs</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs parsers with inputs that lead to ever new places; see fuzz.sh. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>

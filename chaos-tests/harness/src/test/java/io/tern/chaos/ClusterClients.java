@@ -19,10 +19,12 @@ import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.nio.netty.NettyNioAsyncHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
@@ -114,6 +116,14 @@ public final class ClusterClients {
   /** A client of SQS at one node; see {@link #aws}. */
   public SqsClient sqs(URI endpoint, Duration readTimeout) {
     return aws(SqsClient.builder(), endpoint, readTimeout).build();
+  }
+
+  /** An asynchronous client of SQS at one node, with the SDK's own retries and timeouts. */
+  public SqsAsyncClient sqsAsync(URI endpoint) {
+    NettyNioAsyncHttpClient.Builder netty = NettyNioAsyncHttpClient.builder();
+    return AwsClients.at(SqsAsyncClient.builder(), endpoint, key())
+        .httpClientBuilder(tls == null ? netty : netty.tlsTrustManagersProvider(tls::trust))
+        .build();
   }
 
   /** Our Java client, for nodes given as host:port. */

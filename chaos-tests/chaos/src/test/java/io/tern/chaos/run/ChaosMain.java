@@ -136,7 +136,7 @@ public final class ChaosMain {
   }
 
   /** Everything is, unless a list was given. */
-  private static boolean chosen(String property, String name) {
+  static boolean chosen(String property, String name) {
     return Optional.ofNullable(System.getProperty(property))
         .filter(list -> !list.isBlank())
         .map(list -> List.of(list.split(",")).contains(name))

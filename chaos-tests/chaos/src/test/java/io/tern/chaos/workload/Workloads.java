@@ -12,9 +12,18 @@ import java.util.stream.Stream;
 public final class Workloads {
   private static final Map<String, Function<WorkloadContext, Workload>> ALL = all();
 
-  /** Only for the soak: they need authentication, true clocks and disks that are not full. */
+  /**
+   * Only for the soak: they need authentication, true clocks, disks that are not full, or a node
+   * that stays.
+   */
   private static final Map<String, Function<WorkloadContext, Workload>> SOAK_ONLY =
-      Map.of("metrics", MetricsWorkload::new, "webhooks", WebhooksWorkload::new);
+      Map.of(
+          "frameworks",
+          FrameworksWorkload::new,
+          "metrics",
+          MetricsWorkload::new,
+          "webhooks",
+          WebhooksWorkload::new);
 
   private Workloads() {}
 

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A script of chaos-tests/clients that runs as a process and is talked to by lines: it ends by
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClientProcess implements AutoCloseable {
   private static final Path SCRIPTS = Checkout.tests("clients");
+  private static final long LINE_WITHIN_SECONDS = 60;
   private static final long STOP_WITHIN_SECONDS = 20;
 
   private final String name;
@@ -34,6 +37,11 @@ public final class ClientProcess implements AutoCloseable {
   }
 
   public static ClientProcess start(String name, List<String> command) {
+    return start(name, command, Map.of());
+  }
+
+  public static ClientProcess start(
+      String name, List<String> command, Map<String, String> environment) {
     try {
       Path log =
           Files.createDirectories(Checkout.tests("target", "clients"))
@@ -41,6 +49,7 @@ public final class ClientProcess implements AutoCloseable {
       ProcessBuilder builder =
           new ProcessBuilder(command).directory(SCRIPTS.toFile()).redirectError(log.toFile());
       builder.environment().put("PATH", Programs.path());
+      builder.environment().putAll(environment);
       Process process = builder.start();
       ClientProcess client = new ClientProcess(name, process, log);
       Thread.ofPlatform().daemon().name("lines-of-" + name).start(client::read);
@@ -52,7 +61,7 @@ public final class ClientProcess implements AutoCloseable {
 
   /** The next line it says; fails with its log when it says none in time. */
   public String line() throws InterruptedException {
-    Optional<String> line = lines.poll(JobQueue.WITHIN.toSeconds(), TimeUnit.SECONDS);
+    Optional<String> line = lines.poll(LINE_WITHIN_SECONDS, TimeUnit.SECONDS);
     if (line == null || line.isEmpty()) {
       throw new AssertionError(
           name + (line == null ? " is silent" : " has ended") + "\n" + logText());
@@ -60,8 +69,22 @@ public final class ClientProcess implements AutoCloseable {
     return line.get();
   }
 
+  /** Hands over all that it says from now on, on another thread. */
+  public void onEachLine(Consumer<String> listener) {
+    Thread.ofVirtual()
+        .start(() -> {
+          try {
+            for (Optional<String> line = lines.take(); line.isPresent(); line = lines.take()) {
+              listener.accept(line.get());
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
   /** Gives it one line. */
-  void say(String line) throws IOException {
+  public void say(String line) throws IOException {
     process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().flush();
   }
